@@ -63,7 +63,7 @@ public final class CountersignClient implements AutoCloseable {
      * Returns a client whose reads appear in the audit log with a purpose. Both clients share their connections, so
      * closing one closes the other.
      *
-     * @param code a code of HL7's PurposeOfUse, such as {@code TREAT}
+     * @param code a code of HL7's PurposeOfUseParser, such as {@code TREAT}
      */
     public CountersignClient withPurpose(String code) {
         return new CountersignClient(vertx, service.withPurpose(code));

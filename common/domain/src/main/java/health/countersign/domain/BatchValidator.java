@@ -18,18 +18,18 @@ import java.util.stream.Stream;
 public final class BatchValidator {
     private final Epoch epoch;
     private final ConsortiumDocument document;
-    private final EffectivePolicies policies;
+    private final EndorsementPolicyResolver policies;
     private final SignatureVerifier verifier;
 
     public BatchValidator(Epoch epoch, SignatureVerifier verifier) {
         this.epoch = epoch;
         this.document = epoch.document();
-        this.policies = new EffectivePolicies(epoch);
+        this.policies = new EndorsementPolicyResolver(epoch);
         this.verifier = verifier;
     }
 
     /** Returns the resolver that determines which organizations must approve a change. */
-    public EffectivePolicies policies() {
+    public EndorsementPolicyResolver policies() {
         return policies;
     }
 
@@ -49,7 +49,7 @@ public final class BatchValidator {
         placementViolations(batch, state)
                 .forEach(condition -> violations.add(new Violation(Optional.empty(), condition)));
         if (violations.isEmpty()) {
-            validateAndApply(batch, new LaneOverlay(state))
+            validateAndApply(batch, new MutableLaneState(state))
                     .forEach(verdict -> verdict.violation()
                             .ifPresent(violation -> violations.add(
                                     new Violation(Optional.of(verdict.change().id()), violation))));
@@ -61,7 +61,7 @@ public final class BatchValidator {
      * Validates the changes in order and applies the valid ones to {@code state}. An invalid change leaves the state
      * untouched, and also invalidates its group and the changes that depend on it.
      */
-    public List<ChangeVerdict> validateAndApply(Batch batch, LaneOverlay state) {
+    public List<ChangeVerdict> validateAndApply(Batch batch, MutableLaneState state) {
         List<ChangeVerdict> verdicts = new ArrayList<>(batch.changes().size());
         while (verdicts.size() < batch.changes().size()) {
             int first = verdicts.size();
@@ -83,9 +83,9 @@ public final class BatchValidator {
                 });
     }
 
-    private List<ChangeVerdict> validateGroup(Batch batch, int first, int count, LaneOverlay state) {
+    private List<ChangeVerdict> validateGroup(Batch batch, int first, int count, MutableLaneState state) {
         List<EndorsedChange> changes = batch.changes().subList(first, first + count);
-        LaneOverlay tentative = count == 1 ? state : new LaneOverlay(state);
+        MutableLaneState tentative = count == 1 ? state : new MutableLaneState(state);
         for (int index = 0; index < count; index++) {
             Optional<BatchCondition> violation = violation(batch, first + index, tentative);
             if (violation.isPresent()) {
@@ -256,7 +256,7 @@ public final class BatchValidator {
         OrganizationId organization = response.organization();
         boolean reader = document.reads(organization, header.section());
         boolean basisFits =
-                response.fold(approval -> approval.basis() == (reader ? Basis.CONTENT : Basis.HEADER), refusal -> true);
+                response.fold(approval -> approval.basis() == (reader ? ReviewScope.CONTENT : ReviewScope.HEADER), refusal -> true);
         return basisFits && epoch.mayRespond(header, organization) && hasValidSignature(response, header.consortium());
     }
 

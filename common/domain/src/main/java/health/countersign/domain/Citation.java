@@ -13,8 +13,8 @@ import java.util.Optional;
  * @param leaves the total number of leaves in the content's Merkle tree
  */
 public record Citation(ChangeId change, int leaves, List<Leaf> opened) {
-    /** The number of Merkle tree leaves for each entry (FHIR resource) in a change, one per {@link LeafField}. */
-    public static final int LEAVES_PER_ENTRY = LeafField.values().length;
+    /** The number of Merkle tree leaves for each entry (FHIR resource) in a change, one per {@link DisclosableField}. */
+    public static final int LEAVES_PER_ENTRY = DisclosableField.values().length;
 
     public Citation {
         opened = List.copyOf(opened);
@@ -31,7 +31,7 @@ public record Citation(ChangeId change, int leaves, List<Leaf> opened) {
      * @param random the 32-byte salt that was hashed with the value
      * @param path the sibling hashes up to the root, nearest first
      */
-    public record Leaf(int entry, LeafField field, Bytes random, Bytes value, List<Digest> path) {
+    public record Leaf(int entry, DisclosableField field, Bytes random, Bytes value, List<Digest> path) {
         public Leaf {
             path = List.copyOf(path);
             if (random.length() != 32 || entry < 0) {
@@ -57,7 +57,7 @@ public record Citation(ChangeId change, int leaves, List<Leaf> opened) {
                     tree,
                     fields -> new Leaf(
                             fields.index("entry", 10_000),
-                            fields.value("field", LeafField::of),
+                            fields.value("field", DisclosableField::of),
                             fields.value("random", Bytes::ofBase64),
                             fields.value("value", Bytes::ofBase64),
                             fields.values("path", Digest::new)));
@@ -82,7 +82,7 @@ public record Citation(ChangeId change, int leaves, List<Leaf> opened) {
     }
 
     /** Returns the value of an entry's field as a UTF-8 string, or empty if the field is not disclosed. */
-    public Optional<String> value(int entry, LeafField field) {
+    public Optional<String> value(int entry, DisclosableField field) {
         return opened.stream()
                 .filter(leaf -> leaf.entry() == entry && leaf.field() == field)
                 .findFirst()

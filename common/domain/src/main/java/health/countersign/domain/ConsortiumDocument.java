@@ -31,7 +31,7 @@ public record ConsortiumDocument(
         Optional<Digest> previous,
         int lanes,
         List<Organization> organizations,
-        Map<Section, SectionTerms> sections,
+        Map<Section, SectionAccessRules> sections,
         EndorsementPolicy sealPolicy,
         String ledger,
         Map<OrganizationId, List<OrganizationId>> partners) {
@@ -60,16 +60,16 @@ public record ConsortiumDocument(
      * Returns the writers, readers and endorsement policy of a section. Returns empty if the document does not define
      * the section, in which case nobody can write to it.
      */
-    public Optional<SectionTerms> terms(Section section) {
+    public Optional<SectionAccessRules> terms(Section section) {
         return Optional.ofNullable(sections.get(section));
     }
 
     public boolean writes(OrganizationId organization, Section section) {
-        return hasOneOf(organization, terms(section).map(SectionTerms::writers).orElse(Set.of()));
+        return hasOneOf(organization, terms(section).map(SectionAccessRules::writers).orElse(Set.of()));
     }
 
     public boolean reads(OrganizationId organization, Section section) {
-        return hasOneOf(organization, terms(section).map(SectionTerms::readers).orElse(Set.of()));
+        return hasOneOf(organization, terms(section).map(SectionAccessRules::readers).orElse(Set.of()));
     }
 
     /** Returns the given parties that can read the section, in ascending order. */
@@ -87,7 +87,7 @@ public record ConsortiumDocument(
      *     without a reader of the section
      */
     public ResolvedPolicy resolve(Section section, Parties parties, OrganizationId author) {
-        SectionTerms terms = terms(section).orElseThrow(() -> new UnsatisfiablePolicyException(section.wire()));
+        SectionAccessRules terms = terms(section).orElseThrow(() -> new UnsatisfiablePolicyException(section.wire()));
         return resolve(section, terms, roles(organizations, parties), author);
     }
 
@@ -155,7 +155,7 @@ public record ConsortiumDocument(
     }
 
     private static void requireSatisfiable(
-            List<Organization> organizations, Map<Section, SectionTerms> sections, EndorsementPolicy sealPolicy) {
+            List<Organization> organizations, Map<Section, SectionAccessRules> sections, EndorsementPolicy sealPolicy) {
         resolveSeal(organizations, sealPolicy);
         Map<OrganizationId, Set<Role>> roles = roles(organizations, Parties.ALL);
         sections.forEach((section, terms) -> roles.forEach((author, authorRoles) -> {
@@ -169,7 +169,7 @@ public record ConsortiumDocument(
      * Resolves the section's policy, and checks that it cannot be satisfied without an approver that reads the content.
      */
     private static ResolvedPolicy resolve(
-            Section section, SectionTerms terms, Map<OrganizationId, Set<Role>> roles, OrganizationId author) {
+            Section section, SectionAccessRules terms, Map<OrganizationId, Set<Role>> roles, OrganizationId author) {
         ResolvedPolicy policy = terms.policy().resolve(roles, Optional.of(author));
         Set<OrganizationId> nonReaders = new TreeSet<>(policy.organizations());
         nonReaders.removeIf(id -> roles.get(id).stream().anyMatch(terms.readers()::contains));
@@ -242,11 +242,11 @@ public record ConsortiumDocument(
                                 OrganizationId::new, member -> fields.values(member, OrganizationId::new)));
     }
 
-    private static Map<Section, SectionTerms> sections(Object tree) {
+    private static Map<Section, SectionAccessRules> sections(Object tree) {
         StrictObjectReader fields = StrictObjectReader.of(tree);
-        Map<Section, SectionTerms> sections = new EnumMap<>(Section.class);
+        Map<Section, SectionAccessRules> sections = new EnumMap<>(Section.class);
         for (Section section : Section.values()) {
-            fields.optionalObject(section.wire(), SectionTerms::of).ifPresent(terms -> sections.put(section, terms));
+            fields.optionalObject(section.wire(), SectionAccessRules::of).ifPresent(terms -> sections.put(section, terms));
         }
         fields.end();
         return sections;

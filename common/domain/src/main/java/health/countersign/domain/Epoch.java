@@ -291,6 +291,6 @@ public final class Epoch {
     }
 
     private Optional<EndorsementPolicy> policy(Section section) {
-        return document.terms(section).map(SectionTerms::policy);
+        return document.terms(section).map(SectionAccessRules::policy);
     }
 }

@@ -72,7 +72,7 @@ public sealed interface Event {
      *
      * @param transaction the canonical JSON of the ledger transaction, without fulfillments (signatures) and id
      */
-    record BatchDrafted(BatchPosition batch, String transaction) implements Event {}
+    record BatchDrafted(BatchDraftId batch, String transaction) implements Event {}
 
     /** An organization sealed a batch. */
     record BatchSealed(Seal seal) implements Event {}
@@ -86,7 +86,7 @@ public sealed interface Event {
      * @param id the transaction id, as 64 lower-case hex digits
      * @param transaction the canonical JSON of the ledger transaction, with its fulfillments
      */
-    record TransactionAssembled(BatchPosition batch, String id, String transaction) implements Event {}
+    record TransactionAssembled(BatchDraftId batch, String id, String transaction) implements Event {}
 
     /**
      * The ledger permanently rejected an assembled transaction. Nothing was committed, and a different transaction is
@@ -95,7 +95,7 @@ public sealed interface Event {
      * @param id the id of the rejected transaction, as 64 lower-case hex digits
      * @param error the ledger's error class, such as {@code InvalidSignature}
      */
-    record TransactionRefused(BatchPosition batch, String id, String error) implements Event {}
+    record TransactionRefused(BatchDraftId batch, String id, String error) implements Event {}
 
     /**
      * The ledger committed a transaction, which is now the latest in its lane. The event lists the transaction's valid
@@ -138,7 +138,7 @@ public sealed interface Event {
     record EpochAsked(Amendment amendment) implements Event {}
 
     /** A member has seen an epoch on the ledger. */
-    record EpochEntered(EpochWitness witness) implements Event {}
+    record EpochEntered(EpochStartAttestation witness) implements Event {}
 
     /** An organization confirmed that it has deleted its copy of the data covered by an erasure. */
     record ErasureConfirmed(ErasureReceipt receipt) implements Event {}

@@ -91,7 +91,7 @@ public final class EventSerializer {
                     BatchDrafted.class,
                     event -> JsonTrees.object("batch", event.batch().tree(), "transaction", event.transaction()),
                     fields ->
-                            new BatchDrafted(fields.object("batch", BatchPosition::of), fields.string("transaction"))),
+                            new BatchDrafted(fields.object("batch", BatchDraftId::of), fields.string("transaction"))),
             new EventType<>(
                     "batch-sealed",
                     BatchSealed.class,
@@ -100,7 +100,7 @@ public final class EventSerializer {
                             "organization", event.seal().organization().value(),
                             "signature", event.seal().signature().base64()),
                     fields -> new BatchSealed(new Seal(
-                            fields.object("batch", BatchPosition::of),
+                            fields.object("batch", BatchDraftId::of),
                             fields.value("organization", OrganizationId::new),
                             fields.value("signature", Signature::new)))),
             new EventType<>(
@@ -112,7 +112,7 @@ public final class EventSerializer {
                             "faults", JsonTrees.list(event.objection().violations(), Objection.Violation::tree),
                             "signature", event.objection().signature().base64()),
                     fields -> new BatchObjected(new Objection(
-                            fields.object("batch", BatchPosition::of),
+                            fields.object("batch", BatchDraftId::of),
                             fields.value("organization", OrganizationId::new),
                             fields.list("faults", Objection.Violation::of),
                             fields.value("signature", Signature::new)))),
@@ -122,7 +122,7 @@ public final class EventSerializer {
                     event -> JsonTrees.object(
                             "batch", event.batch().tree(), "id", event.id(), "transaction", event.transaction()),
                     fields -> new TransactionAssembled(
-                            fields.object("batch", BatchPosition::of),
+                            fields.object("batch", BatchDraftId::of),
                             fields.value("id", Digest::new).hex(),
                             fields.string("transaction"))),
             new EventType<>(
@@ -130,7 +130,7 @@ public final class EventSerializer {
                     TransactionRefused.class,
                     event -> JsonTrees.object("batch", event.batch().tree(), "id", event.id(), "fault", event.error()),
                     fields -> new TransactionRefused(
-                            fields.object("batch", BatchPosition::of),
+                            fields.object("batch", BatchDraftId::of),
                             fields.value("id", Digest::new).hex(),
                             fields.string("fault"))),
             new EventType<>(
@@ -204,7 +204,7 @@ public final class EventSerializer {
                     "epoch-entered",
                     EpochEntered.class,
                     event -> event.witness().fields(),
-                    fields -> new EpochEntered(EpochWitness.of(fields))),
+                    fields -> new EpochEntered(EpochStartAttestation.of(fields))),
             new EventType<>(
                     "erasure-confirmed",
                     ErasureConfirmed.class,

@@ -2,10 +2,10 @@ package health.countersign.domain;
 
 import java.util.Optional;
 
-/** Verifies a log whose rows form a {@link HashChain}, from the first row to the last. */
+/** Verifies a log whose rows form a {@link HashChainPosition}, from the first row to the last. */
 public final class HashChainVerifier {
     private final Optional<String> checkpoint;
-    private HashChain end = HashChain.EMPTY;
+    private HashChainPosition end = HashChainPosition.EMPTY;
     private boolean isIntact = true;
     private boolean isFound;
     private long redacted;
@@ -28,13 +28,13 @@ public final class HashChainVerifier {
      * @param hasCheckpoint whether a row has the checkpoint hash; also true if no checkpoint was given
      * @param redacted the number of rows up to {@code end} that an erasure redacted
      */
-    public record AuditVerdict(HashChain end, boolean isIntact, boolean hasCheckpoint, long redacted) {}
+    public record AuditVerdict(HashChainPosition end, boolean isIntact, boolean hasCheckpoint, long redacted) {}
 
     /**
      * Verifies the next row of the log against its hash. Returns false if the row was modified, and then for every
      * following row as well.
      */
-    public boolean accept(HashChain position, Object row) {
+    public boolean accept(HashChainPosition position, Object row) {
         return advance(position, end.next(row).equals(position));
     }
 
@@ -42,14 +42,14 @@ public final class HashChainVerifier {
      * Accepts the next row of the log without checking its hash, because the row was redacted after it was hashed. The
      * caller must have checked the redacted text. The following row's hash still covers this row's original hash.
      */
-    public boolean acceptRedacted(HashChain position) {
+    public boolean acceptRedacted(HashChainPosition position) {
         if (advance(position, position.length() == end.length() + 1)) {
             redacted++;
         }
         return isIntact;
     }
 
-    private boolean advance(HashChain position, boolean valid) {
+    private boolean advance(HashChainPosition position, boolean valid) {
         isIntact = isIntact && valid;
         if (isIntact) {
             end = position;

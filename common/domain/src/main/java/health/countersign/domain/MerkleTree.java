@@ -28,7 +28,7 @@ public final class MerkleTree {
 
     /** Returns the sibling hashes from a leaf up to the root, nearest first (RFC 6962 section 2.1.1). */
     public static List<Digest> path(int index, List<Digest> leaves) {
-        return new MerklePaths(leaves).path(index);
+        return new MerklePathCalculator(leaves).path(index);
     }
 
     /** Computes the root from one leaf and its path. Rejects a path of the wrong length. */

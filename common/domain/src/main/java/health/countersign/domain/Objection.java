@@ -8,7 +8,7 @@ import java.util.Optional;
  * violates.
  */
 public record Objection(
-        BatchPosition batch, OrganizationId organization, List<Violation> violations, Signature signature) {
+        BatchDraftId batch, OrganizationId organization, List<Violation> violations, Signature signature) {
     /** The maximum number of violations in an objection. */
     public static final int MAX_VIOLATIONS = 64;
 
@@ -34,7 +34,7 @@ public record Objection(
     }
 
     /** Returns the bytes that the organization signs with its approval key. */
-    public static byte[] signedBytes(BatchPosition batch, OrganizationId organization, List<Violation> violations) {
+    public static byte[] signedBytes(BatchDraftId batch, OrganizationId organization, List<Violation> violations) {
         return SigningDomain.OBJECTION.bytes(JsonTrees.object(
                 "v", 1L,
                 "batch", batch.tree(),

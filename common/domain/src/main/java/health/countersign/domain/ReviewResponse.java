@@ -55,7 +55,7 @@ public sealed interface ReviewResponse {
      * An approval of a change. Its remarks are defects that the review found, but that did not prevent the approval.
      */
     record Approval(
-            ChangeId change, OrganizationId organization, Basis basis, List<Finding> remarks, Signature signature)
+            ChangeId change, OrganizationId organization, ReviewScope basis, List<ReviewFinding> remarks, Signature signature)
             implements ReviewResponse {
         public Approval {
             remarks = requireWithinLimit(remarks);
@@ -65,15 +65,15 @@ public sealed interface ReviewResponse {
                 ConsortiumVersion consortium,
                 ChangeId change,
                 OrganizationId organization,
-                Basis basis,
-                List<Finding> remarks) {
+                ReviewScope basis,
+                List<ReviewFinding> remarks) {
             return SigningDomain.APPROVAL.bytes(JsonTrees.object(
                     "v", 1L,
                     "consortium", consortium.tree(),
                     "change", change.hex(),
                     "organization", organization.value(),
                     "basis", basis.wire(),
-                    "remarks", JsonTrees.list(remarks, Finding::tree)));
+                    "remarks", JsonTrees.list(remarks, ReviewFinding::tree)));
         }
 
         @Override
@@ -92,7 +92,7 @@ public sealed interface ReviewResponse {
                     "change", change.hex(),
                     "organization", organization.value(),
                     "basis", basis.wire(),
-                    "remarks", JsonTrees.list(remarks, Finding::tree),
+                    "remarks", JsonTrees.list(remarks, ReviewFinding::tree),
                     "signature", signature.base64());
         }
 
@@ -100,15 +100,15 @@ public sealed interface ReviewResponse {
             return new Approval(
                     fields.value("change", ChangeId::new),
                     fields.value("organization", OrganizationId::new),
-                    fields.value("basis", Basis::of),
-                    fields.list("remarks", Finding::of),
+                    fields.value("basis", ReviewScope::of),
+                    fields.list("remarks", ReviewFinding::of),
                     fields.value("signature", Signature::new));
         }
 
         /** Returns the tuple that is stored next to the change in a batch. */
         List<Object> tuple() {
             return List.of(
-                    organization.value(), basis.wire(), JsonTrees.list(remarks, Finding::tree), signature.base64());
+                    organization.value(), basis.wire(), JsonTrees.list(remarks, ReviewFinding::tree), signature.base64());
         }
 
         /** Strictly parses the tuple that is stored in a batch. */
@@ -117,14 +117,14 @@ public sealed interface ReviewResponse {
             return new Approval(
                     change,
                     new OrganizationId((String) tuple.get(0)),
-                    Basis.of((String) tuple.get(1)),
+                    ReviewScope.of((String) tuple.get(1)),
                     findings(tuple.get(2)),
                     new Signature((String) tuple.get(3)));
         }
     }
 
     /** A refusal of a change, with at least one reason. */
-    record Refusal(ChangeId change, OrganizationId organization, List<Finding> reasons, Signature signature)
+    record Refusal(ChangeId change, OrganizationId organization, List<ReviewFinding> reasons, Signature signature)
             implements ReviewResponse {
         public Refusal {
             reasons = requireWithinLimit(reasons);
@@ -134,13 +134,13 @@ public sealed interface ReviewResponse {
         }
 
         public static byte[] signedBytes(
-                ConsortiumVersion consortium, ChangeId change, OrganizationId organization, List<Finding> reasons) {
+                ConsortiumVersion consortium, ChangeId change, OrganizationId organization, List<ReviewFinding> reasons) {
             return SigningDomain.REFUSAL.bytes(JsonTrees.object(
                     "v", 1L,
                     "consortium", consortium.tree(),
                     "change", change.hex(),
                     "organization", organization.value(),
-                    "reasons", JsonTrees.list(reasons, Finding::tree)));
+                    "reasons", JsonTrees.list(reasons, ReviewFinding::tree)));
         }
 
         @Override
@@ -158,7 +158,7 @@ public sealed interface ReviewResponse {
             return JsonTrees.object(
                     "change", change.hex(),
                     "organization", organization.value(),
-                    "reasons", JsonTrees.list(reasons, Finding::tree),
+                    "reasons", JsonTrees.list(reasons, ReviewFinding::tree),
                     "signature", signature.base64());
         }
 
@@ -166,13 +166,13 @@ public sealed interface ReviewResponse {
             return new Refusal(
                     fields.value("change", ChangeId::new),
                     fields.value("organization", OrganizationId::new),
-                    fields.list("reasons", Finding::of),
+                    fields.list("reasons", ReviewFinding::of),
                     fields.value("signature", Signature::new));
         }
 
         /** Returns the tuple that is stored next to the change in a batch. */
         List<Object> tuple() {
-            return List.of(organization.value(), JsonTrees.list(reasons, Finding::tree), signature.base64());
+            return List.of(organization.value(), JsonTrees.list(reasons, ReviewFinding::tree), signature.base64());
         }
 
         static Refusal of(ChangeId change, Object tree) {
@@ -188,7 +188,7 @@ public sealed interface ReviewResponse {
          */
         List<Object> lateTuple() {
             return List.of(
-                    change.hex(), organization.value(), JsonTrees.list(reasons, Finding::tree), signature.base64());
+                    change.hex(), organization.value(), JsonTrees.list(reasons, ReviewFinding::tree), signature.base64());
         }
 
         static Refusal ofLate(Object tree) {
@@ -197,11 +197,11 @@ public sealed interface ReviewResponse {
         }
     }
 
-    private static List<Finding> findings(Object tree) {
-        return ((List<?>) tree).stream().map(Finding::of).toList();
+    private static List<ReviewFinding> findings(Object tree) {
+        return ((List<?>) tree).stream().map(ReviewFinding::of).toList();
     }
 
-    private static List<Finding> requireWithinLimit(List<Finding> findings) {
+    private static List<ReviewFinding> requireWithinLimit(List<ReviewFinding> findings) {
         if (findings.size() > MAX_FINDINGS) {
             throw new IllegalArgumentException(
                     "an approval or refusal must have at most " + MAX_FINDINGS + " remarks or reasons");

@@ -22,7 +22,7 @@ class BatchValidatorTest {
     private final ConsortiumFixture fixture = new ConsortiumFixture();
     private final CardId card = CardId.random();
     private final int lane = card.lane(4);
-    private final LaneOverlay state = LaneOverlay.genesis(lane, GENESIS);
+    private final MutableLaneState state = MutableLaneState.genesis(lane, GENESIS);
     private final BatchValidator validator =
             new BatchValidator(Epoch.first(fixture.document), ConsortiumFixture::verifies);
     private final EndorsedChange opening = endorsed(header(
@@ -82,7 +82,7 @@ class BatchValidatorTest {
         List<Approval> twice = new ArrayList<>(opening.approvals());
         twice.add(twice.get(0));
         List<Approval> own = new ArrayList<>(opening.approvals());
-        own.add(approval(opening.proposal(), ConsortiumFixture.HOSPITAL_A, Basis.CONTENT));
+        own.add(approval(opening.proposal(), ConsortiumFixture.HOSPITAL_A, ReviewScope.CONTENT));
 
         assertThat(conditions(batch(new EndorsedChange(opening.proposal(), twice, List.of()))))
                 .containsExactly(BatchCondition.ANSWERS);
@@ -93,7 +93,7 @@ class BatchValidatorTest {
     @Test
     void rejectsHeaderOnlyApprovalFromReader() {
         EndorsedChange unread =
-                with(opening, approval -> approval(opening.proposal(), approval.organization(), Basis.HEADER));
+                with(opening, approval -> approval(opening.proposal(), approval.organization(), ReviewScope.HEADER));
 
         assertThat(conditions(batch(unread))).containsExactly(BatchCondition.ANSWERS);
     }
@@ -129,7 +129,7 @@ class BatchValidatorTest {
         EndorsedChange follower = endorsed(entry(ConsortiumFixture.CLINIC, Optional.of(stale.id())));
 
         List<ChangeVerdict> verdicts =
-                validator.validateAndApply(batch(opening, start, first, stale, follower), new LaneOverlay(state));
+                validator.validateAndApply(batch(opening, start, first, stale, follower), new MutableLaneState(state));
 
         assertThat(verdicts.stream().map(ChangeVerdict::violation))
                 .containsExactly(
@@ -235,7 +235,7 @@ class BatchValidatorTest {
         while (elsewhere.lane(4) == lane) {
             elsewhere = CardId.random();
         }
-        LaneOverlay other = LaneOverlay.genesis(elsewhere.lane(4), GENESIS);
+        MutableLaneState other = MutableLaneState.genesis(elsewhere.lane(4), GENESIS);
         Batch misplaced =
                 new Batch(fixture.document.version(), other.lane(), 1, GENESIS, 1, List.of(opening), List.of());
 
@@ -245,7 +245,7 @@ class BatchValidatorTest {
 
     @Test
     void acceptsRefusalThatDoesNotBreakQuorum() {
-        List<Finding> reasons = List.of(Finding.of("a-reason"));
+        List<ReviewFinding> reasons = List.of(ReviewFinding.of("a-reason"));
         byte[] bytes =
                 Refusal.signedBytes(fixture.document.version(), opening.id(), ConsortiumFixture.INSURER, reasons);
         Refusal refusal = new Refusal(
@@ -294,12 +294,12 @@ class BatchValidatorTest {
                 .map(Organization::id)
                 .filter(id -> !id.equals(header.author()) && header.parties().include(id))
                 .map(id -> approval(
-                        proposal, id, fixture.document.reads(id, header.section()) ? Basis.CONTENT : Basis.HEADER))
+                        proposal, id, fixture.document.reads(id, header.section()) ? ReviewScope.CONTENT : ReviewScope.HEADER))
                 .toList();
         return new EndorsedChange(proposal, approvals, List.of());
     }
 
-    private Approval approval(Proposal proposal, OrganizationId id, Basis basis) {
+    private Approval approval(Proposal proposal, OrganizationId id, ReviewScope basis) {
         byte[] bytes = Approval.signedBytes(fixture.document.version(), proposal.id(), id, basis, List.of());
         return new Approval(proposal.id(), id, basis, List.of(), fixture.sign(id, bytes));
     }

@@ -28,49 +28,49 @@ class ByteVectorsTest {
 
     @Test
     void headerAndChangeIdMatchVectors() {
-        assertThat(CanonicalJson.text(VectorFixtures.header().tree())).isEqualTo(vectors.get("header"));
-        assertThat(ChangeId.of(VectorFixtures.header()).hex()).isEqualTo(vectors.get("change-id"));
+        assertThat(CanonicalJson.text(TestVectorFixtures.header().tree())).isEqualTo(vectors.get("header"));
+        assertThat(ChangeId.of(TestVectorFixtures.header()).hex()).isEqualTo(vectors.get("change-id"));
     }
 
     @Test
     void signedStatementsMatchVectors() {
-        ChangeId change = ChangeId.of(VectorFixtures.header());
-        assertThat(sha256(Proposal.signedBytes(VectorFixtures.header()))).isEqualTo(vectors.get("proposal-sha256"));
+        ChangeId change = ChangeId.of(TestVectorFixtures.header());
+        assertThat(sha256(Proposal.signedBytes(TestVectorFixtures.header()))).isEqualTo(vectors.get("proposal-sha256"));
         assertThat(sha256(ReviewResponse.Approval.signedBytes(
-                        VectorFixtures.CONSORTIUM,
+                        TestVectorFixtures.CONSORTIUM,
                         change,
-                        VectorFixtures.CLINIC,
-                        Basis.CONTENT,
-                        VectorFixtures.REMARKS)))
+                        TestVectorFixtures.CLINIC,
+                        ReviewScope.CONTENT,
+                        TestVectorFixtures.REMARKS)))
                 .isEqualTo(vectors.get("approval-sha256"));
         assertThat(sha256(ReviewResponse.Refusal.signedBytes(
-                        VectorFixtures.CONSORTIUM, change, VectorFixtures.INSURER, VectorFixtures.REASONS)))
+                        TestVectorFixtures.CONSORTIUM, change, TestVectorFixtures.INSURER, TestVectorFixtures.REASONS)))
                 .isEqualTo(vectors.get("refusal-sha256"));
     }
 
     @Test
     void objectionMatchesVector() {
-        BatchPosition position = new BatchPosition(2, 7, 1, new Digest(VectorFixtures.hex("55", 32)));
+        BatchDraftId position = new BatchDraftId(2, 7, 1, new Digest(TestVectorFixtures.hex("55", 32)));
         List<Objection.Violation> violations = List.of(
-                new Objection.Violation(Optional.of(ChangeId.of(VectorFixtures.header())), BatchCondition.QUORUM),
+                new Objection.Violation(Optional.of(ChangeId.of(TestVectorFixtures.header())), BatchCondition.QUORUM),
                 new Objection.Violation(Optional.empty(), BatchCondition.PARENT));
 
-        assertThat(sha256(Objection.signedBytes(position, VectorFixtures.INSURER, violations)))
+        assertThat(sha256(Objection.signedBytes(position, TestVectorFixtures.INSURER, violations)))
                 .isEqualTo(vectors.get("objection-sha256"));
     }
 
     @Test
     void wrapMatchesVectorAndRoundTrips() {
         Wrap wrap = new Wrap(
-                VectorFixtures.CONSORTIUM,
-                VectorFixtures.CARD,
+                TestVectorFixtures.CONSORTIUM,
+                TestVectorFixtures.CARD,
                 Section.MEDICAL,
                 Wrap.Purpose.INDEX,
-                new KeyId(VectorFixtures.hex("77", 32)),
-                VectorFixtures.CLINIC,
-                Bytes.of(VectorFixtures.filled(5, 80)),
+                new KeyId(TestVectorFixtures.hex("77", 32)),
+                TestVectorFixtures.CLINIC,
+                Bytes.of(TestVectorFixtures.filled(5, 80)),
                 new OrganizationId("hospital-a"),
-                Signature.of(VectorFixtures.filled(6, 64)));
+                Signature.of(TestVectorFixtures.filled(6, 64)));
 
         assertThat(sha256(wrap.signedBytes())).isEqualTo(vectors.get("wrap-sha256"));
         assertThat(Wrap.of(wrap.tree())).isEqualTo(wrap);
@@ -78,19 +78,19 @@ class ByteVectorsTest {
 
     @Test
     void batchMatchesVectorAndRoundTrips() {
-        assertThat(CanonicalJson.text(VectorFixtures.batch().tree())).isEqualTo(vectors.get("batch"));
-        assertThat(Batch.of(VectorFixtures.batch().tree())).isEqualTo(VectorFixtures.batch());
+        assertThat(CanonicalJson.text(TestVectorFixtures.batch().tree())).isEqualTo(vectors.get("batch"));
+        assertThat(Batch.of(TestVectorFixtures.batch().tree())).isEqualTo(TestVectorFixtures.batch());
     }
 
     @Test
     void structuralKeysAndLanesMatchVectors() {
-        assertThat(TouchKey.structural(VectorFixtures.CARD, TouchKey.CARD).hex())
+        assertThat(TouchKey.structural(TestVectorFixtures.CARD, TouchKey.CARD).hex())
                 .isEqualTo(vectors.get("touch-card"));
-        assertThat(TouchKey.structural(VectorFixtures.CARD, TouchKey.keys(Section.MEDICAL))
+        assertThat(TouchKey.structural(TestVectorFixtures.CARD, TouchKey.keys(Section.MEDICAL))
                         .hex())
                 .isEqualTo(vectors.get("touch-keys-medical"));
-        assertThat(VectorFixtures.CARD.lane(4)).hasToString(vectors.get("lane-of-4"));
-        assertThat(VectorFixtures.CARD.lane(7)).hasToString(vectors.get("lane-of-7"));
+        assertThat(TestVectorFixtures.CARD.lane(4)).hasToString(vectors.get("lane-of-4"));
+        assertThat(TestVectorFixtures.CARD.lane(7)).hasToString(vectors.get("lane-of-7"));
     }
 
     private static String sha256(byte[] bytes) {

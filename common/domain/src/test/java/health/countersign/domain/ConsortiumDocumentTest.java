@@ -23,7 +23,7 @@ class ConsortiumDocumentTest {
 
     @Test
     void rejectsPolicySatisfiableByNonReaders() {
-        SectionTerms unread = ConsortiumFixture.terms(
+        SectionAccessRules unread = ConsortiumFixture.terms(
                 Set.of(ConsortiumFixture.MEDICAL),
                 Set.of(ConsortiumFixture.MEDICAL),
                 "any(role:medical, role:billing, role:insurance)");
@@ -35,7 +35,7 @@ class ConsortiumDocumentTest {
 
     @Test
     void rejectsPolicyForCardWhoseNonReadersCouldSatisfyIt() {
-        SectionTerms all = ConsortiumFixture.terms(
+        SectionAccessRules all = ConsortiumFixture.terms(
                 Set.of(ConsortiumFixture.MEDICAL),
                 Set.of(ConsortiumFixture.MEDICAL),
                 "all(role:medical, role:insurance)");
@@ -105,7 +105,7 @@ class ConsortiumDocumentTest {
                 .hasMessageContaining("/lanes");
     }
 
-    private ConsortiumDocument with(List<Organization> organizations, Map<Section, SectionTerms> sections) {
+    private ConsortiumDocument with(List<Organization> organizations, Map<Section, SectionAccessRules> sections) {
         return new ConsortiumDocument(
                 consortium.document.version(),
                 consortium.document.previous(),

@@ -60,7 +60,7 @@ final class ConsortiumFixture {
     }
 
     /** Returns a document with the same members and the given sections. */
-    ConsortiumDocument with(Map<Section, SectionTerms> sections) {
+    ConsortiumDocument with(Map<Section, SectionAccessRules> sections) {
         return new ConsortiumDocument(
                 document.version(),
                 document.previous(),
@@ -72,8 +72,8 @@ final class ConsortiumFixture {
                 Map.of());
     }
 
-    static SectionTerms terms(Set<Role> writers, Set<Role> readers, String policy) {
-        return new SectionTerms(writers, readers, PolicyParser.parse(policy));
+    static SectionAccessRules terms(Set<Role> writers, Set<Role> readers, String policy) {
+        return new SectionAccessRules(writers, readers, PolicyParser.parse(policy));
     }
 
     static String clinicalPolicy() {

@@ -107,11 +107,11 @@ class DecisionTest {
 
     private static ReviewResponse approval(String organization) {
         return new Approval(
-                CHANGE, new OrganizationId(organization), Basis.CONTENT, List.of(), Signature.of(new byte[64]));
+                CHANGE, new OrganizationId(organization), ReviewScope.CONTENT, List.of(), Signature.of(new byte[64]));
     }
 
     private static ReviewResponse refusal(String organization) {
         return new Refusal(
-                CHANGE, new OrganizationId(organization), List.of(Finding.of("a-reason")), Signature.of(new byte[64]));
+                CHANGE, new OrganizationId(organization), List.of(ReviewFinding.of("a-reason")), Signature.of(new byte[64]));
     }
 }

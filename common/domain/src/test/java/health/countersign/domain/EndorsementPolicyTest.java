@@ -146,7 +146,7 @@ class EndorsementPolicyTest {
     private static ResolvedPolicy resolved(Random random) {
         EndorsementPolicy policy = policy(random, 1);
         Optional<OrganizationId> author = Optional.of(SIX.get(random.nextInt(6)));
-        return EffectivePoliciesTest.satisfiable(() -> policy.resolve(ROLES, author))
+        return EndorsementPolicyResolverTest.satisfiable(() -> policy.resolve(ROLES, author))
                 .orElseGet(() -> resolved(random));
     }
 

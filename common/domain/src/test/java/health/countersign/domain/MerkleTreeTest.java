@@ -14,7 +14,7 @@ class MerkleTreeTest {
         for (int size = 1; size <= 40; size++) {
             List<Digest> leaves = leaves(size);
             Digest root = MerkleTree.root(leaves);
-            MerklePaths paths = new MerklePaths(leaves);
+            MerklePathCalculator paths = new MerklePathCalculator(leaves);
             assertThat(paths.root()).isEqualTo(root);
             for (int index = 0; index < size; index++) {
                 List<Digest> path = MerkleTree.path(index, leaves);

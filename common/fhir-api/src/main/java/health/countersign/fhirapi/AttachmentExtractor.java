@@ -7,13 +7,13 @@ import health.countersign.fhirapi.BinaryLookup.Binary;
 import health.countersign.fhirapi.plan.BundleRequest;
 import health.countersign.fhirapi.plan.BundleRequest.Entry;
 import health.countersign.fhirapi.plan.BundleRequest.Sender;
-import health.countersign.fhirapi.plan.ResponseEntries;
-import health.countersign.fhirapi.response.Issue;
-import health.countersign.member.attachment.AttachmentFiles;
+import health.countersign.fhirapi.plan.BundleResponseEntryBuilder;
+import health.countersign.fhirapi.response.OperationOutcomeIssue;
+import health.countersign.member.attachment.AttachmentFileService;
 import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.platform.SequentialFutures;
 import health.countersign.platform.auth.Caller;
-import health.countersign.platform.auth.FhirAccess;
+import health.countersign.platform.auth.FhirAccessLevel;
 import health.countersign.platform.auth.Permission;
 import health.countersign.platform.http.Problem;
 import health.countersign.platform.http.ProblemException;
@@ -21,7 +21,7 @@ import health.countersign.platform.http.Problems;
 import health.countersign.platform.log.EventLog;
 import health.countersign.rules.resource.FhirJson;
 import health.countersign.store.content.Attachment;
-import health.countersign.store.engine.Session;
+import health.countersign.store.engine.SqlSession;
 import io.vertx.core.Future;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -39,7 +39,7 @@ import java.util.stream.Stream;
  * Moves the attachments of a FHIR write request into the file store, before the request is processed further. The
  * resources get file references instead.
  */
-record AttachmentExtractor(StoreExecutor store, AttachmentFiles files, BinaryUploadService uploads) {
+record AttachmentExtractor(StoreExecutor store, AttachmentFileService files, BinaryUploadService uploads) {
     private static final Pattern FILE = Pattern.compile("[0-9a-f]{64}");
 
     /**
@@ -106,8 +106,8 @@ record AttachmentExtractor(StoreExecutor store, AttachmentFiles files, BinaryUpl
                     }
                     return bundle.isTransaction()
                             ? Future.failedFuture(
-                                    Issue.inBundle(problem, List.of(index)).exception())
-                            : Future.succeededFuture(ResponseEntries.refused(problem));
+                                    OperationOutcomeIssue.inBundle(problem, List.of(index)).exception())
+                            : Future.succeededFuture(BundleResponseEntryBuilder.refused(problem));
                 });
     }
 
@@ -123,7 +123,7 @@ record AttachmentExtractor(StoreExecutor store, AttachmentFiles files, BinaryUpl
                         || (!bundled.isEmpty() && !text.isEmpty()))
                 && Stream.of(Permission.CREATE, Permission.UPDATE)
                         .anyMatch(permission ->
-                                bundle.sender().caller().access(permission, entry.type()) != FhirAccess.NONE);
+                                bundle.sender().caller().access(permission, entry.type()) != FhirAccessLevel.NONE);
     }
 
     /** Extracts the files of one entry. Invalid JSON is left unchanged, and is rejected later as usual. */
@@ -147,7 +147,7 @@ record AttachmentExtractor(StoreExecutor store, AttachmentFiles files, BinaryUpl
      * Adds file references to a resource's links to Binaries. An unknown Binary is an error, except in lenient mode,
      * because imported records refer to Binaries on other servers.
      */
-    private static byte[] link(Session session, Sender sender, byte[] resource, Map<String, Binary> bundled) {
+    private static byte[] link(SqlSession session, Sender sender, byte[] resource, Map<String, Binary> bundled) {
         Function<Digest, Optional<Binary>> lookup = file -> {
             Optional<Binary> found = new BinaryLookup(session, sender.caller()).find(file);
             if (found.isEmpty() && !sender.lenient()) {
@@ -155,7 +155,7 @@ record AttachmentExtractor(StoreExecutor store, AttachmentFiles files, BinaryUpl
             }
             return found;
         };
-        return new BinaryLinks(sender.baseUrl(), bundled, lookup)
+        return new BinaryLinkResolver(sender.baseUrl(), bundled, lookup)
                 .edits(FhirJson.read(resource))
                 .apply(resource);
     }

@@ -1,7 +1,7 @@
 package health.countersign.fhirapi;
 
 import health.countersign.fhir.ValidationIssue;
-import health.countersign.fhirapi.response.Issue;
+import health.countersign.fhirapi.response.OperationOutcomeIssue;
 import health.countersign.hapi.BaseProfileValidator;
 import health.countersign.platform.http.Problem;
 import health.countersign.platform.http.Problems;
@@ -48,8 +48,8 @@ final class BaseProfileValidation {
     }
 
     private static Optional<Problem> problem(List<ValidationIssue> issues) {
-        List<Issue> errors =
-                issues.stream().filter(ValidationIssue::isError).map(Issue::of).toList();
-        return errors.isEmpty() ? Optional.empty() : Optional.of(Issue.invalid(errors));
+        List<OperationOutcomeIssue> errors =
+                issues.stream().filter(ValidationIssue::isError).map(OperationOutcomeIssue::of).toList();
+        return errors.isEmpty() ? Optional.empty() : Optional.of(OperationOutcomeIssue.invalid(errors));
     }
 }

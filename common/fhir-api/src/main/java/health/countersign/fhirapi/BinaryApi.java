@@ -2,16 +2,16 @@ package health.countersign.fhirapi;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import health.countersign.fhirapi.BinaryLookup.Binary;
-import health.countersign.fhirapi.response.FhirResponse;
-import health.countersign.member.attachment.AttachmentFiles;
+import health.countersign.fhirapi.response.FhirResponseBuilder;
+import health.countersign.member.attachment.AttachmentFileService;
 import health.countersign.member.audit.AccessAuditor;
 import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.platform.auth.Caller;
-import health.countersign.platform.http.Gzip;
-import health.countersign.platform.http.HttpApi;
+import health.countersign.platform.http.GzipCodec;
+import health.countersign.platform.http.HttpServerFactory;
 import health.countersign.platform.http.ProblemException;
 import health.countersign.platform.http.Problems;
-import health.countersign.platform.http.PurposeOfUse;
+import health.countersign.platform.http.PurposeOfUseParser;
 import health.countersign.rules.resource.FhirJson;
 import health.countersign.store.content.Attachment;
 import io.vertx.core.Future;
@@ -34,7 +34,7 @@ import java.util.function.Supplier;
 record BinaryApi(
         StoreExecutor store,
         FhirRequestParser requests,
-        AttachmentFiles files,
+        AttachmentFileService files,
         BinaryUploadService uploads,
         AccessAuditor auditor) {
     private static final String PATH = "/fhir/" + BinaryLookup.TYPE;
@@ -65,7 +65,7 @@ record BinaryApi(
         Caller caller = requests.callerOfAnyFormat(context);
         uploads.require(caller);
         (isStream(context.request()) ? uploadStream(context, caller) : uploadJson(context, caller))
-                .map(binary -> FhirResponse.of(201, BinaryUploadService.resource(binary))
+                .map(binary -> FhirResponseBuilder.of(201, BinaryUploadService.resource(binary))
                         .with("location", requests.baseUrl(context) + "/" + binary.path())
                         .with("etag", BinaryResponseWriter.etag(binary)))
                 .compose(response -> response.send(context))
@@ -79,16 +79,16 @@ record BinaryApi(
         HttpServerRequest request = context.request();
         String length = request.getHeader("content-length");
         if (length != null && Long.parseLong(length) > Attachment.MAX_BYTES) {
-            throw AttachmentFiles.tooLarge();
+            throw AttachmentFileService.tooLarge();
         }
-        if (Gzip.isEncoded(request)) {
+        if (GzipCodec.isEncoded(request)) {
             throw new ProblemException(
                     415,
                     "compressed",
                     "Compressed",
                     "Compressed Binary uploads are not supported." + " Send the file uncompressed, without Content-Encoding.");
         }
-        HttpApi.disableTimeout(context);
+        HttpServerFactory.disableTimeout(context);
         if ("100-continue".equalsIgnoreCase(request.getHeader("expect"))) {
             context.response().writeContinue();
         }
@@ -113,7 +113,7 @@ record BinaryApi(
     private void read(RoutingContext context) {
         Caller caller = requests.callerOfAnyFormat(context);
         String id = context.pathParam("id");
-        Optional<String> purpose = PurposeOfUse.of(context.request());
+        Optional<String> purpose = PurposeOfUseParser.of(context.request());
         store.read(session -> AttachmentExtractor.file(id).flatMap(new BinaryLookup(session, caller)::find))
                 .compose(found -> auditor.record(
                                 caller,
@@ -126,7 +126,7 @@ record BinaryApi(
                         .compose(stored -> stored
                                 ? send(context, binary)
                                 : Future.failedFuture(
-                                        AttachmentFiles.notYetAvailable().exception())))
+                                        AttachmentFileService.notYetAvailable().exception())))
                 .onFailure(context::fail);
     }
 
@@ -146,7 +146,7 @@ record BinaryApi(
         return new BinaryResponseWriter(files)
                 .send(
                         context,
-                        FhirResponse.of(200, withData.getBytes(StandardCharsets.UTF_8))
+                        FhirResponseBuilder.of(200, withData.getBytes(StandardCharsets.UTF_8))
                                 .with("etag", BinaryResponseWriter.etag(binary)));
     }
 }

@@ -3,13 +3,13 @@ package health.countersign.fhirapi;
 import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.domain.CardId;
 import health.countersign.domain.Digest;
-import health.countersign.fhirapi.search.ReadAccess;
+import health.countersign.fhirapi.search.ResourceAccessPolicy;
 import health.countersign.platform.auth.Caller;
-import health.countersign.platform.auth.FhirAccess;
+import health.countersign.platform.auth.FhirAccessLevel;
 import health.countersign.platform.auth.Permission;
 import health.countersign.rules.resource.FhirJson;
 import health.countersign.store.content.Attachment;
-import health.countersign.store.engine.Session;
+import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.AttachmentTable;
 import health.countersign.store.entry.EntryTable;
 import health.countersign.store.entry.OrphanFileTable;
@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 /**
  * Finds the files that a caller may read as a Binary: the files of entries, and uploads that no entry references yet.
  */
-record BinaryLookup(Session session, Caller caller) {
+record BinaryLookup(SqlSession session, Caller caller) {
     static final String TYPE = "Binary";
     static final String OCTET_STREAM = "application/octet-stream";
 
@@ -45,7 +45,7 @@ record BinaryLookup(Session session, Caller caller) {
     }
 
     Optional<Binary> find(Digest file) {
-        ReadAccess access = ReadAccess.of(new ResourceRepository(session), caller, Permission.READ);
+        ResourceAccessPolicy access = ResourceAccessPolicy.of(new ResourceRepository(session), caller, Permission.READ);
         for (AttachmentTable.Row row : new AttachmentTable(session).committed(file)) {
             EntryTable.EntryVersion entry =
                     new EntryTable(session).of(row.change()).get(row.position());
@@ -57,7 +57,7 @@ record BinaryLookup(Session session, Caller caller) {
         return new OrphanFileTable(session)
                 .findUpload(file)
                 .filter(upload -> upload.sender().equals(caller.subject())
-                        || caller.access(Permission.READ, TYPE) == FhirAccess.ALL)
+                        || caller.access(Permission.READ, TYPE) == FhirAccessLevel.ALL)
                 .map(upload -> new Binary(upload.attachment(), upload.contentType(), List.of()));
     }
 

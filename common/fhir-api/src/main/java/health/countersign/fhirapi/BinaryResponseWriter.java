@@ -1,10 +1,10 @@
 package health.countersign.fhirapi;
 
 import health.countersign.fhirapi.BinaryLookup.Binary;
-import health.countersign.fhirapi.response.FhirResponse;
+import health.countersign.fhirapi.response.FhirResponseBuilder;
 import health.countersign.member.api.InlineAttachmentWriter;
 import health.countersign.member.api.StreamedResponse;
-import health.countersign.member.attachment.AttachmentFiles;
+import health.countersign.member.attachment.AttachmentFileService;
 import health.countersign.platform.SequentialFutures;
 import health.countersign.platform.http.ApiResponse;
 import health.countersign.store.content.Attachment;
@@ -20,7 +20,7 @@ import java.util.Map;
  * Streams HTTP responses that include attachment files, chunk by chunk. If a file turns out to be damaged, the
  * connection is closed.
  */
-record BinaryResponseWriter(AttachmentFiles files) {
+record BinaryResponseWriter(AttachmentFileService files) {
     /**
      * Sends a JSON response, with its file references converted back to the attachments that the client originally
      * sent.
@@ -29,7 +29,7 @@ record BinaryResponseWriter(AttachmentFiles files) {
         byte[] json = response.body().getBytes();
         List<AttachmentField> all = Attachment.findAll(json);
         if (all.isEmpty()) {
-            return FhirResponse.send(context, response);
+            return FhirResponseBuilder.send(context, response);
         }
         InlineAttachmentWriter writer = new InlineAttachmentWriter(files, /* keepsReferences= */ false);
         List<AttachmentField> toReplace = new ArrayList<>();

@@ -5,11 +5,11 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.ProtocolFeature;
 import health.countersign.fhirapi.BinaryLookup.Binary;
-import health.countersign.member.attachment.AttachmentFiles;
+import health.countersign.member.attachment.AttachmentFileService;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.platform.auth.Caller;
-import health.countersign.platform.auth.FhirAccess;
+import health.countersign.platform.auth.FhirAccessLevel;
 import health.countersign.platform.auth.Permission;
 import health.countersign.platform.http.Problem;
 import health.countersign.platform.http.Problems;
@@ -25,7 +25,7 @@ import java.util.Optional;
  * Stores the Binaries that clients upload. A Binary belongs to no card until an entry references it in an attachment's
  * {@code url}.
  */
-record BinaryUploadService(LocalMember self, StoreExecutor store, AttachmentFiles files) {
+record BinaryUploadService(LocalMember self, StoreExecutor store, AttachmentFileService files) {
 
     /** Returns the reason why this service accepts no files, or empty if it accepts them. */
     Optional<Problem> unavailableReason() {
@@ -49,7 +49,7 @@ record BinaryUploadService(LocalMember self, StoreExecutor store, AttachmentFile
 
     /** Rejects a caller that may not upload Binaries, and every caller while uploads are unavailable. */
     void require(Caller caller) {
-        if (caller.access(Permission.CREATE, BinaryLookup.TYPE) == FhirAccess.NONE) {
+        if (caller.access(Permission.CREATE, BinaryLookup.TYPE) == FhirAccessLevel.NONE) {
             throw Problems.forbidden("The token has no scope to write this resource type.");
         }
         unavailableReason().ifPresent(problem -> {

@@ -2,17 +2,17 @@ package health.countersign.fhirapi;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.fhir.ResourceSubsetter;
-import health.countersign.fhirapi.response.FhirResponse;
+import health.countersign.fhirapi.response.FhirResponseBuilder;
 import health.countersign.fhirapi.search.PageRequest;
-import health.countersign.fhirapi.write.ChangeOutcomes;
+import health.countersign.fhirapi.write.ChangeOutcomeLookup;
 import health.countersign.fhirapi.write.FhirWriter;
-import health.countersign.member.api.ApiContext;
+import health.countersign.member.api.SharedApiDependencies;
 import health.countersign.member.audit.AccessAuditor;
 import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.platform.auth.SmartConfiguration;
 import health.countersign.platform.http.ApiResponse;
 import health.countersign.platform.http.CorsHandler;
-import health.countersign.platform.http.HttpApi;
+import health.countersign.platform.http.HttpServerFactory;
 import health.countersign.platform.http.ProblemException;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -26,11 +26,11 @@ import java.util.Optional;
 /** The FHIR R4 endpoints under {@code /fhir}. */
 public final class FhirApi {
     private final BaseProfileValidation validation = new BaseProfileValidation();
-    private final ApiContext member;
+    private final SharedApiDependencies member;
     private final FhirSettings settings;
     private final FhirRequestParser requests;
 
-    public FhirApi(ApiContext member, FhirSettings settings) {
+    public FhirApi(SharedApiDependencies member, FhirSettings settings) {
         this.member = member;
         this.settings = settings;
         this.requests = new FhirRequestParser(
@@ -38,13 +38,13 @@ public final class FhirApi {
     }
 
     /** Returns how a request's body is read. Resources may contain base64 attachments, and a Binary may be streamed. */
-    public static HttpApi.Body body(HttpServerRequest request) {
+    public static HttpServerFactory.Body body(HttpServerRequest request) {
         if (BinaryApi.isStream(request)) {
-            return HttpApi.Body.STREAM;
+            return HttpServerFactory.Body.STREAM;
         }
         boolean hasAttachments =
                 request.path().startsWith("/fhir") || request.path().endsWith("/changes");
-        return hasAttachments ? HttpApi.Body.BASE64 : HttpApi.Body.USUAL;
+        return hasAttachments ? HttpServerFactory.Body.BASE64 : HttpServerFactory.Body.USUAL;
     }
 
     /** Loads HAPI's FHIR validator, if the settings enable it. */
@@ -74,10 +74,10 @@ public final class FhirApi {
                 member.pipeline(),
                 member.waiters(),
                 member.clock(),
-                new ChangeOutcomes(member.reports()));
+                new ChangeOutcomeLookup(member.reports()));
         BinaryUploadService uploads = new BinaryUploadService(member.self(), store, member.files());
         AttachmentExtractor attachments = new AttachmentExtractor(store, member.files(), uploads);
-        new AsyncApi(store, requests, writer, auditor).mount(router);
+        new AsyncWriteStatusApi(store, requests, writer, auditor).mount(router);
         new FhirOperationsApi(store, requests, read, validation).mount(router);
         // Rejects unsupported interactions. Mount it after the supported operations, and before the generic routes,
         // which would mistake an operation's name for a type or id.
@@ -89,11 +89,11 @@ public final class FhirApi {
 
     private void metadata(RoutingContext context, Optional<SmartConfiguration> smart) {
         ObjectNode statement =
-                new Capabilities(member.self(), settings.validation()).statement(requests.baseUrl(context), smart);
+                new CapabilityStatementBuilder(member.self(), settings.validation()).statement(requests.baseUrl(context), smart);
         ResourceSubsetter subset = PageRequest.subset(context.queryParams().entries());
         String json = statement.toString();
         byte[] body = subset.subset("CapabilityStatement", json).orElse(json).getBytes(StandardCharsets.UTF_8);
-        FhirResponse.send(context, FhirResponse.of(200, body));
+        FhirResponseBuilder.send(context, FhirResponseBuilder.of(200, body));
     }
 
     private static void smart(RoutingContext context, Optional<SmartConfiguration> smart) {

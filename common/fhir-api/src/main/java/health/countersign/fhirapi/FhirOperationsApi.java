@@ -6,13 +6,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.fhir.StructureValidator;
-import health.countersign.fhirapi.response.FhirResponse;
-import health.countersign.fhirapi.response.Issue;
+import health.countersign.fhirapi.response.FhirResponseBuilder;
+import health.countersign.fhirapi.response.OperationOutcomeIssue;
 import health.countersign.fhirapi.response.OperationOutcomeFormatter;
-import health.countersign.fhirapi.response.UnsupportedInteractions;
+import health.countersign.fhirapi.response.UnsupportedInteractionCheck;
 import health.countersign.fhirapi.search.SearchQuery;
 import health.countersign.member.runtime.StoreExecutor;
-import health.countersign.member.submit.JsonSlices;
+import health.countersign.member.submit.RawJsonSplitter;
 import health.countersign.platform.http.Problem;
 import health.countersign.platform.http.ProblemException;
 import health.countersign.platform.http.Problems;
@@ -104,7 +104,7 @@ record FhirOperationsApi(
                         .compose(problem ->
                                 problem.isPresent() ? Future.succeededFuture(problem) : validation.check(resource)))
                 .map(FhirOperationsApi::outcome)
-                .compose(outcome -> FhirResponse.send(context, FhirResponse.of(200, outcome)))
+                .compose(outcome -> FhirResponseBuilder.send(context, FhirResponseBuilder.of(200, outcome)))
                 .onFailure(context::fail);
     }
 
@@ -114,10 +114,10 @@ record FhirOperationsApi(
         byte[] resource = body;
         JsonNode parameters = tree.path("parameter");
         if (tree.path(TYPE).asText().equals(PARAMETERS) && parameters.isArray()) {
-            List<byte[]> bytes = JsonSlices.elements(JsonSlices.fields(body).get("parameter"));
+            List<byte[]> bytes = RawJsonSplitter.elements(RawJsonSplitter.fields(body).get("parameter"));
             for (int index = 0; index < bytes.size(); index++) {
                 if (parameters.get(index).path("resource").isObject()) {
-                    resource = JsonSlices.fields(bytes.get(index)).get("resource");
+                    resource = RawJsonSplitter.fields(bytes.get(index)).get("resource");
                 } else {
                     require(type, value(parameters.get(index)));
                 }
@@ -145,7 +145,7 @@ record FhirOperationsApi(
         if (!supported) {
             throw new ProblemException(
                     400,
-                    UnsupportedInteractions.CODE,
+                    UnsupportedInteractionCheck.CODE,
                     "Not supported",
                     "$validate checks only against the FHIR base definitions, with mode 'create' or"
                             + " 'update'. Other profiles, modes and parameters are not supported.");
@@ -153,10 +153,10 @@ record FhirOperationsApi(
     }
 
     private static Optional<Problem> structure(byte[] resource) {
-        List<Issue> issues = StructureValidator.r4().check(parseJson(resource)).stream()
-                .map(Issue::of)
+        List<OperationOutcomeIssue> issues = StructureValidator.r4().check(parseJson(resource)).stream()
+                .map(OperationOutcomeIssue::of)
                 .toList();
-        return issues.isEmpty() ? Optional.empty() : Optional.of(Issue.invalid(issues));
+        return issues.isEmpty() ? Optional.empty() : Optional.of(OperationOutcomeIssue.invalid(issues));
     }
 
     /** Returns the OperationOutcome of a validation. An invalid resource is a regular result, not a failure. */

@@ -1,10 +1,10 @@
 package health.countersign.fhirapi;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import health.countersign.fhirapi.plan.ResponseEntries;
-import health.countersign.fhirapi.response.FhirResponse;
+import health.countersign.fhirapi.plan.BundleResponseEntryBuilder;
+import health.countersign.fhirapi.response.FhirResponseBuilder;
 import health.countersign.fhirapi.search.FhirReader;
-import health.countersign.fhirapi.search.ReadAccess;
+import health.countersign.fhirapi.search.ResourceAccessPolicy;
 import health.countersign.fhirapi.search.SearchQuery;
 import health.countersign.fhirapi.search.SearchVisibility;
 import health.countersign.fhirapi.search.SearchWarning;
@@ -15,8 +15,8 @@ import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.auth.Permission;
 import health.countersign.platform.http.ApiResponse;
-import health.countersign.platform.http.PurposeOfUse;
-import health.countersign.store.engine.Session;
+import health.countersign.platform.http.PurposeOfUseParser;
+import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.ResourceRepository;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
@@ -58,7 +58,7 @@ public record FhirReadApi(LocalMember self, StoreExecutor store, FhirRequestPars
                         request,
                         searchVisibility,
                         requests.baseUrl(context),
-                        PurposeOfUse.of(context.request()))
+                        PurposeOfUseParser.of(context.request()))
                 .compose(result -> store.compute(() -> respond(result, ifNoneMatch)))
                 .compose(response -> requests.send(context, response));
     }
@@ -72,7 +72,7 @@ public record FhirReadApi(LocalMember self, StoreExecutor store, FhirRequestPars
         String[] parts = url.split("\\?", 2);
         ReadRequest request = ReadRequest.of(
                 SearchQuery.path(parts[0]), SearchQuery.parameters(parts.length > 1 ? parts[1] : ""), false);
-        ResponseEntries responses = new ResponseEntries(baseUrl);
+        BundleResponseEntryBuilder responses = new BundleResponseEntryBuilder(baseUrl);
         return read(caller, request, SearchVisibility.of(self, false), baseUrl, purpose)
                 .map(result -> result.resource()
                         .map(found -> responses.read(found, result.page().warningsFor()))
@@ -108,8 +108,8 @@ public record FhirReadApi(LocalMember self, StoreExecutor store, FhirRequestPars
      */
     private static ApiResponse respond(ReadRequest.Result result, String ifNoneMatch) {
         ApiResponse plain = result.resource()
-                .map(found -> FhirResponse.of(200, found))
-                .orElseGet(() -> FhirResponse.of(200, result.page().bundle()));
+                .map(found -> FhirResponseBuilder.of(200, found))
+                .orElseGet(() -> FhirResponseBuilder.of(200, result.page().bundle()));
         List<SearchWarning> gaps = result.page().warningsFor();
         ApiResponse response = gaps.isEmpty() ? plain : plain.with("warning", SearchWarning.warningHeader(gaps));
         return ifNoneMatch != null
@@ -122,13 +122,13 @@ public record FhirReadApi(LocalMember self, StoreExecutor store, FhirRequestPars
     }
 
     /** Returns a reader for callers that read back the data that they have just written. */
-    public static FhirReader reader(Session session, Caller caller, Permission permission, String baseUrl) {
+    public static FhirReader reader(SqlSession session, Caller caller, Permission permission, String baseUrl) {
         return reader(session, caller, permission, SearchVisibility.ALL, baseUrl);
     }
 
     public static FhirReader reader(
-            Session session, Caller caller, Permission permission, SearchVisibility searchVisibility, String baseUrl) {
+            SqlSession session, Caller caller, Permission permission, SearchVisibility searchVisibility, String baseUrl) {
         return new FhirReader(
-                session, ReadAccess.of(new ResourceRepository(session), caller, permission), searchVisibility, baseUrl);
+                session, ResourceAccessPolicy.of(new ResourceRepository(session), caller, permission), searchVisibility, baseUrl);
     }
 }

@@ -3,18 +3,18 @@ package health.countersign.fhirapi;
 import health.countersign.domain.CardId;
 import health.countersign.domain.OrganizationId;
 import health.countersign.fhirapi.plan.BundleRequest.Sender;
-import health.countersign.fhirapi.response.FhirResponse;
-import health.countersign.fhirapi.response.UnsupportedInteractions;
+import health.countersign.fhirapi.response.FhirResponseBuilder;
+import health.countersign.fhirapi.response.UnsupportedInteractionCheck;
 import health.countersign.fhirapi.search.SearchQuery;
-import health.countersign.member.api.RequestParameters;
+import health.countersign.member.api.RequestParameterParser;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.http.ApiResponse;
 import health.countersign.platform.http.BearerAuthHandler;
-import health.countersign.platform.http.Gzip;
+import health.countersign.platform.http.GzipCodec;
 import health.countersign.platform.http.Problem;
 import health.countersign.platform.http.ProblemException;
 import health.countersign.platform.http.Problems;
-import health.countersign.platform.http.PurposeOfUse;
+import health.countersign.platform.http.PurposeOfUseParser;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.RoutingContext;
@@ -60,12 +60,12 @@ public record FhirRequestParser(
         return new Sender(
                 caller,
                 baseUrl(context),
-                PurposeOfUse.of(request),
+                PurposeOfUseParser.of(request),
                 deadline,
-                RequestParameters.parameter(context, "card", "a card id", CardId::new),
+                RequestParameterParser.parameter(context, "card", "a card id", CardId::new),
                 Optional.ofNullable(request.getParam("reason")).orElse(""),
                 isLenient(context),
-                RequestParameters.registration(context));
+                RequestParameterParser.registration(context));
     }
 
     private static void requireJsonAccepted(HttpServerRequest request) {
@@ -89,7 +89,7 @@ public record FhirRequestParser(
     /** Returns the resource type in the path. */
     static String type(RoutingContext context) {
         String type = context.pathParam("type");
-        UnsupportedInteractions.requireSupported(type);
+        UnsupportedInteractionCheck.requireSupported(type);
         return type;
     }
 
@@ -97,13 +97,13 @@ public record FhirRequestParser(
     void refuseUnsupported(RoutingContext context) {
         List<String> path = SearchQuery.path(context.normalizedPath().substring("/fhir".length()));
         Optional<Problem> problem =
-                UnsupportedInteractions.of(context.request().method().name(), path);
+                UnsupportedInteractionCheck.of(context.request().method().name(), path);
         if (problem.isEmpty()) {
             context.next();
             return;
         }
         caller(context);
-        FhirResponse.of(problem.get()).send(context);
+        FhirResponseBuilder.of(problem.get()).send(context);
     }
 
     /** Returns the base URL for links, without a trailing slash. */
@@ -120,7 +120,7 @@ public record FhirRequestParser(
      * as the request arrives, because the client's own timeout is already running.
      */
     private long deadline(RoutingContext context) {
-        long requested = RequestParameters.waitMillis(context);
+        long requested = RequestParameterParser.waitMillis(context);
         return clock.millis()
                 + (requested > 0 ? requested : settings.writeTimeout().toMillis());
     }
@@ -129,7 +129,7 @@ public record FhirRequestParser(
      * Returns a supplier of the body, to be called on a worker thread. The body must be JSON, and may be gzip-encoded.
      */
     static Supplier<byte[]> body(RoutingContext context) {
-        Supplier<byte[]> body = Gzip.body(context);
+        Supplier<byte[]> body = GzipCodec.body(context);
         String type = context.request().getHeader("content-type");
         if (type != null && !type.toLowerCase(Locale.ROOT).contains("json")) {
             throw new ProblemException(
@@ -143,7 +143,7 @@ public record FhirRequestParser(
 
     /** Returns the query and form parameters, without the path parameters. */
     static List<Map.Entry<String, String>> parameters(RoutingContext context) {
-        if (Gzip.isEncoded(context.request()) && isForm(context)) {
+        if (GzipCodec.isEncoded(context.request()) && isForm(context)) {
             throw new ProblemException(
                     415,
                     "compressed",

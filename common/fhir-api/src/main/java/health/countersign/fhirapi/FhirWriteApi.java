@@ -10,17 +10,17 @@ import health.countersign.fhirapi.plan.BundleRequest;
 import health.countersign.fhirapi.plan.BundleRequest.Entry;
 import health.countersign.fhirapi.plan.BundleRequest.Kind;
 import health.countersign.fhirapi.plan.BundleRequest.Sender;
-import health.countersign.fhirapi.plan.ConditionalWrite;
+import health.countersign.fhirapi.plan.ConditionalWriteSearch;
 import health.countersign.fhirapi.plan.EntryDecision;
 import health.countersign.fhirapi.plan.PatchToUpdateConverter;
-import health.countersign.fhirapi.plan.ResponseEntries;
+import health.countersign.fhirapi.plan.BundleResponseEntryBuilder;
 import health.countersign.fhirapi.response.BundleWriter;
-import health.countersign.fhirapi.response.FhirResponse;
+import health.countersign.fhirapi.response.FhirResponseBuilder;
 import health.countersign.fhirapi.write.BundleExecutor;
 import health.countersign.fhirapi.write.BundleExecutor.Completion;
 import health.countersign.fhirapi.write.FhirWriter;
 import health.countersign.fhirapi.write.PlannedBundle;
-import health.countersign.fhirapi.write.RequestKey;
+import health.countersign.fhirapi.write.FhirIdempotencyKey;
 import health.countersign.member.audit.AccessAuditor;
 import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.platform.SequentialFutures;
@@ -68,7 +68,7 @@ record FhirWriteApi(
             write(context, () -> BundleRequest.read(sender, body.get()));
         });
         router.post("/fhir/:type")
-                .handler(context -> single(context, "", ConditionalWrite.search(context.request()), Optional.empty()));
+                .handler(context -> single(context, "", ConditionalWriteSearch.search(context.request()), Optional.empty()));
         for (HttpMethod method : List.of(HttpMethod.PUT, HttpMethod.PATCH)) {
             router.route(method, "/fhir/:type")
                     .handler(context ->
@@ -105,7 +105,7 @@ record FhirWriteApi(
                                 : Future.succeededFuture(List.<String>of()))
                         .compose(outages -> store.compute(() -> buildResponse(context, result, outages)))
                         .compose(response -> send(context, result, response)))
-                .recover(failure -> FhirResponse.sendFailure(context, failure))
+                .recover(failure -> FhirResponseBuilder.sendFailure(context, failure))
                 .onFailure(context::fail);
     }
 
@@ -129,7 +129,7 @@ record FhirWriteApi(
 
     /** Returns the stored result of an identical earlier request whose client never received the response. */
     private Future<Optional<StoredResult>> findExisting(BundleRequest bundle) {
-        return writer.findExisting(RequestKey.request(bundle.sender().caller(), bundle.fingerprint()));
+        return writer.findExisting(FhirIdempotencyKey.request(bundle.sender().caller(), bundle.fingerprint()));
     }
 
     private static Optional<List<EntryDecision>> decisions(Optional<StoredResult> existing) {
@@ -206,12 +206,12 @@ record FhirWriteApi(
         return Future.<Void>succeededFuture()
                 .compose(v -> reads.entry(sender.caller(), sender.baseUrl(), entry.url(), sender.purpose()))
                 .recover(failure -> failure instanceof ProblemException expected
-                        ? Future.succeededFuture(ResponseEntries.refused(expected.problem()))
+                        ? Future.succeededFuture(BundleResponseEntryBuilder.refused(expected.problem()))
                         : Future.failedFuture(failure));
     }
 
     private Future<WriteResult> warnOfDuplicates(WriteResult result) {
-        return CreateWarnings.add(
+        return DuplicatePatientWarningWriter.add(
                         store,
                         result.bundle().sender().caller(),
                         result.responses().values())
@@ -246,7 +246,7 @@ record FhirWriteApi(
             }
             bundle.add(entry);
         }
-        return FhirResponse.of(200, bundle.build());
+        return FhirResponseBuilder.of(200, bundle.build());
     }
 
     private static ObjectNode response(WriteResult result, int index) {
@@ -258,14 +258,14 @@ record FhirWriteApi(
     private ApiResponse single(RoutingContext context, ObjectNode entry, boolean minimal, List<String> outages) {
         JsonNode response = entry.path("response");
         if (!response.path("status").asText().startsWith("202")) {
-            return CreateWarnings.single(entry, minimal, FhirRequestParser.prefers(context, "return=operationoutcome"));
+            return DuplicatePatientWarningWriter.single(entry, minimal, FhirRequestParser.prefers(context, "return=operationoutcome"));
         }
         String location = response.path("location").asText();
         String change = location.substring(location.lastIndexOf('/') + 1);
         return FhirRequestParser.prefers(context, "respond-async")
                 ? new ApiResponse(202, Map.of(), Buffer.buffer())
-                        .with("content-location", requests.baseUrl(context) + "/" + AsyncApi.PATH + change)
-                : FhirResponse.of(FhirWriter.timeoutProblem(new ChangeId(change), outages));
+                        .with("content-location", requests.baseUrl(context) + "/" + AsyncWriteStatusApi.PATH + change)
+                : FhirResponseBuilder.of(FhirWriter.timeoutProblem(new ChangeId(change), outages));
     }
 
     /**

@@ -2,7 +2,7 @@ package health.countersign.fhirapi;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.fhirapi.plan.BundleRequest;
-import health.countersign.fhirapi.response.FhirResponse;
+import health.countersign.fhirapi.response.FhirResponseBuilder;
 import health.countersign.fhirapi.search.MatchRequest;
 import health.countersign.fhirapi.search.MatchSearch;
 import health.countersign.fhirapi.search.SearchVisibility;
@@ -11,10 +11,10 @@ import health.countersign.member.audit.AccessAuditor;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.platform.auth.Caller;
-import health.countersign.platform.auth.FhirAccess;
+import health.countersign.platform.auth.FhirAccessLevel;
 import health.countersign.platform.auth.Permission;
 import health.countersign.platform.http.Problems;
-import health.countersign.platform.http.PurposeOfUse;
+import health.countersign.platform.http.PurposeOfUseParser;
 import io.vertx.ext.web.RoutingContext;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,21 +29,21 @@ import java.util.function.Supplier;
 record MatchApi(LocalMember self, StoreExecutor store, FhirRequestParser requests, AccessAuditor auditor) {
     void match(RoutingContext context) {
         Caller caller = requests.caller(context);
-        if (caller.access(Permission.SEARCH, "Patient") != FhirAccess.ALL) {
+        if (caller.access(Permission.SEARCH, "Patient") != FhirAccessLevel.ALL) {
             throw Problems.forbidden("$match requires a token with a scope to search all Patients.");
         }
         List<Map.Entry<String, String>> query = FhirRequestParser.parameters(context);
         Supplier<byte[]> body = FhirRequestParser.body(context);
         SearchVisibility searchVisibility = SearchVisibility.of(self, ReadinessHandler.isBehind(context));
         String baseUrl = requests.baseUrl(context);
-        Optional<String> purpose = PurposeOfUse.of(context.request());
+        Optional<String> purpose = PurposeOfUseParser.of(context.request());
         store.compute(() -> parse(BundleRequest.parseJson(body.get()), query))
                 .compose(request ->
                         store.read(session -> new MatchSearch(session, searchVisibility, baseUrl).run(request)))
                 .compose(page -> auditor.record(
                                 caller, page.cards(), FhirReadApi.AUDIT_PREFIX + page.auditText(), purpose)
                         .map(page))
-                .compose(page -> store.compute(() -> FhirResponse.of(200, page.bundle())))
+                .compose(page -> store.compute(() -> FhirResponseBuilder.of(200, page.bundle())))
                 .compose(response -> requests.send(context, response))
                 .onFailure(context::fail);
     }

@@ -7,7 +7,7 @@ import health.countersign.fhir.ResourceSubsetter;
 import health.countersign.fhir.search.DateCondition;
 import health.countersign.fhir.search.SearchException;
 import health.countersign.fhirapi.response.RenderedResource;
-import health.countersign.fhirapi.response.UnsupportedInteractions;
+import health.countersign.fhirapi.response.UnsupportedInteractionCheck;
 import health.countersign.fhirapi.search.FhirReader;
 import health.countersign.fhirapi.search.PageRequest;
 import health.countersign.fhirapi.search.SearchQuery;
@@ -62,13 +62,13 @@ record ReadRequest(String path, Permission permission, Function<FhirReader, Resu
                     text, Permission.SEARCH, everything(path.get(1), parameters).andThen(Result::of));
         }
         if (path.size() == 3 && path.get(2).equals("$meta")) {
-            UnsupportedInteractions.requireSupported(type);
+            UnsupportedInteractionCheck.requireSupported(type);
             return new ReadRequest(text, Permission.READ, reader -> meta(reader, reader.read(type, path.get(1))));
         }
-        UnsupportedInteractions.of("GET", path).ifPresent(problem -> {
+        UnsupportedInteractionCheck.of("GET", path).ifPresent(problem -> {
             throw problem.exception();
         });
-        UnsupportedInteractions.requireSupported(type);
+        UnsupportedInteractionCheck.requireSupported(type);
         if (path.size() == 1) {
             SearchQuery query = new SearchQuery.Parser(type, lenient).read(parameters);
             return new ReadRequest(text, Permission.SEARCH, reader -> Result.of(reader.search(query)));

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.fhirapi.plan.BundleRequest.Entry;
 import health.countersign.platform.auth.Caller;
-import health.countersign.platform.auth.FhirAccess;
+import health.countersign.platform.auth.FhirAccessLevel;
 import health.countersign.platform.auth.Permission;
 import health.countersign.rules.resource.FhirJson;
 import java.util.Comparator;
@@ -33,11 +33,11 @@ record WriteResponseFilter(Caller caller) {
      * Returns whether the caller's scopes allow reading a resource type on every card on which they allow writing it.
      */
     private boolean mayRead(String type) {
-        FhirAccess read = widest(type, Permission.READ, Permission.SEARCH);
-        return read != FhirAccess.NONE && read.compareTo(widest(type, Permission.CREATE, Permission.UPDATE)) >= 0;
+        FhirAccessLevel read = widest(type, Permission.READ, Permission.SEARCH);
+        return read != FhirAccessLevel.NONE && read.compareTo(widest(type, Permission.CREATE, Permission.UPDATE)) >= 0;
     }
 
-    private FhirAccess widest(String type, Permission... permissions) {
+    private FhirAccessLevel widest(String type, Permission... permissions) {
         return Stream.of(permissions)
                 .map(permission -> caller.access(permission, type))
                 .max(Comparator.naturalOrder())

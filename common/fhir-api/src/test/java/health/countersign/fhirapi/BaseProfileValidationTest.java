@@ -3,7 +3,7 @@ package health.countersign.fhirapi;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import health.countersign.fhirapi.response.Issue;
+import health.countersign.fhirapi.response.OperationOutcomeIssue;
 import health.countersign.platform.http.Problem;
 import io.vertx.core.Vertx;
 import java.util.Optional;
@@ -35,7 +35,7 @@ class BaseProfileValidationTest {
         assertThat(validate(ValidationMode.STRUCTURE)).isEmpty();
         assertThat(validate(ValidationMode.BASE)).hasValueSatisfying(problem -> {
             assertThat(problem.status()).isEqualTo(422);
-            assertThat(Issue.of(problem)).anyMatch(issue -> issue.text().contains("obs-6"));
+            assertThat(OperationOutcomeIssue.of(problem)).anyMatch(issue -> issue.text().contains("obs-6"));
         });
     }
 }

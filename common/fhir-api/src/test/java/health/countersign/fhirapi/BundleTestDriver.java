@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.CardId;
 import health.countersign.domain.Event.ProposalSubmitted;
-import health.countersign.domain.Finding;
+import health.countersign.domain.ReviewFinding;
 import health.countersign.domain.ReviewResponse;
 import health.countersign.fhirapi.plan.BundlePlan;
 import health.countersign.fhirapi.plan.BundlePlanner;
@@ -16,13 +16,13 @@ import health.countersign.fhirapi.plan.BundleRequest.Sender;
 import health.countersign.fhirapi.plan.ChangePartitioner;
 import health.countersign.fhirapi.plan.EntryDecision;
 import health.countersign.fhirapi.plan.ResourceWrite;
-import health.countersign.fhirapi.response.Renderer;
+import health.countersign.fhirapi.response.FhirResourceRenderer;
 import health.countersign.member.InMemoryConsortium;
-import health.countersign.member.submit.Registration;
+import health.countersign.member.submit.ErasedDataCheckMode;
 import health.countersign.member.submit.Submission;
 import health.countersign.platform.auth.Caller;
 import health.countersign.rules.resource.FhirJson;
-import health.countersign.rules.resource.SectionTable;
+import health.countersign.rules.resource.ResourceSectionTable;
 import health.countersign.store.entry.ResourceRepository;
 import health.countersign.store.entry.StoredResource;
 import health.countersign.store.entry.StoredResource.Version;
@@ -62,20 +62,20 @@ public final class BundleTestDriver implements AutoCloseable {
     /** Returns a default sender of the given organization. */
     Sender sender(String organization) {
         Caller caller = new Caller(consortium.member(organization).self().id(), SCOPES, "feed");
-        return new Sender(caller, BASE, Optional.empty(), 0, Optional.empty(), "", false, Registration.EXISTING);
+        return new Sender(caller, BASE, Optional.empty(), 0, Optional.empty(), "", false, ErasedDataCheckMode.EXISTING);
     }
 
     /** Returns a sender of the given organization whose token has only these scopes. */
     public Sender sender(String organization, String... scopes) {
         Sender defaultSender = sender(organization);
         Caller caller = new Caller(defaultSender.caller().organization(), Set.of(scopes), "feed");
-        return new Sender(caller, BASE, Optional.empty(), 0, Optional.empty(), "", false, Registration.EXISTING);
+        return new Sender(caller, BASE, Optional.empty(), 0, Optional.empty(), "", false, ErasedDataCheckMode.EXISTING);
     }
 
     /** Returns a sender for file imports, whose resources are accepted without FHIR validation. */
     public Sender fileSender(String organization, Optional<CardId> card) {
         return new Sender(
-                sender(organization).caller(), BASE, Optional.empty(), 0, card, "", true, Registration.EXISTING);
+                sender(organization).caller(), BASE, Optional.empty(), 0, card, "", true, ErasedDataCheckMode.EXISTING);
     }
 
     List<String> send(String organization, List<ObjectNode> entries) {
@@ -107,7 +107,7 @@ public final class BundleTestDriver implements AutoCloseable {
 
     /** Returns whether an organization may write resources of the given type. */
     boolean writes(String organization, String type) {
-        return consortium.member(organization).self().writes(SectionTable.r4().sectionOf(type));
+        return consortium.member(organization).self().writes(ResourceSectionTable.r4().sectionOf(type));
     }
 
     /** Returns the plan for a batch without writing anything. */
@@ -149,7 +149,7 @@ public final class BundleTestDriver implements AutoCloseable {
             return "refused "
                     + refusals.stream()
                             .flatMap(refusal -> refusal.reasons().stream())
-                            .map(Finding::toString)
+                            .map(ReviewFinding::toString)
                             .distinct()
                             .toList();
         }
@@ -177,7 +177,7 @@ public final class BundleTestDriver implements AutoCloseable {
     private <T> List<T> all(String organization, BiFunction<ResourceRepository, StoredResource, T> reading) {
         return consortium.member(organization).read(session -> {
             ResourceRepository resources = new ResourceRepository(session);
-            return SectionTable.r4().types().stream()
+            return ResourceSectionTable.r4().types().stream()
                     .sorted()
                     .map(type -> resources.changedAfter(type, Long.MIN_VALUE, new Version(0, 0), 9_999))
                     .flatMap(Collection::stream)
@@ -190,7 +190,7 @@ public final class BundleTestDriver implements AutoCloseable {
     JsonNode read(String organization, String type, String name) {
         return consortium.member(organization).read(session -> {
             ResourceRepository resources = new ResourceRepository(session);
-            String json = new Renderer(resources)
+            String json = new FhirResourceRenderer(resources)
                     .render(resources.find(type, name).orElseThrow())
                     .json();
             return FhirJson.read(json.getBytes(UTF_8));

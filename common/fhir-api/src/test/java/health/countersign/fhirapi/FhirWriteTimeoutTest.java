@@ -1,32 +1,32 @@
 package health.countersign.fhirapi;
 
-import static health.countersign.platform.http.JsonText.json;
-import static health.countersign.platform.http.JsonText.textAt;
+import static health.countersign.platform.http.JsonTemplates.json;
+import static health.countersign.platform.http.JsonTemplates.textAt;
 import static health.countersign.processes.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.domain.OrganizationId;
 import health.countersign.member.InMemoryConsortium;
 import health.countersign.member.InMemoryConsortium.MemberNode;
-import health.countersign.member.api.ApiContext;
-import health.countersign.member.api.Scopes;
+import health.countersign.member.api.SharedApiDependencies;
+import health.countersign.member.api.ApiScopes;
 import health.countersign.member.api.SubmissionPipeline;
-import health.countersign.member.attachment.AttachmentFiles;
+import health.countersign.member.attachment.AttachmentFileService;
 import health.countersign.member.audit.AccessAuditor;
 import health.countersign.member.card.ParsedEntryCache;
-import health.countersign.member.citation.ClaimCitations;
-import health.countersign.member.runtime.ChangeWaiters;
+import health.countersign.member.citation.ClaimCitationCollector;
+import health.countersign.member.runtime.ChangeUpdateNotifier;
 import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.member.submit.ProposalSigner;
 import health.countersign.member.submit.Submitter;
 import health.countersign.member.view.FindingCatalog;
-import health.countersign.member.view.ProposalReport;
+import health.countersign.member.view.ProposalStatusRenderer;
 import health.countersign.platform.auth.AuthSettings;
 import health.countersign.platform.auth.Authenticator;
-import health.countersign.platform.auth.LocalIssuer;
+import health.countersign.platform.auth.LocalTokenIssuer;
 import health.countersign.platform.auth.SingleIssuerSettings;
 import health.countersign.platform.http.BearerAuthHandler;
-import health.countersign.platform.http.HttpApi;
+import health.countersign.platform.http.HttpServerFactory;
 import health.countersign.platform.http.HttpSettings;
 import health.countersign.platform.log.EventLog;
 import health.countersign.platform.log.KafkaSettings;
@@ -84,16 +84,16 @@ class FhirWriteTimeoutTest {
         consortium = new InMemoryConsortium(directory);
         silentBroker = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
         log = EventLog.open(vertx, kafka(), new SimpleMeterRegistry());
-        LocalIssuer issuer = LocalIssuer.loadOrCreate(directory.resolve("issuer.key"), ISSUER, InstantSource.system());
+        LocalTokenIssuer issuer = LocalTokenIssuer.loadOrCreate(directory.resolve("issuer.key"), ISSUER, InstantSource.system());
         issuer.publish(directory.resolve("jwks.json"));
-        token = issuer.issue("api", HOSPITAL, "test", Set.of(Scopes.READ, Scopes.WRITE));
+        token = issuer.issue("api", HOSPITAL, "test", Set.of(ApiScopes.READ, ApiScopes.WRITE));
         AuthSettings auth = SingleIssuerSettings.auth("api", ISSUER, directory.resolve("jwks.json"));
         Authenticator authenticator = await(Authenticator.open(vertx, auth, InstantSource.system()));
         HttpSettings http = Settings.of(HttpSettings.class, Map.of("port", 0));
-        Router router = HttpApi.router(vertx, http);
+        Router router = HttpServerFactory.router(vertx, http);
         router.route("/fhir/*").handler(new BearerAuthHandler(authenticator));
         api(consortium.member(HOSPITAL.value())).mount(router);
-        server = await(HttpApi.serve(vertx, router, http));
+        server = await(HttpServerFactory.serve(vertx, router, http));
     }
 
     /**
@@ -111,20 +111,20 @@ class FhirWriteTimeoutTest {
             return InMemoryConsortium.NOW;
         };
         StoreExecutor store = new StoreExecutor(vertx, HOSPITAL.value(), node.database());
-        ChangeWaiters waiters = new ChangeWaiters(vertx, () -> Future.succeededFuture(outages));
+        ChangeUpdateNotifier waiters = new ChangeUpdateNotifier(vertx, () -> Future.succeededFuture(outages));
         ProposalSigner signer = new ProposalSigner(node.self(), new ParsedEntryCache(), signing, () -> Instant.EPOCH);
         Submitter submitter = new Submitter(vertx, store, signer, log, waiters, () -> 0);
         SubmissionPipeline pipeline =
-                new SubmissionPipeline(ClaimCitations.of(vertx, node.self(), store, Optional.empty(), ""), submitter);
+                new SubmissionPipeline(ClaimCitationCollector.of(vertx, node.self(), store, Optional.empty(), ""), submitter);
         return new FhirApi(
-                new ApiContext(
+                new SharedApiDependencies(
                         node.self(),
                         store,
                         pipeline,
                         waiters,
                         this::now,
-                        new ProposalReport(node.self(), new FindingCatalog(Map.of())),
-                        new AttachmentFiles(vertx, store, Optional.empty(), this::now),
+                        new ProposalStatusRenderer(node.self(), new FindingCatalog(Map.of())),
+                        new AttachmentFileService(vertx, store, Optional.empty(), this::now),
                         new AccessAuditor(store, this::now)),
                 Settings.of(FhirSettings.class, Map.of()));
     }

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import health.countersign.fhirapi.response.Renderer;
-import health.countersign.processes.Samples;
+import health.countersign.fhirapi.response.FhirResourceRenderer;
+import health.countersign.processes.SampleDataLocator;
 import health.countersign.store.entry.ResourceIndex;
 import health.countersign.store.entry.ResourceRepository;
 import health.countersign.store.entry.StoredResource;
@@ -50,7 +50,7 @@ class RepeatedImportTest {
      * Returns the resources of a sample as Bundle entries. A resource without its own request gets a create request.
      */
     private static List<ObjectNode> sample(String name) throws IOException {
-        Path file = Samples.folder("again").resolve(name);
+        Path file = SampleDataLocator.folder("again").resolve(name);
         List<JsonNode> documents = new ArrayList<>();
         if (name.endsWith(".ndjson")) {
             Files.readAllLines(file).forEach(line -> documents.add(BundleTestDriver.tree(line)));
@@ -326,7 +326,7 @@ class RepeatedImportTest {
 
         ((ArrayNode) seen.at("/meta/tag"))
                 .addObject()
-                .put("system", Renderer.STATES)
+                .put("system", FhirResourceRenderer.STATES)
                 .put("code", "replaced");
         seen.put("language", "de");
         assertThat(driver.send(A, List.of(BundleTestDriver.request("PUT", "", seen, "Observation/o"))))

@@ -7,11 +7,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.domain.Bytes;
 import health.countersign.domain.CardId;
 import health.countersign.domain.OrganizationId;
-import health.countersign.fhir.JsonEdits;
+import health.countersign.fhir.JsonEditor;
 import health.countersign.fhir.value.FhirReference;
 import health.countersign.fhirapi.person.ReferenceCanonicalizer;
 import health.countersign.fhirapi.person.ReferenceCanonicalizer.Target;
-import health.countersign.fhirapi.response.Renderer;
+import health.countersign.fhirapi.response.FhirResourceRenderer;
 import health.countersign.fhirapi.search.FhirReader;
 import health.countersign.fhirapi.search.SearchQuery;
 import health.countersign.member.InMemoryConsortium;
@@ -81,7 +81,7 @@ public class SignedReferencesTest {
     private Content.Entry signed(String organization, String json) {
         byte[] body = json.getBytes(UTF_8);
         JsonNode tree = FhirJson.read(body);
-        JsonEdits edits = new JsonEdits();
+        JsonEditor edits = new JsonEditor();
         read(organization, resources -> {
             new ReferenceCanonicalizer(
                             resources, child, reference -> resolve(resources, reference), text -> Optional.empty())
@@ -113,7 +113,7 @@ public class SignedReferencesTest {
     private JsonNode rendered(String organization, String type, String id) {
         StoredResource stored = read(organization, resources -> resources.onCard(child, Optional.of(type), id))
                 .orElseThrow();
-        return FhirJson.read(read(organization, resources -> new Renderer(resources).render(stored))
+        return FhirJson.read(read(organization, resources -> new FhirResourceRenderer(resources).render(stored))
                 .json()
                 .getBytes(UTF_8));
     }
@@ -180,7 +180,7 @@ public class SignedReferencesTest {
                 InMemoryConsortium.entry("Patient", "new", """
                     "identifier":[{"system":"urn:mrn","value":"9"}]\
                     """).resource());
-        JsonEdits edits = new JsonEdits();
+        JsonEditor edits = new JsonEditor();
         byte[] body =
                 "{\"resourceType\":\"Patient\",\"link\":[{\"other\":{\"reference\":\"urn:uuid:1\"}}]}".getBytes(UTF_8);
 

@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
  * @param parent selects the parents of the last element; it is the whole path if the path does not end with a name
  * @param name the name of the last element
  */
-record FhirPath(UnaryOperator<List<Element>> parent, Optional<String> name) {
+record FhirPath(UnaryOperator<List<FhirPathElement>> parent, Optional<String> name) {
     private static final int MAX_LENGTH = 1_000;
     private static final Pattern TOKEN =
             Pattern.compile("'(?:[^'\\\\]++|\\\\.)*+'|`\\w+`|@[\\w:+.-]+|-?\\d+(?:\\.\\d+)?|\\$?\\w+|!=|\\S");
@@ -45,12 +45,12 @@ record FhirPath(UnaryOperator<List<Element>> parent, Optional<String> name) {
         return path;
     }
 
-    List<Element> evaluate(Element element) {
+    List<FhirPathElement> evaluate(FhirPathElement element) {
         return evaluateAll(List.of(element));
     }
 
-    private List<Element> evaluateAll(List<Element> elements) {
-        List<Element> parents = parent.apply(elements);
+    private List<FhirPathElement> evaluateAll(List<FhirPathElement> elements) {
+        List<FhirPathElement> parents = parent.apply(elements);
         return name.map(child -> children(parents, child)).orElse(parents);
     }
 
@@ -58,7 +58,7 @@ record FhirPath(UnaryOperator<List<Element>> parent, Optional<String> name) {
      * Returns the child elements with this name. Fails if FHIR defines no such child for any of the parents, so that a
      * misspelled name is not mistaken for an absent element.
      */
-    private static List<Element> children(List<Element> parents, String name) {
+    private static List<FhirPathElement> children(List<FhirPathElement> parents, String name) {
         if (!parents.isEmpty()
                 && parents.stream().allMatch(parent -> parent.keys(name).isEmpty())) {
             throw PatchException.notApplicable(
@@ -69,11 +69,11 @@ record FhirPath(UnaryOperator<List<Element>> parent, Optional<String> name) {
                 .toList();
     }
 
-    private FhirPath then(UnaryOperator<List<Element>> step) {
+    private FhirPath then(UnaryOperator<List<FhirPathElement>> step) {
         return new FhirPath(elements -> step.apply(evaluateAll(elements)), Optional.empty());
     }
 
-    private FhirPath where(Predicate<Element> condition) {
+    private FhirPath where(Predicate<FhirPathElement> condition) {
         return then(elements -> elements.stream().filter(condition).toList());
     }
 
@@ -134,7 +134,7 @@ record FhirPath(UnaryOperator<List<Element>> parent, Optional<String> name) {
             return result;
         }
 
-        private static List<Element> requireType(List<Element> elements, String type) {
+        private static List<FhirPathElement> requireType(List<FhirPathElement> elements, String type) {
             if (!elements.stream().allMatch(ofType(type))) {
                 throw PatchException.notApplicable(
                         "The path expects the type '" + type + "', but the resource has a different type.");
@@ -142,21 +142,21 @@ record FhirPath(UnaryOperator<List<Element>> parent, Optional<String> name) {
             return elements;
         }
 
-        private static Predicate<Element> ofType(String type) {
+        private static Predicate<FhirPathElement> ofType(String type) {
             return element -> element.is(type);
         }
 
-        private static Predicate<Element> withUrl(Predicate<Element> url) {
+        private static Predicate<FhirPathElement> withUrl(Predicate<FhirPathElement> url) {
             return extension -> extension.children("url").stream().anyMatch(url);
         }
 
-        private Predicate<Element> orExpression() {
-            Predicate<Element> condition = andExpression();
+        private Predicate<FhirPathElement> orExpression() {
+            Predicate<FhirPathElement> condition = andExpression();
             return accept("or") ? condition.or(orExpression()) : condition;
         }
 
-        private Predicate<Element> andExpression() {
-            Predicate<Element> condition = condition();
+        private Predicate<FhirPathElement> andExpression() {
+            Predicate<FhirPathElement> condition = condition();
             return accept("and") ? condition.and(andExpression()) : condition;
         }
 
@@ -164,7 +164,7 @@ record FhirPath(UnaryOperator<List<Element>> parent, Optional<String> name) {
          * Parses one condition of a {@code where()} clause. As in FHIRPath, a list of several values never equals a
          * literal. If the value is absent, both {@code =} and {@code !=} fail to match.
          */
-        private Predicate<Element> condition() {
+        private Predicate<FhirPathElement> condition() {
             FhirPath path = path();
             if (accept(".")) {
                 boolean empty = next().equals("empty");
@@ -176,15 +176,15 @@ record FhirPath(UnaryOperator<List<Element>> parent, Optional<String> name) {
             if (equal) {
                 expect("=");
             }
-            Predicate<Element> literal = literal();
+            Predicate<FhirPathElement> literal = literal();
             return element -> {
-                List<Element> found = path.evaluate(element);
+                List<FhirPathElement> found = path.evaluate(element);
                 return !found.isEmpty() && (found.size() == 1 && literal.test(found.get(0))) == equal;
             };
         }
 
         /** Parses a literal and returns a predicate that matches elements with that value. */
-        private Predicate<Element> literal() {
+        private Predicate<FhirPathElement> literal() {
             String token = next();
             JsonNodeFactory nodes = JsonNodeFactory.instance;
             JsonNode value;

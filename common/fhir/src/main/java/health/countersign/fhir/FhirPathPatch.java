@@ -1,13 +1,13 @@
 package health.countersign.fhir;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import health.countersign.fhir.Element.Value;
+import health.countersign.fhir.FhirPathElement.Value;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
 
 /** Applies the operations of a FHIRPath Patch (hl7.org/fhir/R4/fhirpatch.html) to a resource. */
-record FhirPathPatch(Element resource) {
+record FhirPathPatch(FhirPathElement resource) {
     private static final String VALUE = "value";
 
     /** A value and the name of the JSON field that holds it. */
@@ -28,7 +28,7 @@ record FhirPathPatch(Element resource) {
         }
     }
 
-    private static void add(Element parent, String name, JsonNode part) {
+    private static void add(FhirPathElement parent, String name, JsonNode part) {
         TypedValue typedValue = valueFromPart(parent, name, part);
         FieldDefinition field = parent.structure().field(typedValue.key());
         if (!field.list() && !parent.children(field.element()).isEmpty()) {
@@ -41,24 +41,24 @@ record FhirPathPatch(Element resource) {
     }
 
     private void insert(FhirPath path, JsonNode operation) {
-        Element parent = listParent(path);
+        FhirPathElement parent = listParent(path);
         TypedValue typedValue = valueFromPart(parent, path.name().orElseThrow(), part(operation, VALUE));
         List<Value> values = parent.values(typedValue.key());
         values.add(position(operation, "index", values.size()), typedValue.value());
         parent.set(typedValue.key(), values);
     }
 
-    private static void delete(List<Element> found) {
+    private static void delete(List<FhirPathElement> found) {
         if (!found.isEmpty()) {
-            Element element = requireNonRoot(single(found));
+            FhirPathElement element = requireNonRoot(single(found));
             List<Value> values = element.parent().values(element.key());
             values.remove(element.index());
             element.parent().set(element.key(), values);
         }
     }
 
-    private static void replace(Element element, JsonNode part) {
-        Element parent = element.parent();
+    private static void replace(FhirPathElement element, JsonNode part) {
+        FhirPathElement parent = element.parent();
         TypedValue typedValue =
                 valueFromPart(parent, parent.structure().field(element.key()).element(), part);
         if (typedValue.key().equals(element.key())) {
@@ -74,7 +74,7 @@ record FhirPathPatch(Element resource) {
     }
 
     private void move(FhirPath path, JsonNode operation) {
-        Element parent = listParent(path);
+        FhirPathElement parent = listParent(path);
         String key = path.name().orElseThrow();
         List<Value> values = parent.values(key);
         Value moved = values.remove(position(operation, "source", values.size() - 1));
@@ -82,8 +82,8 @@ record FhirPathPatch(Element resource) {
         parent.set(key, values);
     }
 
-    private Element listParent(FhirPath path) {
-        Element parent = single(path.parent().apply(List.of(resource)));
+    private FhirPathElement listParent(FhirPath path) {
+        FhirPathElement parent = single(path.parent().apply(List.of(resource)));
         if (path.name().stream()
                 .flatMap(name -> parent.keys(name).stream())
                 .noneMatch(key -> parent.structure().field(key).list())) {
@@ -92,7 +92,7 @@ record FhirPathPatch(Element resource) {
         return parent;
     }
 
-    private static Element single(List<Element> found) {
+    private static FhirPathElement single(List<FhirPathElement> found) {
         if (found.size() != 1) {
             throw PatchException.notApplicable(
                     "The path must match exactly one element, but it matches " + found.size() + ".");
@@ -100,7 +100,7 @@ record FhirPathPatch(Element resource) {
         return found.get(0);
     }
 
-    private static Element requireNonRoot(Element element) {
+    private static FhirPathElement requireNonRoot(FhirPathElement element) {
         if (element.parent() == null) {
             throw PatchException.malformed("The path must select an element, not the resource itself.");
         }
@@ -111,7 +111,7 @@ record FhirPathPatch(Element resource) {
      * Converts a {@code part} of a FHIRPath Patch operation to the value of an element. The part holds a typed value, a
      * resource, or child elements as nested parts.
      */
-    private static TypedValue valueFromPart(Element parent, String name, JsonNode part) {
+    private static TypedValue valueFromPart(FhirPathElement parent, String name, JsonNode part) {
         Optional<String> valueField = valueFieldName(part);
         List<String> keys = parent.keys(name);
         String key =
@@ -130,7 +130,7 @@ record FhirPathPatch(Element resource) {
         if (structure == null || part.path("part").isEmpty()) {
             throw PatchException.malformed("A part of the operation has no value. Give it a value[x], a resource or nested parts.");
         }
-        Element built = Element.of(structure);
+        FhirPathElement built = FhirPathElement.of(structure);
         part.path("part").forEach(inner -> add(built, inner.path("name").asText(), inner));
         return new TypedValue(key, built.value());
     }

@@ -144,7 +144,7 @@ final class JsonPatch {
         try {
             copied += LosslessJson.write(value).length;
         } catch (IOException tooDeep) {
-            throw Patch.tooDeep();
+            throw ResourcePatcher.tooDeep();
         }
         if (copied > MAX_COPIED) {
             throw PatchException.notApplicable(

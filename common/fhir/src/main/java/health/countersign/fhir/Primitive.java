@@ -14,27 +14,27 @@ enum Primitive {
     INTEGER("integer", value -> isWhole(value, Integer.MIN_VALUE), "a 32-bit integer, without quotes"),
     UNSIGNED_INT("unsignedInt", value -> isWhole(value, 0), "an integer from 0 to 2147483647, without quotes"),
     POSITIVE_INT("positiveInt", value -> isWhole(value, 1), "an integer from 1 to 2147483647, without quotes"),
-    STRING("string", text(PrimitiveFormats::isText), "a string of 1 to 1048576 characters"),
-    MARKDOWN("markdown", text(PrimitiveFormats::isText), "a string of 1 to 1048576 characters"),
-    XHTML("xhtml", text(PrimitiveFormats::isDiv), "XHTML in a single div element"),
-    CODE("code", text(PrimitiveFormats::isCode), "a code without leading, trailing or consecutive whitespace"),
-    ID("id", text(PrimitiveFormats.ID), "an id of 1 to 64 letters, digits, hyphens and dots"),
-    URI("uri", text(PrimitiveFormats::isUri), "a URI without spaces"),
-    URL("url", text(PrimitiveFormats::isUri), "a URL without spaces"),
-    CANONICAL("canonical", text(PrimitiveFormats::isUri), "a canonical URL without spaces"),
-    OID("oid", text(PrimitiveFormats::isOid), "an OID in the format urn:oid:1.2.3"),
-    UUID("uuid", text(PrimitiveFormats.UUID), "a lowercase UUID with the prefix urn:uuid:"),
-    DATE("date", text(PrimitiveFormats::isDate), "a valid date in the format YYYY, YYYY-MM or YYYY-MM-DD"),
+    STRING("string", text(PrimitiveFormatValidator::isText), "a string of 1 to 1048576 characters"),
+    MARKDOWN("markdown", text(PrimitiveFormatValidator::isText), "a string of 1 to 1048576 characters"),
+    XHTML("xhtml", text(PrimitiveFormatValidator::isDiv), "XHTML in a single div element"),
+    CODE("code", text(PrimitiveFormatValidator::isCode), "a code without leading, trailing or consecutive whitespace"),
+    ID("id", text(PrimitiveFormatValidator.ID), "an id of 1 to 64 letters, digits, hyphens and dots"),
+    URI("uri", text(PrimitiveFormatValidator::isUri), "a URI without spaces"),
+    URL("url", text(PrimitiveFormatValidator::isUri), "a URL without spaces"),
+    CANONICAL("canonical", text(PrimitiveFormatValidator::isUri), "a canonical URL without spaces"),
+    OID("oid", text(PrimitiveFormatValidator::isOid), "an OID in the format urn:oid:1.2.3"),
+    UUID("uuid", text(PrimitiveFormatValidator.UUID), "a lowercase UUID with the prefix urn:uuid:"),
+    DATE("date", text(PrimitiveFormatValidator::isDate), "a valid date in the format YYYY, YYYY-MM or YYYY-MM-DD"),
     DATE_TIME(
             "dateTime",
-            text(PrimitiveFormats::isDateTime),
+            text(PrimitiveFormatValidator::isDateTime),
             "a date, or a timestamp with seconds and time zone, such as 2024-05-31T08:30:00Z"),
     INSTANT(
             "instant",
-            text(PrimitiveFormats::isInstant),
+            text(PrimitiveFormatValidator::isInstant),
             "a timestamp with seconds and time zone, such as 2024-05-31T08:30:00Z"),
-    TIME("time", text(PrimitiveFormats.TIME), "a time of day in the format hh:mm:ss"),
-    BASE64_BINARY("base64Binary", text(PrimitiveFormats::isBase64), "base64 with padding");
+    TIME("time", text(PrimitiveFormatValidator.TIME), "a time of day in the format hh:mm:ss"),
+    BASE64_BINARY("base64Binary", text(PrimitiveFormatValidator::isBase64), "base64 with padding");
 
     private static final Map<String, Primitive> BY_NAME =
             Arrays.stream(values()).collect(Collectors.toUnmodifiableMap(type -> type.fhirName, Function.identity()));

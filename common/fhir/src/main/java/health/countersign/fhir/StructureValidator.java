@@ -14,7 +14,7 @@ public final class StructureValidator {
     private final Map<String, TypeDefinition> structures;
 
     private StructureValidator(String table) {
-        structures = StructureTable.read(table);
+        structures = StructureTableReader.read(table);
     }
 
     /** Returns the thread-safe validator for FHIR R4 (4.0.1). */

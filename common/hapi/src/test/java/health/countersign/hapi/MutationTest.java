@@ -43,7 +43,7 @@ class MutationTest {
      * claims would otherwise dominate.
      */
     private List<JsonNode> mutatedResources() throws IOException {
-        List<List<JsonNode>> types = new ArrayList<>(Samples.ofPatients().stream()
+        List<List<JsonNode>> types = new ArrayList<>(FhirSampleResources.ofPatients().stream()
                 .collect(Collectors.groupingBy(
                         resource -> resource.get("resourceType").asText()))
                 .values());

@@ -58,7 +58,7 @@ public final class AmendmentSignatureCounter {
     }
 
     /** Returns the signing status of an amendment that is {@linkplain AmendmentValidator well-formed}. */
-    public static AmendmentStatus of(Epoch before, Amendment amendment, SignatureVerifier verifier) {
+    public static AmendmentSigningStatus of(Epoch before, Amendment amendment, SignatureVerifier verifier) {
         AmendmentSignatureCounter counter = new AmendmentSignatureCounter(before, amendment, verifier);
         Set<OrganizationId> all = new TreeSet<>(before.members());
         amendment.document().organizations().forEach(member -> all.add(member.id()));
@@ -68,7 +68,7 @@ public final class AmendmentSignatureCounter {
                 .toList();
         Predicate<OrganizationId> done =
                 id -> (counter.agreeing.contains(id) || counter.accepting.contains(id)) && !required.contains(id);
-        return new AmendmentStatus(
+        return new AmendmentSigningStatus(
                 amendment.withSignatures(counter.valid),
                 all.stream().filter(done).toList(),
                 all.stream().filter(done.negate()).toList(),

@@ -3,7 +3,7 @@ package health.countersign.ledger;
 import health.countersign.domain.Amendment;
 import health.countersign.domain.Digest;
 import health.countersign.domain.Epoch;
-import health.countersign.domain.EpochWitness;
+import health.countersign.domain.EpochStartAttestation;
 import health.countersign.domain.Event;
 import health.countersign.domain.Event.AmendmentSigned;
 import health.countersign.domain.Event.EpochEntered;
@@ -32,7 +32,7 @@ public final class AmendmentTracker {
     private final Epoch first;
     private final SignatureVerifier verifier;
     private final Map<Digest, Epoch> byDocument = new HashMap<>();
-    private final Map<Digest, AmendmentStatus> statuses = new LinkedHashMap<>();
+    private final Map<Digest, AmendmentSigningStatus> statuses = new LinkedHashMap<>();
     private final Map<Digest, Set<OrganizationId>> backers = new HashMap<>();
     private final Map<Digest, Map<Integer, Set<OrganizationId>>> witnesses = new HashMap<>();
 
@@ -63,8 +63,8 @@ public final class AmendmentTracker {
      * Returns the status that an amendment would have together with the signatures received so far. The result is empty
      * if the amendment is malformed or no current member signed it.
      */
-    public synchronized Optional<AmendmentStatus> statusOf(Amendment amendment) {
-        AmendmentStatus known = statuses.get(amendment.fingerprint());
+    public synchronized Optional<AmendmentSigningStatus> statusOf(Amendment amendment) {
+        AmendmentSigningStatus known = statuses.get(amendment.fingerprint());
         Amendment all = known == null
                 ? amendment
                 : amendment.plusSignatures(known.amendment().signatures());
@@ -87,7 +87,7 @@ public final class AmendmentTracker {
         return amendment.document().previous().map(byDocument::get);
     }
 
-    private void store(AmendmentStatus status) {
+    private void store(AmendmentSigningStatus status) {
         Amendment amendment = status.amendment();
         Epoch before = precedingEpoch(amendment).orElseThrow();
         statuses.put(amendment.fingerprint(), status);
@@ -107,10 +107,10 @@ public final class AmendmentTracker {
         }
     }
 
-    private void accept(EpochWitness witness) {
+    private void accept(EpochStartAttestation witness) {
         boolean genuine = witness.lane() < first.document().lanes()
                 && find(witness.amendment())
-                        .filter(AmendmentStatus::isComplete)
+                        .filter(AmendmentSigningStatus::isComplete)
                         .flatMap(status -> status.amendment().document().organization(witness.organization()))
                         .filter(member ->
                                 verifier.verifies(member.keys().approval(), witness.signedBytes(), witness.signature()))
@@ -123,12 +123,12 @@ public final class AmendmentTracker {
         }
     }
 
-    public synchronized Optional<AmendmentStatus> find(Digest fingerprint) {
+    public synchronized Optional<AmendmentSigningStatus> find(Digest fingerprint) {
         return Optional.ofNullable(statuses.get(fingerprint));
     }
 
     /** Returns the amendments that could follow an epoch, in the order in which they were first received. */
-    public synchronized List<AmendmentStatus> candidatesAfter(Epoch epoch) {
+    public synchronized List<AmendmentSigningStatus> candidatesAfter(Epoch epoch) {
         Optional<Digest> hash = Optional.of(epoch.hash());
         return statuses.values().stream()
                 .filter(status -> status.amendment().document().previous().equals(hash))
@@ -154,7 +154,7 @@ public final class AmendmentTracker {
 
     private Optional<Amendment> witnessedAfter(Epoch epoch) {
         return candidatesAfter(epoch).stream()
-                .map(AmendmentStatus::amendment)
+                .map(AmendmentSigningStatus::amendment)
                 .filter(amendment -> !witnesses(amendment.fingerprint(), 0).isEmpty())
                 .max(Comparator.comparing(
                         amendment -> witnesses(amendment.fingerprint(), 0).size()));

@@ -111,7 +111,7 @@ public final class AmendmentValidator {
                 .allMatch(use -> oldKeys.indexOf(newKeys.get(use)) == use || !used.contains(newKeys.get(use)));
         return unless(fresh, "a new key of %s has already been used in this consortium; generate new keys".formatted(member.id()))
                 .or(() -> unless(
-                        !hasNewKeys(member) || PublicKeys.areValid(member.keys()),
+                        !hasNewKeys(member) || PublicKeyValidator.areValid(member.keys()),
                         "a public key of %s is invalid".formatted(member.id())));
     }
 
@@ -127,7 +127,7 @@ public final class AmendmentValidator {
         }
         boolean validators = amendment.chain().stream()
                 .flatMap(chain -> chain.validators().stream())
-                .allMatch(validator -> PublicKeys.isValid(validator.key()));
+                .allMatch(validator -> PublicKeyValidator.isValid(validator.key()));
         return unless(validators, "the public key of a ledger node (Tendermint validator) is invalid")
                 .or(() -> unless(
                         amendment.signedBytes().length <= MAX_BYTES, "the amendment exceeds the limit of 160 KiB"));

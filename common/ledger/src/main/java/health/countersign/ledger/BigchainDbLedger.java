@@ -24,18 +24,18 @@ import org.slf4j.LoggerFactory;
  */
 public final class BigchainDbLedger implements Ledger {
     private static final Logger LOG = LoggerFactory.getLogger(BigchainDbLedger.class);
-    private static final JsonLimits RESPONSE_LIMITS = JsonLimits.ofBytes(BigchainDbNodes.MAX_RESPONSE_BYTES);
+    private static final JsonLimits RESPONSE_LIMITS = JsonLimits.ofBytes(BigchainDbFailoverClient.MAX_RESPONSE_BYTES);
     private static final String TRANSACTIONS = "/api/v1/transactions";
     private static final String BLOCKS = "/api/v1/blocks";
 
     private final Vertx vertx;
-    private final BigchainDbNodes nodes;
-    private final LedgerStream stream;
+    private final BigchainDbFailoverClient nodes;
+    private final CommitNotificationClient stream;
 
     public BigchainDbLedger(Vertx vertx, BigchainDbSettings settings) {
         this.vertx = vertx;
-        this.nodes = new BigchainDbNodes(vertx, settings);
-        this.stream = new LedgerStream(vertx, settings);
+        this.nodes = new BigchainDbFailoverClient(vertx, settings);
+        this.stream = new CommitNotificationClient(vertx, settings);
     }
 
     @Override

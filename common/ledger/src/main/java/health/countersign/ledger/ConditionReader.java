@@ -12,36 +12,36 @@ final class ConditionReader {
 
     private int leaves;
 
-    Condition read(Object details, int depth) {
+    SpendingCondition read(Object details, int depth) {
         if (!(details instanceof Map<?, ?> map)) {
             throw new IllegalArgumentException("condition details must be a JSON object");
         }
-        if (Condition.ED25519.equals(map.get("type")) && map.keySet().equals(KEY_FIELDS)) {
+        if (SpendingCondition.ED25519.equals(map.get("type")) && map.keySet().equals(KEY_FIELDS)) {
             return key(map.get("public_key"));
         }
-        if (Condition.THRESHOLD.equals(map.get("type")) && map.keySet().equals(THRESHOLD_FIELDS)) {
+        if (SpendingCondition.THRESHOLD.equals(map.get("type")) && map.keySet().equals(THRESHOLD_FIELDS)) {
             return threshold(map, depth + 1);
         }
         throw new IllegalArgumentException(
                 "a transaction's 'condition.details' has an unsupported type, or the wrong fields for its type");
     }
 
-    private Condition key(Object publicKey) {
+    private SpendingCondition key(Object publicKey) {
         leaves++;
-        if (leaves > Condition.MAX_LEAVES) {
+        if (leaves > SpendingCondition.MAX_LEAVES) {
             throw new IllegalArgumentException(
-                    "the condition exceeds the limit of %d keys".formatted(Condition.MAX_LEAVES));
+                    "the condition exceeds the limit of %d keys".formatted(SpendingCondition.MAX_LEAVES));
         }
         if (!(publicKey instanceof String text)) {
             throw new IllegalArgumentException("'public_key' in a condition must be a string");
         }
-        return new Condition.Key(text);
+        return new SpendingCondition.Key(text);
     }
 
-    private Condition threshold(Map<?, ?> map, int depth) {
-        if (depth > Condition.MAX_DEPTH) {
+    private SpendingCondition threshold(Map<?, ?> map, int depth) {
+        if (depth > SpendingCondition.MAX_DEPTH) {
             throw new IllegalArgumentException(
-                    "the condition has thresholds nested more than %d levels deep".formatted(Condition.MAX_DEPTH));
+                    "the condition has thresholds nested more than %d levels deep".formatted(SpendingCondition.MAX_DEPTH));
         }
         if (!(map.get("threshold") instanceof Long needed) || !(map.get("subconditions") instanceof List<?> subs)) {
             throw new IllegalArgumentException(
@@ -51,10 +51,10 @@ final class ConditionReader {
             throw new IllegalArgumentException("threshold %d must be between 1 and the number of subconditions (%d)"
                     .formatted(needed, subs.size()));
         }
-        List<Condition> of = new ArrayList<>(subs.size());
+        List<SpendingCondition> of = new ArrayList<>(subs.size());
         for (Object sub : subs) {
             of.add(read(sub, depth));
         }
-        return new Condition.Threshold(needed.intValue(), of);
+        return new SpendingCondition.Threshold(needed.intValue(), of);
     }
 }

@@ -53,14 +53,14 @@ public final class ConsortiumFile {
     private static Consortium parseAndVerify(byte[] json, SignatureVerifier verifier) {
         Consortium consortium = Consortium.of(StrictJson.read(json, LIMITS));
         for (Organization organization : consortium.document().organizations()) {
-            if (!PublicKeys.areValid(organization.keys())) {
+            if (!PublicKeyValidator.areValid(organization.keys())) {
                 throw new MalformedException(
                         "/document/organizations", "a public key of " + organization.id() + " is invalid");
             }
         }
         consortium.chain().stream()
                 .flatMap(chain -> chain.validators().stream())
-                .filter(validator -> !PublicKeys.isValid(validator.key()))
+                .filter(validator -> !PublicKeyValidator.isValid(validator.key()))
                 .forEach(validator -> {
                     throw new MalformedException(
                             "/ledger/validators", "the public key of a ledger node (Tendermint validator) is invalid");

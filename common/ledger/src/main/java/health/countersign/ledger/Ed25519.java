@@ -44,7 +44,7 @@ public final class Ed25519 implements SignatureVerifier {
 
     /** Uses the Amazon Corretto provider, or returns empty if its native library does not load. */
     public static Optional<Ed25519> ofCorretto() {
-        return NativeCrypto.of("Signature", "Ed25519").map(Ed25519::new);
+        return NativeCryptoProviderLoader.of("Signature", "Ed25519").map(Ed25519::new);
     }
 
     /** Uses the JDK's own provider. */
@@ -88,7 +88,7 @@ public final class Ed25519 implements SignatureVerifier {
     }
 
     private Optional<SignaturePool> verifier(PublicKey key) {
-        if (!PublicKeys.isValid(key)) {
+        if (!PublicKeyValidator.isValid(key)) {
             return Optional.empty();
         }
         java.security.PublicKey decoded = publicKey(key);

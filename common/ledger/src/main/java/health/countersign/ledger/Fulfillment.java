@@ -18,7 +18,7 @@ public sealed interface Fulfillment {
      * The fulfillment of an m-of-n condition: fulfillments for m subconditions, and fingerprints (hashes) of the
      * remaining ones.
      */
-    record Threshold(List<Fulfillment> fulfilled, List<Fingerprint> others) implements Fulfillment {
+    record Threshold(List<Fulfillment> fulfilled, List<ConditionFingerprint> others) implements Fulfillment {
         public Threshold {
             fulfilled = List.copyOf(fulfilled);
             others = List.copyOf(others);
@@ -29,8 +29,8 @@ public sealed interface Fulfillment {
     }
 
     /** Returns the fingerprint (type, hash and cost) of the spending condition that these signatures satisfy. */
-    default Fingerprint condition() {
-        return CryptoConditions.fingerprint(this);
+    default ConditionFingerprint condition() {
+        return CryptoConditionCodec.fingerprint(this);
     }
 
     /** Returns all contained signatures, from left to right. */
@@ -44,7 +44,7 @@ public sealed interface Fulfillment {
 
     /** Returns the canonical DER encoding as base64url without padding. */
     default String text() {
-        return CryptoConditions.text(this);
+        return CryptoConditionCodec.text(this);
     }
 
     /**
@@ -54,6 +54,6 @@ public sealed interface Fulfillment {
      *     limits
      */
     static Fulfillment of(String text) {
-        return CryptoConditions.read(text);
+        return CryptoConditionCodec.read(text);
     }
 }

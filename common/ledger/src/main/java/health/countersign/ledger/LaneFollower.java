@@ -39,7 +39,7 @@ public final class LaneFollower {
     private final Vertx vertx;
     private final Ledger ledger;
     private final Context context;
-    private final Map<String, LaneCatchUp> catchUps = new HashMap<>();
+    private final Map<String, LaneTransactionFetcher> catchUps = new HashMap<>();
     private Ledger.Subscription subscription;
     private long pollTimer;
     private boolean closed;
@@ -48,7 +48,7 @@ public final class LaneFollower {
         this.vertx = vertx;
         this.ledger = ledger;
         this.context = vertx.getOrCreateContext();
-        lanes.forEach(lane -> catchUps.put(lane.id(), new LaneCatchUp(vertx, context, ledger, lane)));
+        lanes.forEach(lane -> catchUps.put(lane.id(), new LaneTransactionFetcher(vertx, context, ledger, lane)));
     }
 
     /** Starts following the lanes with one subscription. Handlers are called on the caller's context. */
@@ -60,10 +60,10 @@ public final class LaneFollower {
 
     private void begin(Duration pollEvery) {
         pollTimer = vertx.setPeriodic(
-                pollEvery.toMillis(), tick -> catchUps.values().forEach(LaneCatchUp::tick));
+                pollEvery.toMillis(), tick -> catchUps.values().forEach(LaneTransactionFetcher::tick));
         ledger.follow(
                         hint -> context.runOnContext(now -> onHint(hint)),
-                        () -> context.runOnContext(now -> catchUps.values().forEach(LaneCatchUp::poll)))
+                        () -> context.runOnContext(now -> catchUps.values().forEach(LaneTransactionFetcher::poll)))
                 .onSuccess(subscribed -> context.runOnContext(now -> onSubscribed(subscribed)));
     }
 
@@ -72,11 +72,11 @@ public final class LaneFollower {
         if (closed) {
             subscribed.close();
         }
-        catchUps.values().forEach(LaneCatchUp::poll);
+        catchUps.values().forEach(LaneTransactionFetcher::poll);
     }
 
     private void onHint(Ledger.Committed hint) {
-        LaneCatchUp catchUp = catchUps.get(hint.assetId());
+        LaneTransactionFetcher catchUp = catchUps.get(hint.assetId());
         if (catchUp != null) {
             catchUp.onHint(hint);
         }
@@ -87,7 +87,7 @@ public final class LaneFollower {
      * the follower is closed first.
      */
     public Future<Void> caughtUp() {
-        return Future.all(catchUps.values().stream().map(LaneCatchUp::caughtUp).toList())
+        return Future.all(catchUps.values().stream().map(LaneTransactionFetcher::caughtUp).toList())
                 .mapEmpty();
     }
 
@@ -96,7 +96,7 @@ public final class LaneFollower {
         context.runOnContext(now -> {
             closed = true;
             vertx.cancelTimer(pollTimer);
-            catchUps.values().forEach(LaneCatchUp::close);
+            catchUps.values().forEach(LaneTransactionFetcher::close);
             if (subscription != null) {
                 subscription.close();
             }

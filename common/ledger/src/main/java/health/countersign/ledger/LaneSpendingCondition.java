@@ -39,8 +39,8 @@ public final class LaneSpendingCondition {
 
     private final ResolvedPolicy policy;
     private final Map<Branch, Map<OrganizationId, String>> keys;
-    private final Map<Branch, Condition> conditions;
-    private final Condition.Threshold condition;
+    private final Map<Branch, SpendingCondition> conditions;
+    private final SpendingCondition.Threshold condition;
 
     private LaneSpendingCondition(ResolvedPolicy policy, Map<Branch, Map<OrganizationId, String>> keys) {
         this.policy = policy;
@@ -49,14 +49,14 @@ public final class LaneSpendingCondition {
                 Branch.SEAL, compile(policy, keys.get(Branch.SEAL)),
                 Branch.RECOVERY, compile(policy, keys.get(Branch.RECOVERY)));
         this.condition =
-                new Condition.Threshold(1, List.of(conditions.get(Branch.SEAL), conditions.get(Branch.RECOVERY)));
+                new SpendingCondition.Threshold(1, List.of(conditions.get(Branch.SEAL), conditions.get(Branch.RECOVERY)));
         List<String> all = condition.keys();
-        if (condition.depth() > Condition.MAX_DEPTH
-                || all.size() > Condition.MAX_LEAVES
+        if (condition.depth() > SpendingCondition.MAX_DEPTH
+                || all.size() > SpendingCondition.MAX_LEAVES
                 || new HashSet<>(all).size() != all.size()) {
             throw new IllegalArgumentException(
                     "a seal policy must nest lists at most two levels deep, cover at most %d organizations, "
-                                    .formatted(Condition.MAX_LEAVES / 2)
+                                    .formatted(SpendingCondition.MAX_LEAVES / 2)
                             + "and name each organization only once");
         }
     }
@@ -78,7 +78,7 @@ public final class LaneSpendingCondition {
         return new LaneSpendingCondition(document.resolvedSealPolicy(), keys);
     }
 
-    public Condition condition() {
+    public SpendingCondition condition() {
         return condition;
     }
 
@@ -109,7 +109,7 @@ public final class LaneSpendingCondition {
                 .map(results -> new SignedFulfillment(
                         new Fulfillment.Threshold(
                                 List.of(results.fulfillment()),
-                                List.of(CryptoConditions.fingerprint(conditions.get(other)))),
+                                List.of(CryptoConditionCodec.fingerprint(conditions.get(other)))),
                         results.organizations()));
     }
 
@@ -145,21 +145,21 @@ public final class LaneSpendingCondition {
             Branch branch) {
         NavigableSet<OrganizationId> organizations = new TreeSet<>();
         chosen.forEach(each -> organizations.addAll(results.get(each).organizations()));
-        List<Fingerprint> others = threshold.of().stream()
+        List<ConditionFingerprint> others = threshold.of().stream()
                 .filter(each -> !chosen.contains(each))
-                .map(each -> CryptoConditions.fingerprint(compile(each, keys.get(branch))))
+                .map(each -> CryptoConditionCodec.fingerprint(compile(each, keys.get(branch))))
                 .toList();
         List<Fulfillment> fulfilled =
                 chosen.stream().map(each -> results.get(each).fulfillment()).toList();
         return new SignedFulfillment(new Fulfillment.Threshold(fulfilled, others), organizations);
     }
 
-    private static Condition compile(ResolvedPolicy policy, Map<OrganizationId, String> keys) {
+    private static SpendingCondition compile(ResolvedPolicy policy, Map<OrganizationId, String> keys) {
         if (policy instanceof ResolvedPolicy.Single one) {
-            return new Condition.Key(keys.get(one.organization()));
+            return new SpendingCondition.Key(keys.get(one.organization()));
         }
         ResolvedPolicy.Threshold threshold = (ResolvedPolicy.Threshold) policy;
-        return new Condition.Threshold(
+        return new SpendingCondition.Threshold(
                 threshold.needed(),
                 threshold.of().stream().map(each -> compile(each, keys)).toList());
     }

@@ -5,7 +5,7 @@ import health.countersign.domain.Batch;
 import health.countersign.domain.BatchCondition;
 import health.countersign.domain.BatchValidator.ChangeVerdict;
 import health.countersign.domain.Consortium;
-import health.countersign.domain.LaneOverlay;
+import health.countersign.domain.MutableLaneState;
 import health.countersign.domain.LaneState;
 import health.countersign.domain.MalformedException;
 import health.countersign.domain.OrganizationId;
@@ -26,16 +26,16 @@ import java.util.function.Supplier;
 public final class LedgerVerifier {
     private final Consortium consortium;
     private final SignatureVerifier signatures;
-    private final Epochs epochs;
+    private final EpochRegistry epochs;
 
     public LedgerVerifier(Consortium consortium, SignatureVerifier signatures) {
         this.consortium = consortium;
         this.signatures = signatures;
-        this.epochs = new Epochs(consortium, signatures);
+        this.epochs = new EpochRegistry(consortium, signatures);
     }
 
     /** Returns the epochs that this verifier has found on lane 0 or that were registered with it. */
-    public Epochs epochs() {
+    public EpochRegistry epochs() {
         return epochs;
     }
 
@@ -44,7 +44,7 @@ public final class LedgerVerifier {
      * protocol feature or an epoch not yet seen on lane 0. Lane 0 must therefore be verified before the others.
      */
     public LaneVerdict verifyLane(int lane, Iterable<Transaction> chain) {
-        LaneOverlay state = LaneOverlay.genesis(lane, consortium.lanes().get(lane));
+        MutableLaneState state = MutableLaneState.genesis(lane, consortium.lanes().get(lane));
         List<TransactionVerdict> verdicts = new ArrayList<>();
         for (Transaction tx : chain) {
             try {
@@ -62,7 +62,7 @@ public final class LedgerVerifier {
      * match the consortium document, and the founding members must have signed it.
      */
     public TransactionVerdict verifyGenesis(Transaction tx, int lane) {
-        LaneTransactions transactions = epochs.at(1).transactions();
+        LaneTransactionBuilder transactions = epochs.at(1).transactions();
         TransactionBody expected = transactions.genesis(lane);
         Optional<LedgerViolation> violation = Optional.empty();
         if (!tx.id().equals(consortium.lanes().get(lane))) {
@@ -79,7 +79,7 @@ public final class LedgerVerifier {
      *
      * @throws UnsupportedTransactionException if the transaction cannot be verified; the state is then unchanged
      */
-    public TransactionVerdict verify(Transaction tx, LaneOverlay state) {
+    public TransactionVerdict verify(Transaction tx, MutableLaneState state) {
         return verify(tx, state, () -> verifyBatch(tx, state));
     }
 
@@ -87,7 +87,7 @@ public final class LedgerVerifier {
      * Verifies and applies the next transaction of a lane without revalidating its batch. The batch must already have
      * been validated against this state for sealing.
      */
-    public TransactionVerdict verify(Transaction tx, LaneOverlay state, Batch validated) {
+    public TransactionVerdict verify(Transaction tx, MutableLaneState state, Batch validated) {
         return verify(tx, state, () -> {
             validated.changes().forEach(change -> state.apply(change.proposal()));
             List<ChangeVerdict> verdicts = validated.changes().stream()
@@ -97,7 +97,7 @@ public final class LedgerVerifier {
         });
     }
 
-    private TransactionVerdict verify(Transaction tx, LaneOverlay state, Supplier<TransactionVerdict> batch) {
+    private TransactionVerdict verify(Transaction tx, MutableLaneState state, Supplier<TransactionVerdict> batch) {
         OutputReference head = new OutputReference(state.head(), 0);
         if (!tx.parent().filter(head::equals).isPresent()) {
             return failed(tx, state.seq() + 1, LedgerViolation.BROKEN_CHAIN);
@@ -123,7 +123,7 @@ public final class LedgerVerifier {
      * prevent the epoch from starting.
      */
     private TransactionVerdict verifyEpoch(
-            Transaction tx, LaneOverlay state, LaneSpendingCondition lock, Amendment amendment) {
+            Transaction tx, MutableLaneState state, LaneSpendingCondition lock, Amendment amendment) {
         long seq = state.seq() + 1;
         if (state.lane() > 0
                 && epochs.amendmentAfter(state.version()).isEmpty()
@@ -172,11 +172,11 @@ public final class LedgerVerifier {
     private static Optional<LedgerViolation> outputViolation(
             Transaction tx, LaneSpendingCondition spent, LaneSpendingCondition next) {
         return tx.outputs().get(0).condition().equals(next.condition())
-                ? OwnerClaimsCheck.violation(tx, List.of(Output.of(spent.condition())))
+                ? DeclaredKeysCheck.violation(tx, List.of(Output.of(spent.condition())))
                 : Optional.of(LedgerViolation.of(BatchCondition.LOCK));
     }
 
-    private TransactionVerdict verifyBatch(Transaction tx, LaneOverlay state) {
+    private TransactionVerdict verifyBatch(Transaction tx, MutableLaneState state) {
         Batch batch;
         try {
             batch = Batch.of(tx.metadata());
@@ -222,8 +222,8 @@ public final class LedgerVerifier {
                 && v > Batch.FORMAT;
     }
 
-    private boolean fulfills(Transaction tx, Condition condition) {
-        return tx.fulfillments().get(0).condition().equals(CryptoConditions.fingerprint(condition))
+    private boolean fulfills(Transaction tx, SpendingCondition condition) {
+        return tx.fulfillments().get(0).condition().equals(CryptoConditionCodec.fingerprint(condition))
                 && FulfillmentVerifier.verifies(tx, 0, signatures);
     }
 

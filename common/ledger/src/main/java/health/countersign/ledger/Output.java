@@ -10,7 +10,7 @@ import java.util.Map;
  * @param publicKeys public keys in base 58; the ledger does not check them, so they are untrusted
  * @param uri the condition's URI; the ledger does not check it, so it is untrusted
  */
-public record Output(long amount, List<String> publicKeys, Condition condition, String uri) {
+public record Output(long amount, List<String> publicKeys, SpendingCondition condition, String uri) {
     /** The maximum amount of an output. */
     public static final long MAX_AMOUNT = 9_000_000_000_000_000_000L;
 
@@ -22,7 +22,7 @@ public record Output(long amount, List<String> publicKeys, Condition condition, 
     }
 
     /** Creates an output of amount 1 whose public keys and URI are derived from the given condition. */
-    public static Output of(Condition condition) {
+    public static Output of(SpendingCondition condition) {
         return new Output(1, condition.keys(), condition, condition.uri());
     }
 

@@ -27,16 +27,16 @@ record TransactionReader(Object tree) {
         requireHex(map.get("id"));
         if (!CanonicalTransactionBytes.hasTransactionFields(map)) {
             checkIdWithUnexpectedFields(map);
-            TransactionSchema.check(map);
+            TransactionSchemaCheck.check(map);
             throw new IllegalStateException(
                     "the schema check accepted a set of fields that the transaction reader does not support");
         }
         CanonicalTransactionBytes parts = CanonicalTransactionBytes.of(map);
         byte[] inputs = CanonicalTransactionBytes.canonical(map.get("inputs"));
         checkId(map.get("id"), parts.id(inputs));
-        TransactionSchema.check(map);
+        TransactionSchemaCheck.check(map);
         requireLength(parts.length() + inputs.length);
-        ForbiddenKeys.check(map);
+        MongoDbCompatibilityCheck.check(map);
         return transaction(map, parts, inputs);
     }
 
@@ -117,12 +117,12 @@ record TransactionReader(Object tree) {
 
     private static Output output(Map<?, ?> output) {
         Map<?, ?> lock = (Map<?, ?>) output.get("condition");
-        Condition condition;
+        SpendingCondition condition;
         try {
-            condition = Condition.of(lock.get("details"));
+            condition = SpendingCondition.of(lock.get("details"));
             // Computing the fingerprint rejects any key that is not a curve point. Nobody could ever sign with such a
             // key.
-            CryptoConditions.fingerprint(condition);
+            CryptoConditionCodec.fingerprint(condition);
         } catch (IllegalArgumentException unsupported) {
             throw new InvalidTransactionException(BigchainDbError.VALIDATION, unsupported.getMessage());
         }

@@ -1,7 +1,7 @@
 package health.countersign.ledger;
 
 import health.countersign.domain.Batch;
-import health.countersign.domain.BatchPosition;
+import health.countersign.domain.BatchDraftId;
 import health.countersign.domain.Digest;
 
 /** The next transaction of a lane without signatures, together with its batch. */
@@ -15,8 +15,8 @@ public record UnsignedTransaction(Batch batch, TransactionBody body) {
      * Returns the identifier of this unsigned transaction: its lane, sequence number, attempt number and signing
      * digest.
      */
-    public BatchPosition position() {
-        return new BatchPosition(batch.lane(), batch.seq(), batch.attempt(), Digest.ofBytes(message()));
+    public BatchDraftId position() {
+        return new BatchDraftId(batch.lane(), batch.seq(), batch.attempt(), Digest.ofBytes(message()));
     }
 
     /** Returns the canonical JSON of the transaction, with {@code null} in place of its id and signatures. */

@@ -21,7 +21,7 @@ class AmendmentSignatureCounterTest {
     void firstAmendmentRequiresAllRemainingMembers() {
         Amendment byFour = FIRST.signed(FIRST.amend().unsigned(), BILLING, CLINIC, HOSPITAL_A, HOSPITAL_B);
 
-        AmendmentStatus status = AmendmentSignatureCounter.of(FIRST.epoch(), byFour, CONSORTIUM.ed25519());
+        AmendmentSigningStatus status = AmendmentSignatureCounter.of(FIRST.epoch(), byFour, CONSORTIUM.ed25519());
 
         assertThat(status.isComplete()).isFalse();
         assertThat(status.signed()).containsExactly(BILLING, CLINIC, HOSPITAL_A, HOSPITAL_B);
@@ -134,7 +134,7 @@ class AmendmentSignatureCounterTest {
         Amendment other = SECOND.amend().without(HOSPITAL_B).agreed();
         Amendment borrowed = SECOND.amend().unsigned().withSignatures(other.signatures());
 
-        AmendmentStatus status = AmendmentSignatureCounter.of(SECOND.epoch(), borrowed, CONSORTIUM.ed25519());
+        AmendmentSigningStatus status = AmendmentSignatureCounter.of(SECOND.epoch(), borrowed, CONSORTIUM.ed25519());
 
         assertThat(status.amendment().signatures()).isEmpty();
         assertThat(status.isComplete()).isFalse();

@@ -12,7 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.domain.Amendment;
 import health.countersign.domain.Digest;
-import health.countersign.domain.EpochWitness;
+import health.countersign.domain.EpochStartAttestation;
 import health.countersign.domain.Event;
 import health.countersign.domain.OrganizationId;
 import java.util.stream.Stream;
@@ -77,7 +77,7 @@ class AmendmentTrackerTest {
 
         receive(SECOND.witness(1, CLINIC));
         receive(SECOND.witness(LedgerConsortiumFixture.LANES, CLINIC));
-        receive(new EpochWitness(
+        receive(new EpochStartAttestation(
                 0, fingerprint, INSURER, SECOND.witness(0, CLINIC).signature()));
 
         assertThat(tracker.witnessedEpoch().version()).isEqualTo(1);
@@ -108,7 +108,7 @@ class AmendmentTrackerTest {
         Stream.of(amendments).map(Event.AmendmentSigned::new).forEach(tracker::accept);
     }
 
-    private void receive(EpochWitness witness) {
+    private void receive(EpochStartAttestation witness) {
         tracker.accept(new Event.EpochEntered(witness));
     }
 }

@@ -23,18 +23,18 @@ class ConditionsTest {
     @Test
     void fingerprintAndCostMatchSpecification() {
         for (int i = 0; i < 300; i++) {
-            Condition condition = condition(RANDOM.nextInt(4), new ArrayList<>(KEYS));
+            SpendingCondition condition = condition(RANDOM.nextInt(4), new ArrayList<>(KEYS));
 
-            assertThat(condition.uri()).isEqualTo(ReferenceConditions.uri(condition));
-            assertThat(Condition.of(condition.details())).isEqualTo(condition);
+            assertThat(condition.uri()).isEqualTo(ReferenceConditionEncoder.uri(condition));
+            assertThat(SpendingCondition.of(condition.details())).isEqualTo(condition);
         }
     }
 
     @Test
     void fulfillmentMatchesSpecificationAndItsCondition() {
         for (int i = 0; i < 300; i++) {
-            Condition condition = condition(RANDOM.nextInt(4), new ArrayList<>(KEYS));
-            ReferenceConditions.Fulfilled fulfilled = ReferenceConditions.fulfill(condition, RANDOM);
+            SpendingCondition condition = condition(RANDOM.nextInt(4), new ArrayList<>(KEYS));
+            ReferenceConditionEncoder.Fulfilled fulfilled = ReferenceConditionEncoder.fulfill(condition, RANDOM);
 
             String text = fulfilled.ours().text();
 
@@ -46,10 +46,10 @@ class ConditionsTest {
 
     @Test
     void differentSignatureCountGivesDifferentCondition() {
-        Condition.Threshold condition = threshold(2, 4);
+        SpendingCondition.Threshold condition = threshold(2, 4);
         for (int others : new int[] {1, 3}) {
-            ReferenceConditions.Fulfilled fulfilled =
-                    ReferenceConditions.fulfill(new Condition.Threshold(others, condition.of()), RANDOM);
+            ReferenceConditionEncoder.Fulfilled fulfilled =
+                    ReferenceConditionEncoder.fulfill(new SpendingCondition.Threshold(others, condition.of()), RANDOM);
 
             assertThat(fulfilled.ours().condition().uri()).isNotEqualTo(condition.uri());
         }
@@ -57,8 +57,8 @@ class ConditionsTest {
 
     @Test
     void noOtherBytesAreReadAsTheSameFulfillment() {
-        Condition condition = condition(2, new ArrayList<>(KEYS));
-        byte[] der = ReferenceConditions.fulfill(condition, RANDOM).der();
+        SpendingCondition condition = condition(2, new ArrayList<>(KEYS));
+        byte[] der = ReferenceConditionEncoder.fulfill(condition, RANDOM).der();
         int read = 0;
         for (int i = 0; i < der.length; i++) {
             byte[] changed = der.clone();
@@ -71,7 +71,7 @@ class ConditionsTest {
         assertRejected(Arrays.copyOf(der, der.length + 1));
     }
 
-    private static boolean parsesAs(byte[] der, Condition condition) {
+    private static boolean parsesAs(byte[] der, SpendingCondition condition) {
         try {
             Fulfillment read = Fulfillment.of(base64(der));
             assertThat(read.text()).isEqualTo(base64(der));
@@ -91,14 +91,14 @@ class ConditionsTest {
         byte[] b = key(1);
         byte[] low = Arrays.compareUnsigned(a, b) < 0 ? a : b;
         byte[] high = low == a ? b : a;
-        byte[] none = ReferenceConditions.tlv(0xA1);
+        byte[] none = ReferenceConditionEncoder.tlv(0xA1);
 
-        Fulfillment.of(base64(ReferenceConditions.tlv(0xA2, ReferenceConditions.tlv(0xA0, low, high), none)));
-        assertRejected(ReferenceConditions.tlv(0xA2, ReferenceConditions.tlv(0xA0, high, low), none));
-        assertRejected(ReferenceConditions.tlv(0xA2, none, ReferenceConditions.tlv(0xA0, low, high)));
-        assertRejected(ReferenceConditions.tlv(0xA2, ReferenceConditions.tlv(0xA0, low, high)));
-        assertRejected(ReferenceConditions.tlv(0xA2, ReferenceConditions.tlv(0xA0), none));
-        assertRejected(ReferenceConditions.tlv(0xA2, ReferenceConditions.tlv(0xA0, low), none, new byte[] {5, 0}));
+        Fulfillment.of(base64(ReferenceConditionEncoder.tlv(0xA2, ReferenceConditionEncoder.tlv(0xA0, low, high), none)));
+        assertRejected(ReferenceConditionEncoder.tlv(0xA2, ReferenceConditionEncoder.tlv(0xA0, high, low), none));
+        assertRejected(ReferenceConditionEncoder.tlv(0xA2, none, ReferenceConditionEncoder.tlv(0xA0, low, high)));
+        assertRejected(ReferenceConditionEncoder.tlv(0xA2, ReferenceConditionEncoder.tlv(0xA0, low, high)));
+        assertRejected(ReferenceConditionEncoder.tlv(0xA2, ReferenceConditionEncoder.tlv(0xA0), none));
+        assertRejected(ReferenceConditionEncoder.tlv(0xA2, ReferenceConditionEncoder.tlv(0xA0, low), none, new byte[] {5, 0}));
         byte[] longForm = new byte[a.length + 1];
         longForm[0] = a[0];
         longForm[1] = (byte) 0x81;
@@ -108,8 +108,8 @@ class ConditionsTest {
 
     @Test
     void rejectsNonCanonicalBase64() {
-        Condition twoOfThree = threshold(2, 3);
-        String text = base64(ReferenceConditions.fulfill(twoOfThree, RANDOM).der());
+        SpendingCondition twoOfThree = threshold(2, 3);
+        String text = base64(ReferenceConditionEncoder.fulfill(twoOfThree, RANDOM).der());
         assertThat(text.length() % 4).isNotZero();
 
         assertThat(Fulfillment.of(text).text()).isEqualTo(text);
@@ -129,46 +129,46 @@ class ConditionsTest {
     void nestingDeeperThanThreeIsRefusedWithoutReadingDeeper(int depth) {
         byte[] der = key(0);
         for (int i = 0; i < depth && der.length < 20_000; i++) {
-            der = ReferenceConditions.tlv(0xA2, ReferenceConditions.tlv(0xA0, der), ReferenceConditions.tlv(0xA1));
+            der = ReferenceConditionEncoder.tlv(0xA2, ReferenceConditionEncoder.tlv(0xA0, der), ReferenceConditionEncoder.tlv(0xA1));
         }
         assertRejected(der);
 
-        Map<String, Object> details = Map.of("type", Condition.ED25519, "public_key", KEYS.get(0));
+        Map<String, Object> details = Map.of("type", SpendingCondition.ED25519, "public_key", KEYS.get(0));
         for (int i = 0; i < depth; i++) {
-            details = Map.of("type", Condition.THRESHOLD, "threshold", 1L, "subconditions", List.of(details));
+            details = Map.of("type", SpendingCondition.THRESHOLD, "threshold", 1L, "subconditions", List.of(details));
         }
         Map<String, Object> deep = details;
-        assertThatThrownBy(() -> Condition.of(deep)).isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> SpendingCondition.of(deep)).isInstanceOf(IllegalArgumentException.class);
     }
 
     @Test
     void moreThan64LeavesAreRefused() {
-        Condition.Threshold atLimit = threshold(1, 64);
-        Condition.Threshold overLimit = threshold(1, 65);
+        SpendingCondition.Threshold atLimit = threshold(1, 64);
+        SpendingCondition.Threshold overLimit = threshold(1, 65);
 
-        assertThat(Condition.of(atLimit.details())).isEqualTo(atLimit);
-        assertThatThrownBy(() -> Condition.of(overLimit.details())).isInstanceOf(IllegalArgumentException.class);
-        Fulfillment.of(base64(ReferenceConditions.fulfill(atLimit, RANDOM).der()));
-        assertRejected(ReferenceConditions.fulfill(overLimit, RANDOM).der());
+        assertThat(SpendingCondition.of(atLimit.details())).isEqualTo(atLimit);
+        assertThatThrownBy(() -> SpendingCondition.of(overLimit.details())).isInstanceOf(IllegalArgumentException.class);
+        Fulfillment.of(base64(ReferenceConditionEncoder.fulfill(atLimit, RANDOM).der()));
+        assertRejected(ReferenceConditionEncoder.fulfill(overLimit, RANDOM).der());
     }
 
     @Test
     void moreThan16KiBAreRefused() {
-        assertRejected(ReferenceConditions.tlv(0xA2, new byte[16 * 1024]));
+        assertRejected(ReferenceConditionEncoder.tlv(0xA2, new byte[16 * 1024]));
         assertThatThrownBy(() -> Fulfillment.of("A".repeat(1_000_000)))
                 .isInstanceOf(MalformedFulfillmentException.class);
     }
 
     @Test
     void detailsOfAnotherShapeAreRefused() {
-        Map<String, Object> good = new HashMap<>(new Condition.Key(KEYS.get(0)).details());
-        for (Object bad : List.of("x", 1L, List.of(), Map.of(), Map.of("type", Condition.ED25519))) {
-            assertThatThrownBy(() -> Condition.of(bad)).isInstanceOf(IllegalArgumentException.class);
+        Map<String, Object> good = new HashMap<>(new SpendingCondition.Key(KEYS.get(0)).details());
+        for (Object bad : List.of("x", 1L, List.of(), Map.of(), Map.of("type", SpendingCondition.ED25519))) {
+            assertThatThrownBy(() -> SpendingCondition.of(bad)).isInstanceOf(IllegalArgumentException.class);
         }
         good.put("public_key", KEYS.get(0) + "1");
-        assertThatThrownBy(() -> Condition.of(good)).isInstanceOf(IllegalArgumentException.class);
-        Map<String, Object> none = Map.of("type", Condition.THRESHOLD, "threshold", 0L, "subconditions", List.of());
-        assertThatThrownBy(() -> Condition.of(none)).isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> SpendingCondition.of(good)).isInstanceOf(IllegalArgumentException.class);
+        Map<String, Object> none = Map.of("type", SpendingCondition.THRESHOLD, "threshold", 0L, "subconditions", List.of());
+        assertThatThrownBy(() -> SpendingCondition.of(none)).isInstanceOf(IllegalArgumentException.class);
     }
 
     @Test
@@ -185,22 +185,22 @@ class ConditionsTest {
     }
 
     private static byte[] key(int index) {
-        return ReferenceConditions.fulfill(new Condition.Key(KEYS.get(index)), RANDOM)
+        return ReferenceConditionEncoder.fulfill(new SpendingCondition.Key(KEYS.get(index)), RANDOM)
                 .der();
     }
 
     /** Returns a random condition of distinct keys with the given threshold depth. */
-    private static Condition condition(int depth, List<String> keys) {
+    private static SpendingCondition condition(int depth, List<String> keys) {
         if (depth == 0) {
-            return new Condition.Key(keys.remove(keys.size() - 1));
+            return new SpendingCondition.Key(keys.remove(keys.size() - 1));
         }
         int parts = 1 + RANDOM.nextInt(depth == 1 ? 6 : 3);
-        List<Condition> of = new ArrayList<>();
+        List<SpendingCondition> of = new ArrayList<>();
         for (int i = 0; i < parts; i++) {
             of.add(condition(i == 0 ? depth - 1 : RANDOM.nextInt(depth), keys));
         }
         Collections.shuffle(of, RANDOM);
-        return new Condition.Threshold(1 + RANDOM.nextInt(parts), of);
+        return new SpendingCondition.Threshold(1 + RANDOM.nextInt(parts), of);
     }
 
     private static List<String> keys(int number) {
@@ -218,9 +218,9 @@ class ConditionsTest {
         return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
     }
 
-    private static Condition.Threshold threshold(int needed, int keys) {
-        return new Condition.Threshold(
+    private static SpendingCondition.Threshold threshold(int needed, int keys) {
+        return new SpendingCondition.Threshold(
                 needed,
-                KEYS.stream().limit(keys).<Condition>map(Condition.Key::new).toList());
+                KEYS.stream().limit(keys).<SpendingCondition>map(SpendingCondition.Key::new).toList());
     }
 }

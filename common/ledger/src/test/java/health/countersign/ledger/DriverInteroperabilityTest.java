@@ -18,14 +18,14 @@ class DriverInteroperabilityTest {
     private static final Ed25519 ED25519 = Ed25519.preferred();
 
     private final byte[] seed = Ed25519.newSeed();
-    private final OfficialDriverClient driver = new OfficialDriverClient(seed);
+    private final OfficialDriverTransactionBuilder driver = new OfficialDriverTransactionBuilder(seed);
     private final SigningKey ours = ED25519.signingKey(seed);
 
     @Test
     void verifiesTransactionsBuiltByDriver() throws Exception {
         Transaction create = read(driver.create("driver"));
         InMemoryChain chain = new InMemoryChain();
-        TransactionValidation validation = new TransactionValidation(chain, ED25519);
+        BigchainDbTransactionValidator validation = new BigchainDbTransactionValidator(chain, ED25519);
         validation.check(create, List.of());
         chain.commit(create);
 
@@ -40,20 +40,20 @@ class DriverInteroperabilityTest {
 
     @Test
     void driverSpendsOurOutput() throws Exception {
-        Condition.Key key = new Condition.Key(Base58.encode(ours.publicKey().bytes()));
+        SpendingCondition.Key key = new SpendingCondition.Key(Base58.encode(ours.publicKey().bytes()));
         Transaction create = ourCreate(key);
         InMemoryChain chain = new InMemoryChain();
         chain.commit(create);
 
         Transaction transfer = read(driver.transfer(create.id(), "driver"));
 
-        assertThatCode(() -> new TransactionValidation(chain, ED25519).check(transfer, List.of()))
+        assertThatCode(() -> new BigchainDbTransactionValidator(chain, ED25519).check(transfer, List.of()))
                 .doesNotThrowAnyException();
     }
 
     @Test
     void driverParsesOurTransaction() {
-        Condition.Key key = new Condition.Key(Base58.encode(ours.publicKey().bytes()));
+        SpendingCondition.Key key = new SpendingCondition.Key(Base58.encode(ours.publicKey().bytes()));
         Transaction create = ourCreate(key);
 
         com.bigchaindb.model.Transaction read =
@@ -88,7 +88,7 @@ class DriverInteroperabilityTest {
                 .hasToString(consortium.transactions().lock().condition().uri());
     }
 
-    private Transaction ourCreate(Condition.Key key) {
+    private Transaction ourCreate(SpendingCondition.Key key) {
         TransactionBody body = TransactionBody.of(
                 new Asset.Created(Map.of("kind", "test")),
                 List.of(new Input(List.of(key.publicKey()), Optional.empty())),

@@ -67,7 +67,7 @@ class Ed25519Test {
                 .map(each -> (String) each.get("pub_key"))
                 .filter(key -> !key.startsWith("442aad9f"))
                 .map(key -> PublicKey.of(HEX.parseHex(key)))
-                .forEach(key -> assertThat(PublicKeys.isValid(key)).isFalse());
+                .forEach(key -> assertThat(PublicKeyValidator.isValid(key)).isFalse());
     }
 
     @ParameterizedTest

@@ -15,7 +15,7 @@ import health.countersign.domain.Epoch;
 import health.countersign.domain.Header;
 import health.countersign.domain.Parties;
 import health.countersign.domain.Section;
-import health.countersign.domain.SectionTerms;
+import health.countersign.domain.SectionAccessRules;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -57,8 +57,8 @@ class EpochTest {
 
     @Test
     void changedAuthorKeyPolicyOrReadersInvalidateHeader() {
-        SectionTerms terms = SECOND.epoch().document().terms(Section.IDENTITY).orElseThrow();
-        SectionTerms fewer = new SectionTerms(terms.writers(), terms.writers(), terms.policy());
+        SectionAccessRules terms = SECOND.epoch().document().terms(Section.IDENTITY).orElseThrow();
+        SectionAccessRules fewer = new SectionAccessRules(terms.writers(), terms.writers(), terms.policy());
 
         assertThat(List.of(
                         SECOND.amend().rotatingKeys(HOSPITAL_A, "approval"),

@@ -19,7 +19,7 @@ import health.countersign.domain.CardSequenceNumber;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.EndorsedChange;
 import health.countersign.domain.Header;
-import health.countersign.domain.LaneOverlay;
+import health.countersign.domain.MutableLaneState;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Parties;
 import health.countersign.domain.ReviewResponse.Refusal;
@@ -42,7 +42,7 @@ class EpochVerifierTest {
     private final LedgerVerifier verifier = new LedgerVerifier(CONSORTIUM.consortium(), CONSORTIUM.ed25519());
     private final CardId card = LedgerConsortiumFixture.card(0);
     private final Header opening = FIRST.opening(card, Parties.ALL, HOSPITAL_A);
-    private final TestLane lane = new TestLane(FIRST, 0).add(FIRST.endorsed(opening));
+    private final TestLaneBuilder lane = new TestLaneBuilder(FIRST, 0).add(FIRST.endorsed(opening));
 
     @Test
     void verifiesEachSegmentAgainstItsOwnVersion() {
@@ -52,7 +52,7 @@ class EpochVerifierTest {
         assertThat(violations(lane)).isEmpty();
         assertThat(verifier.epochs().latest().epoch().amendments())
                 .isEqualTo(THIRD.epoch().amendments());
-        assertThat(violations(new TestLane(FIRST, 1).enter(SECOND.amendment(), THIRD.amendment())))
+        assertThat(violations(new TestLaneBuilder(FIRST, 1).enter(SECOND.amendment(), THIRD.amendment())))
                 .isEmpty();
     }
 
@@ -136,7 +136,7 @@ class EpochVerifierTest {
 
         assertThat(violations(lane)).containsExactly("amendment");
         assertThat(verifier.epochs().latest().version()).isEqualTo(1);
-        assertThat(violations(new TestLane(FIRST, 0).enter(SECOND.amendment(), SECOND.amendment())))
+        assertThat(violations(new TestLaneBuilder(FIRST, 0).enter(SECOND.amendment(), SECOND.amendment())))
                 .containsExactly("amendment");
     }
 
@@ -176,7 +176,7 @@ class EpochVerifierTest {
     void laneZeroDecidesBetweenCompetingAmendments() {
         Amendment rival =
                 SECOND.amend().endorsing(Section.IDENTITY, "any(role:medical)").agreed();
-        TestLane other = new TestLane(FIRST, 1).enter(SECOND.amendment(), rival);
+        TestLaneBuilder other = new TestLaneBuilder(FIRST, 1).enter(SECOND.amendment(), rival);
 
         assertThat(violations(enterThirdEpoch())).isEmpty();
         assertThat(violations(other)).containsExactly("amendment");
@@ -184,8 +184,8 @@ class EpochVerifierTest {
 
     @Test
     void laneWaitsForLaneZeroWithoutAdvancing() {
-        TestLane other = new TestLane(FIRST, 1).enter(SECOND.amendment());
-        LaneOverlay state = LaneOverlay.genesis(1, CONSORTIUM.genesis(1).id());
+        TestLaneBuilder other = new TestLaneBuilder(FIRST, 1).enter(SECOND.amendment());
+        MutableLaneState state = MutableLaneState.genesis(1, CONSORTIUM.genesis(1).id());
         Transaction epoch = other.transactions().get(1);
 
         assertThatThrownBy(() -> verifier.verify(epoch, state))
@@ -217,7 +217,7 @@ class EpochVerifierTest {
         assertThat(verifier.epochs().latest().version()).isEqualTo(2);
     }
 
-    private TestLane enterThirdEpoch() {
+    private TestLaneBuilder enterThirdEpoch() {
         return lane.enter(SECOND.amendment(), THIRD.amendment());
     }
 
@@ -233,7 +233,7 @@ class EpochVerifierTest {
         return List.of(new CardSequenceNumber(number, Optional.of(ChangeId.of(before))));
     }
 
-    private List<String> violations(TestLane testLane) {
+    private List<String> violations(TestLaneBuilder testLane) {
         return verifier.verifyLane(testLane.state().lane(), testLane.transactions()).transactions().stream()
                 .flatMap(tx -> Stream.concat(
                         tx.violation().stream(),

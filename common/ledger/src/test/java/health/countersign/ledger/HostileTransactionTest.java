@@ -28,7 +28,7 @@ class HostileTransactionTest {
     @Test
     void brokenBytesAreRefused() {
         for (int i = 0; i < 800; i++) {
-            byte[] json = LedgerVector.named(VALID.get(i % VALID.size())).json();
+            byte[] json = TransactionTestVector.named(VALID.get(i % VALID.size())).json();
             for (int change = random.nextInt(4); change >= 0; change--) {
                 json[random.nextInt(json.length)] = (byte) random.nextInt(256);
             }
@@ -40,7 +40,7 @@ class HostileTransactionTest {
     void rejectsCorruptedTreesWithValidIdByErrorClass() {
         Map<BigchainDbError, Integer> errors = new HashMap<>();
         for (int i = 0; i < 2_500; i++) {
-            byte[] json = LedgerVector.named(VALID.get(i % VALID.size())).json();
+            byte[] json = TransactionTestVector.named(VALID.get(i % VALID.size())).json();
             Map<String, Object> tree = object(mutated(StrictJson.read(json, JsonLimits.BODY), 0.03));
             tree.put("id", null);
             if (random.nextInt(50) > 0) {
@@ -61,7 +61,7 @@ class HostileTransactionTest {
         byte[] noPoint = new byte[32];
         noPoint[0] = 2;
         String key = Base58.encode(noPoint);
-        String text = LedgerVector.named("v08_driver_create").text();
+        String text = TransactionTestVector.named("v08_driver_create").text();
         String owner = "HwMdTMCXB3EeNVZ1C1wyqd1HWosv2WM1A5ErLy7qpfyg";
         byte[] json = text.replace(owner, key).getBytes(UTF_8);
         Map<String, Object> tree = new HashMap<>(object(StrictJson.read(json, JsonLimits.BODY)));

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Stores committed transactions in a map. */
-final class InMemoryChain implements CommittedTransactions {
+final class InMemoryChain implements CommittedTransactionLookup {
     private final Map<String, Transaction> transactions = new LinkedHashMap<>();
     private final Map<OutputReference, String> spenders = new LinkedHashMap<>();
 

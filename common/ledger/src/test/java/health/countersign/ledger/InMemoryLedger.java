@@ -22,13 +22,13 @@ public final class InMemoryLedger implements Ledger {
     private final List<Block> blocks = new ArrayList<>();
     private final List<Consumer<Committed>> followers = new CopyOnWriteArrayList<>();
     private final List<Runnable> reconnections = new CopyOnWriteArrayList<>();
-    private final TransactionValidation validation;
+    private final BigchainDbTransactionValidator validation;
     private boolean available = true;
     private boolean notifying = true;
     private int headRequests;
 
     public InMemoryLedger(SignatureVerifier verifier) {
-        this.validation = new TransactionValidation(chain, verifier);
+        this.validation = new BigchainDbTransactionValidator(chain, verifier);
     }
 
     /** Sets whether the ledger is available. While it is not, all requests fail. */

@@ -131,7 +131,7 @@ class LaneFollowerTest {
         Transaction genesis = committed(0).get(0);
         LaneFollower.Lane lane = new LaneFollower.Lane(genesis.id(), Optional.of(genesis.id()), collecting);
         Context context = vertx.getOrCreateContext();
-        LaneCatchUp catchUp = new LaneCatchUp(vertx, context, ledger, lane);
+        LaneTransactionFetcher catchUp = new LaneTransactionFetcher(vertx, context, ledger, lane);
         List<Integer> expected = List.of(1, 1, 2, 2, 2, 2, 3, 3, 3, 3, 3, 3, 3, 3, 4, 4, 4, 4, 4, 4, 4, 4, 5);
 
         for (int polls : expected) {

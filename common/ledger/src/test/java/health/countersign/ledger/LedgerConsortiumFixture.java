@@ -17,7 +17,7 @@ import health.countersign.domain.PolicyParser;
 import health.countersign.domain.PublicKey;
 import health.countersign.domain.Role;
 import health.countersign.domain.Section;
-import health.countersign.domain.SectionTerms;
+import health.countersign.domain.SectionAccessRules;
 import health.countersign.domain.Signature;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,7 +64,7 @@ public final class LedgerConsortiumFixture {
     private final String name;
     private final List<OrganizationId> founders;
     private final Consortium consortium;
-    private final LaneTransactions transactions;
+    private final LaneTransactionBuilder transactions;
     private final List<Transaction> geneses;
 
     /** Creates a consortium with the given name. Different names result in different lane ids. */
@@ -81,7 +81,7 @@ public final class LedgerConsortiumFixture {
             String name,
             int laneCount,
             List<Founder> founders,
-            Map<Section, SectionTerms> sections,
+            Map<Section, SectionAccessRules> sections,
             String sealPolicy) {
         this.name = name;
         this.founders = founders.stream().map(Founder::id).toList();
@@ -94,7 +94,7 @@ public final class LedgerConsortiumFixture {
                 PolicyParser.parse(sealPolicy),
                 "embedded",
                 Map.of());
-        this.transactions = new LaneTransactions(document);
+        this.transactions = new LaneTransactionBuilder(document);
         this.geneses =
                 IntStream.range(0, laneCount).mapToObj(this::createGenesis).toList();
         List<String> lanes = geneses.stream().map(Transaction::id).toList();
@@ -131,7 +131,7 @@ public final class LedgerConsortiumFixture {
                 consortium.document(), consortium.signatures(), consortium.lanes(), agreed, signByAll(annex));
     }
 
-    public LaneTransactions transactions() {
+    public LaneTransactionBuilder transactions() {
         return transactions;
     }
 
@@ -220,14 +220,14 @@ public final class LedgerConsortiumFixture {
      * Returns the access rules for the identity and medical sections. Organizations with the medical role write both,
      * under the given endorsement policy.
      */
-    public static Map<Section, SectionTerms> sections(String policy) {
+    public static Map<Section, SectionAccessRules> sections(String policy) {
         Set<Role> medical = Set.of(new Role("medical"));
         Set<Role> all = Set.of(new Role("medical"), new Role("billing"), new Role("insurance"));
         return Map.of(
                 Section.IDENTITY,
-                new SectionTerms(medical, all, PolicyParser.parse(policy)),
+                new SectionAccessRules(medical, all, PolicyParser.parse(policy)),
                 Section.MEDICAL,
-                new SectionTerms(medical, medical, PolicyParser.parse(policy)));
+                new SectionAccessRules(medical, medical, PolicyParser.parse(policy)));
     }
 
     private Organization organization(Founder founder) {

@@ -11,7 +11,7 @@ import health.countersign.domain.BatchCondition;
 import health.countersign.domain.BatchValidator;
 import health.countersign.domain.CardId;
 import health.countersign.domain.EndorsedChange;
-import health.countersign.domain.LaneOverlay;
+import health.countersign.domain.MutableLaneState;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -104,7 +104,7 @@ class LedgerVerifierTest {
 
     @Test
     void rejectsUnagreedSpendingCondition() {
-        Condition own =
+        SpendingCondition own =
                 new LedgerConsortiumFixture("mallory").transactions().lock().condition();
 
         assertThat(verify(transaction(batch(), own, agreedCondition().keys())).violation())
@@ -150,34 +150,34 @@ class LedgerVerifierTest {
 
     @ParameterizedTest
     @MethodSource("liars")
-    void rejectsFalseClaimsThatLedgerAccepted(LedgerVector vector) {
+    void rejectsFalseClaimsThatLedgerAccepted(TransactionTestVector vector) {
         if (vector.haltsLedger()) {
             assertThatThrownBy(() -> Transaction.of(vector.json())).isInstanceOf(InvalidTransactionException.class);
             return;
         }
         Transaction tx = Transaction.of(vector.json());
 
-        assertThat(OwnerClaimsCheck.violation(tx, spent(tx, vector))).isPresent();
+        assertThat(DeclaredKeysCheck.violation(tx, spent(tx, vector))).isPresent();
         assertThat(verify(tx).isValid()).isFalse();
     }
 
     @ParameterizedTest
     @MethodSource("honest")
-    void acceptsTrueClaimsThatLedgerAccepted(LedgerVector vector) {
+    void acceptsTrueClaimsThatLedgerAccepted(TransactionTestVector vector) {
         Transaction tx = Transaction.of(vector.json());
 
-        assertThat(OwnerClaimsCheck.violation(tx, spent(tx, vector))).isEmpty();
+        assertThat(DeclaredKeysCheck.violation(tx, spent(tx, vector))).isEmpty();
     }
 
-    static Stream<LedgerVector> liars() {
-        return LedgerVector.all().filter(LedgerVector::hasFalseClaims);
+    static Stream<TransactionTestVector> liars() {
+        return TransactionTestVector.all().filter(TransactionTestVector::hasFalseClaims);
     }
 
-    static Stream<LedgerVector> honest() {
-        return LedgerVector.all().filter(v -> v.error().isEmpty() && !v.hasFalseClaims());
+    static Stream<TransactionTestVector> honest() {
+        return TransactionTestVector.all().filter(v -> v.error().isEmpty() && !v.hasFalseClaims());
     }
 
-    private static List<Output> spent(Transaction tx, LedgerVector vector) {
+    private static List<Output> spent(Transaction tx, TransactionTestVector vector) {
         Map<String, Transaction> known = new HashMap<>();
         Stream.concat(vector.committed().stream(), vector.block().stream())
                 .map(Transaction::of)
@@ -189,7 +189,7 @@ class LedgerVerifierTest {
     }
 
     private TransactionVerdict verify(Transaction tx) {
-        return verifier.verify(tx, LaneOverlay.genesis(LANE, genesis.id()));
+        return verifier.verify(tx, MutableLaneState.genesis(LANE, genesis.id()));
     }
 
     private Transaction sealed(long seq, EndorsedChange... changes) {
@@ -197,7 +197,7 @@ class LedgerVerifierTest {
                 consortium.draft(LANE, seq, genesis.id(), List.of(changes)), BILLING, CLINIC, HOSPITAL_A);
     }
 
-    private Condition agreedCondition() {
+    private SpendingCondition agreedCondition() {
         return consortium.transactions().lock().condition();
     }
 
@@ -212,7 +212,7 @@ class LedgerVerifierTest {
      * Builds a sealed transaction as dishonest members could, with arbitrary metadata, spending condition and {@code
      * owners_before}.
      */
-    private Transaction transaction(Map<String, Object> metadata, Condition lock, List<String> owners) {
+    private Transaction transaction(Map<String, Object> metadata, SpendingCondition lock, List<String> owners) {
         TransactionBody body = TransactionBody.of(
                 new Asset.Existing(genesis.id()),
                 List.of(new Input(owners, Optional.of(new OutputReference(genesis.id(), 0)))),

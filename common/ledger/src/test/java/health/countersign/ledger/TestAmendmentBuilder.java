@@ -12,7 +12,7 @@ import health.countersign.domain.ProtocolFeature;
 import health.countersign.domain.PublicKey;
 import health.countersign.domain.Role;
 import health.countersign.domain.Section;
-import health.countersign.domain.SectionTerms;
+import health.countersign.domain.SectionAccessRules;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -32,7 +32,7 @@ public final class TestAmendmentBuilder {
     private final TestEpoch before;
     private final ConsortiumDocument old;
     private final Map<OrganizationId, Organization> members = new TreeMap<>();
-    private final Map<Section, SectionTerms> sections;
+    private final Map<Section, SectionAccessRules> sections;
     private final List<Amendment.Contact> contacts = new ArrayList<>();
     private EndorsementPolicy sealPolicy;
     private Optional<LedgerChain> chain;
@@ -88,11 +88,11 @@ public final class TestAmendmentBuilder {
     }
 
     public TestAmendmentBuilder endorsing(Section section, String policy) {
-        SectionTerms terms = sections.get(section);
-        return terms(section, new SectionTerms(terms.writers(), terms.readers(), PolicyParser.parse(policy)));
+        SectionAccessRules terms = sections.get(section);
+        return terms(section, new SectionAccessRules(terms.writers(), terms.readers(), PolicyParser.parse(policy)));
     }
 
-    public TestAmendmentBuilder terms(Section section, SectionTerms terms) {
+    public TestAmendmentBuilder terms(Section section, SectionAccessRules terms) {
         sections.put(section, terms);
         return this;
     }

@@ -1,7 +1,7 @@
 package health.countersign.ledger;
 
 import health.countersign.domain.Amendment;
-import health.countersign.domain.Basis;
+import health.countersign.domain.ReviewScope;
 import health.countersign.domain.Batch;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
@@ -11,8 +11,8 @@ import health.countersign.domain.ContentReference;
 import health.countersign.domain.Digest;
 import health.countersign.domain.EndorsedChange;
 import health.countersign.domain.Epoch;
-import health.countersign.domain.EpochWitness;
-import health.countersign.domain.Finding;
+import health.countersign.domain.EpochStartAttestation;
+import health.countersign.domain.ReviewFinding;
 import health.countersign.domain.Handover;
 import health.countersign.domain.Header;
 import health.countersign.domain.HeaderExtensions;
@@ -49,12 +49,12 @@ public final class TestEpoch {
 
     private final LedgerConsortiumFixture fixture;
     private final Consortium consortium;
-    private final EpochContext context;
+    private final EpochTransactionRules context;
 
     private TestEpoch(LedgerConsortiumFixture fixture, Consortium consortium, Epoch epoch) {
         this.fixture = fixture;
         this.consortium = consortium;
-        this.context = EpochContext.of(epoch, fixture.ed25519());
+        this.context = EpochTransactionRules.of(epoch, fixture.ed25519());
     }
 
     /** Returns the founding epoch. */
@@ -96,7 +96,7 @@ public final class TestEpoch {
         return context.epoch();
     }
 
-    public EpochContext context() {
+    public EpochTransactionRules context() {
         return context;
     }
 
@@ -156,10 +156,10 @@ public final class TestEpoch {
     }
 
     /** Returns a member's signed statement that a lane has entered this epoch. */
-    public EpochWitness witness(int lane, OrganizationId member) {
+    public EpochStartAttestation witness(int lane, OrganizationId member) {
         Digest fingerprint = amendment().fingerprint();
-        byte[] bytes = EpochWitness.signedBytes(lane, fingerprint, member);
-        return new EpochWitness(
+        byte[] bytes = EpochStartAttestation.signedBytes(lane, fingerprint, member);
+        return new EpochStartAttestation(
                 lane, fingerprint, member, key(member, "approval").sign(bytes));
     }
 
@@ -265,10 +265,10 @@ public final class TestEpoch {
         return new Proposal(header, key(header.author(), "approval").sign(Proposal.signedBytes(header)));
     }
 
-    public Approval approval(Proposal proposal, OrganizationId organization, Finding... findings) {
+    public Approval approval(Proposal proposal, OrganizationId organization, ReviewFinding... findings) {
         Header header = proposal.header();
-        List<Finding> remarks = List.of(findings);
-        Basis basis = context.document().reads(organization, header.section()) ? Basis.CONTENT : Basis.HEADER;
+        List<ReviewFinding> remarks = List.of(findings);
+        ReviewScope basis = context.document().reads(organization, header.section()) ? ReviewScope.CONTENT : ReviewScope.HEADER;
         byte[] bytes = Approval.signedBytes(header.consortium(), proposal.id(), organization, basis, remarks);
         return new Approval(
                 proposal.id(),
@@ -280,7 +280,7 @@ public final class TestEpoch {
 
     public Refusal refusal(Header header, OrganizationId organization) {
         ChangeId change = ChangeId.of(header);
-        List<Finding> reasons = List.of(Finding.of("amount-differs"));
+        List<ReviewFinding> reasons = List.of(ReviewFinding.of("amount-differs"));
         byte[] bytes = Refusal.signedBytes(header.consortium(), change, organization, reasons);
         return new Refusal(
                 change, organization, reasons, key(organization, "approval").sign(bytes));

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import health.countersign.consortium.keys.Agreement;
-import health.countersign.consortium.keys.ConsortiumFounding;
-import health.countersign.consortium.keys.ConsortiumFounding.FoundingResult;
+import health.countersign.consortium.keys.LocalConsortiumCreator;
+import health.countersign.consortium.keys.LocalConsortiumCreator.FoundingResult;
 import health.countersign.consortium.keys.OrganizationKeys;
 import health.countersign.domain.Amendment;
 import health.countersign.domain.Bytes;
@@ -39,13 +39,13 @@ import health.countersign.member.view.ChangeApplier;
 import health.countersign.platform.log.EventCodec;
 import health.countersign.rules.RuleSet;
 import health.countersign.rules.RuleSettings;
-import health.countersign.rules.resource.MemberReference;
-import health.countersign.rules.resource.SectionTable;
-import health.countersign.rules.rule.SharedRules;
+import health.countersign.rules.resource.MemberReferenceResolver;
+import health.countersign.rules.resource.ResourceSectionTable;
+import health.countersign.rules.rule.SharedRuleCatalog;
 import health.countersign.store.Database;
-import health.countersign.store.TestStores;
+import health.countersign.store.TestStoreFactory;
 import health.countersign.store.content.Content;
-import health.countersign.store.engine.Session;
+import health.countersign.store.engine.SqlSession;
 import health.countersign.store.engine.StoreSettings;
 import health.countersign.store.entry.EntryTable;
 import health.countersign.store.ledger.CommittedChange;
@@ -79,16 +79,16 @@ public final class InMemoryConsortium implements AutoCloseable {
 
     /** One organization of the test consortium, with its database, signer and reviewer. */
     public record MemberNode(LocalMember self, Database database, ProposalSigner signer, Reviewer reviewer) {
-        public <T> T write(Function<Session, T> work) {
+        public <T> T write(Function<SqlSession, T> work) {
             return database.write(work).join();
         }
 
         /** Runs a write that has no result. */
-        public void run(Consumer<Session> work) {
-            TestStores.run(database, work);
+        public void run(Consumer<SqlSession> work) {
+            TestStoreFactory.run(database, work);
         }
 
-        public <T> T read(Function<Session, T> work) {
+        public <T> T read(Function<SqlSession, T> work) {
             return database.read(work);
         }
 
@@ -158,21 +158,21 @@ public final class InMemoryConsortium implements AutoCloseable {
 
     private final Path directory;
     private final Function<OrganizationId, StoreSettings> stores;
-    private final ConsortiumFounding founding;
+    private final LocalConsortiumCreator founding;
     private final FoundingResult foundingResult;
     private final Map<String, MemberNode> nodes = new HashMap<>();
     private long seq;
 
     /** Creates a consortium whose members store their read models in files under this directory. */
     public InMemoryConsortium(Path directory) throws Exception {
-        this(directory, id -> assertDoesNotThrow(() -> TestStores.empty(directory.resolve(id.value()))));
+        this(directory, id -> assertDoesNotThrow(() -> TestStoreFactory.empty(directory.resolve(id.value()))));
     }
 
     /** Creates a consortium whose members use the store settings that the function returns. */
     public InMemoryConsortium(Path directory, Function<OrganizationId, StoreSettings> stores) throws Exception {
         this.directory = directory;
         this.stores = stores;
-        founding = new ConsortiumFounding(directory.resolve("consortium"), ED25519);
+        founding = new LocalConsortiumCreator(directory.resolve("consortium"), ED25519);
         foundingResult = founding.found(Agreement.localExample());
         for (var organization : foundingResult.consortium().document().organizations()) {
             build(organization.id());
@@ -181,7 +181,7 @@ public final class InMemoryConsortium implements AutoCloseable {
 
     private MemberNode build(OrganizationId id) throws Exception {
         RuleSettings settings = RuleSettings.defaults();
-        RuleSet rules = RuleSet.of(settings, SharedRules.all(settings));
+        RuleSet rules = RuleSet.of(settings, SharedRuleCatalog.all(settings));
         LocalMember self = new LocalMember(id, founding.keys(id).ring(), foundingResult.consortium(), ED25519);
         ParsedEntryCache resources = new ParsedEntryCache();
         MemberNode node = new MemberNode(
@@ -350,7 +350,7 @@ public final class InMemoryConsortium implements AutoCloseable {
         return new Submission(
                 card,
                 opens,
-                SectionTable.r4().sectionOf(entries[0].type()),
+                ResourceSectionTable.r4().sectionOf(entries[0].type()),
                 opens.isPresent() ? "opened" : "a reason",
                 List.of(entries),
                 Stream.of(entries).map(Content.Entry::resource).toList(),
@@ -381,7 +381,7 @@ public final class InMemoryConsortium implements AutoCloseable {
                 "scope":{"coding":[{"code":"patient-privacy"}]},"policyRule":{"coding":[{"code":"OPTIN"}]},
                 "provision":{"type":"permit","actor":[{"role":{"coding":[{"code":"IRCP"}]},
                 "reference":{"identifier":{"system":"%s","value":"%s"}}}]}
-                """.formatted(status, MemberReference.SYSTEM, reader));
+                """.formatted(status, MemberReferenceResolver.SYSTEM, reader));
     }
 
     public static Content.Entry entry(String type, String id, String fields) {

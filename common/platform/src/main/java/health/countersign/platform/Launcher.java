@@ -1,6 +1,6 @@
 package health.countersign.platform;
 
-import health.countersign.platform.operations.FatalErrors;
+import health.countersign.platform.operations.FatalErrorHandler;
 import health.countersign.platform.operations.LogSettings;
 import health.countersign.platform.operations.LoggingSetup;
 import health.countersign.platform.settings.Settings;
@@ -39,7 +39,7 @@ public final class Launcher {
     public static <S extends Record & ProgramSettings> void run(
             String name,
             Class<S> type,
-            BiFunction<S, ServiceContext, ? extends VerticleBase> verticle,
+            BiFunction<S, VerticleDependencies, ? extends VerticleBase> verticle,
             String... arguments) {
         if (arguments.length > 1 || (arguments.length == 1 && arguments[0].startsWith("-"))) {
             exit(INVALID_USAGE, name + " takes at most one argument: the path of its settings file (YAML or JSON)");
@@ -54,7 +54,7 @@ public final class Launcher {
             return;
         }
         LoggingSetup.configure(settings.logs());
-        FatalErrors.installHandler();
+        FatalErrorHandler.installHandler();
         LOG.atDebug().addKeyValue("settings", settings).log("settings loaded");
         RunningService.start(settings, verticle)
                 .onSuccess(service -> {

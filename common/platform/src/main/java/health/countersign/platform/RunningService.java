@@ -1,6 +1,6 @@
 package health.countersign.platform;
 
-import health.countersign.platform.operations.Health;
+import health.countersign.platform.operations.HealthCheckRegistry;
 import health.countersign.platform.operations.ManagementServer;
 import health.countersign.platform.operations.WallClock;
 import io.micrometer.core.instrument.binder.jvm.JvmGcMetrics;
@@ -43,7 +43,7 @@ public final class RunningService {
 
     /** Starts the management server and the verticle. If either fails, everything that was started is stopped again. */
     public static <S extends ProgramSettings> Future<RunningService> start(
-            S settings, BiFunction<S, ServiceContext, ? extends VerticleBase> verticle) {
+            S settings, BiFunction<S, VerticleDependencies, ? extends VerticleBase> verticle) {
         PrometheusMeterRegistry metrics = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
         new JvmMemoryMetrics().bindTo(metrics);
         new JvmThreadMetrics().bindTo(metrics);
@@ -52,12 +52,12 @@ public final class RunningService {
         gcMetrics.bindTo(metrics);
         Vertx vertx = vertx(metrics);
         AtomicBoolean running = new AtomicBoolean();
-        Health health = new Health(metrics)
+        HealthCheckRegistry health = new HealthCheckRegistry(metrics)
                 .addRequired(
                         "running",
                         "The service is starting or stopping.",
                         () -> running.get() ? Future.succeededFuture() : Future.failedFuture("starting or stopping"));
-        ServiceContext context = new ServiceContext(WallClock.system(), metrics, health);
+        VerticleDependencies context = new VerticleDependencies(WallClock.system(), metrics, health);
         // Use a promise that is not bound to a Vert.x context. A failure is reported after Vert.x is closed, when it no
         // longer runs callbacks.
         Promise<RunningService> started = Promise.promise();

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.platform.operations.LogSettings;
 import health.countersign.platform.operations.ManagementSettings;
-import health.countersign.processes.JavaProgram;
+import health.countersign.processes.JavaCommandBuilder;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.json.JsonObject;
@@ -33,7 +33,7 @@ class LauncherIT {
         private static final class ToyVerticle extends VerticleBase {
             private final SampleSettings settings;
 
-            ToyVerticle(SampleSettings settings, ServiceContext platform) {
+            ToyVerticle(SampleSettings settings, VerticleDependencies platform) {
                 this.settings = settings;
                 platform.health().addRequired("word", "The word is missing.", Future::succeededFuture);
             }
@@ -107,7 +107,7 @@ class LauncherIT {
     }
 
     private static Process run(Map<String, String> environment, String... arguments) throws IOException {
-        List<String> command = JavaProgram.command(ToyMain.class.getName(), List.of(), List.of(arguments));
+        List<String> command = JavaCommandBuilder.command(ToyMain.class.getName(), List.of(), List.of(arguments));
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
         builder.environment().keySet().removeIf(name -> name.startsWith("COUNTERSIGN_"));
         builder.environment().putAll(environment);

@@ -30,7 +30,7 @@ class RunningServiceTest {
     private final AtomicBoolean stopped = new AtomicBoolean();
 
     private final class ToyVerticle extends VerticleBase {
-        ToyVerticle(ServiceContext platform) {
+        ToyVerticle(VerticleDependencies platform) {
             platform.health()
                     .addRequired("store", "The store is away.", () -> up(storeUp))
                     .addOptional("log", "The log is away.", () -> up(brokerUp))

@@ -10,24 +10,24 @@ import health.countersign.domain.Epoch;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.ProtocolFeature;
 import health.countersign.ledger.AmendmentSignatureCounter;
-import health.countersign.ledger.AmendmentStatus;
+import health.countersign.ledger.AmendmentSigningStatus;
 import health.countersign.ledger.AmendmentValidator;
 import health.countersign.member.amendment.AmendmentHandler;
-import health.countersign.member.api.Scopes;
+import health.countersign.member.api.ApiScopes;
 import health.countersign.member.audit.AccessAuditor;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.member.view.AmendmentImpact;
-import health.countersign.member.view.ProposalReport;
-import health.countersign.member.view.StatusReport;
+import health.countersign.member.view.ProposalStatusRenderer;
+import health.countersign.member.view.ConsortiumStatusRenderer;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.http.ApiResponse;
 import health.countersign.platform.http.BearerAuthHandler;
 import health.countersign.platform.http.CorsHandler;
-import health.countersign.platform.http.JsonBody;
+import health.countersign.platform.http.JsonBodyParser;
 import health.countersign.platform.http.ProblemException;
-import health.countersign.platform.http.PurposeOfUse;
-import health.countersign.store.engine.Session;
+import health.countersign.platform.http.PurposeOfUseParser;
+import health.countersign.store.engine.SqlSession;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.ext.web.Router;
@@ -46,9 +46,9 @@ record AmendmentApi(
         LocalMember self,
         StoreExecutor store,
         AmendmentHandler amendments,
-        CertificateExpiry certificates,
+        CertificateExpiryReporter certificates,
         InstantSource clock,
-        ProposalReport proposals,
+        ProposalStatusRenderer proposals,
         AccessAuditor auditor) {
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -79,8 +79,8 @@ record AmendmentApi(
     }
 
     private void submit(RoutingContext context) {
-        BearerAuthHandler.ownCaller(context, Scopes.WRITE, self.id());
-        JsonBody.tree(context)
+        BearerAuthHandler.ownCaller(context, ApiScopes.WRITE, self.id());
+        JsonBodyParser.tree(context)
                 .compose(tree -> store.compute(() -> signatureStatus(Amendment.of(tree))))
                 .compose(status -> isEntered(status.amendment(), self.epoch())
                         ? Future.succeededFuture(status)
@@ -93,7 +93,7 @@ record AmendmentApi(
      * Returns which members have signed an amendment (a new version of the consortium document). A signature that
      * arrives just after the amendment took effect is not an error.
      */
-    private AmendmentStatus signatureStatus(Amendment amendment) {
+    private AmendmentSigningStatus signatureStatus(Amendment amendment) {
         Epoch latest = self.epoch();
         if (isEntered(amendment, latest)) {
             List<Epoch> all = latest.all();
@@ -140,7 +140,7 @@ record AmendmentApi(
         }
     }
 
-    private static ObjectNode toJson(AmendmentStatus status) {
+    private static ObjectNode toJson(AmendmentSigningStatus status) {
         ObjectNode node = JSON.createObjectNode();
         node.put("fingerprint", status.amendment().fingerprint().hex()).put("counts", status.isComplete());
         status.signed().stream().map(OrganizationId::value).forEach(node.putArray("signed")::add);
@@ -150,16 +150,16 @@ record AmendmentApi(
     }
 
     private void preview(RoutingContext context) {
-        Caller caller = BearerAuthHandler.ownCaller(context, Scopes.READ, self.id());
-        Optional<String> purpose = PurposeOfUse.of(context.request());
-        JsonBody.tree(context)
+        Caller caller = BearerAuthHandler.ownCaller(context, ApiScopes.READ, self.id());
+        Optional<String> purpose = PurposeOfUseParser.of(context.request());
+        JsonBodyParser.tree(context)
                 .compose(tree -> store.read(session -> impacts(session, Amendment.of(tree))))
                 .compose(impacts -> audit(caller, impacts, purpose).map(impacts))
                 .compose(impacts -> ReadApi.json(tree(impacts)).send(context))
                 .onFailure(context::fail);
     }
 
-    private List<AmendmentImpact> impacts(Session session, Amendment amendment) {
+    private List<AmendmentImpact> impacts(SqlSession session, Amendment amendment) {
         Epoch latest = self.epoch();
         requireFollows(latest, amendment);
         return AmendmentImpact.of(session, self.id(), latest, latest.next(amendment));
@@ -188,7 +188,7 @@ record AmendmentApi(
      * Returns the consortium's status. It does not wait for Kafka, because operators request it during Kafka outages.
      */
     private void status(RoutingContext context) {
-        BearerAuthHandler.ownCaller(context, Scopes.READ, self.id());
+        BearerAuthHandler.ownCaller(context, ApiScopes.READ, self.id());
         amendments
                 .ensureSubscribed()
                 .timeout(3, TimeUnit.SECONDS)
@@ -198,8 +198,8 @@ record AmendmentApi(
                 .onFailure(context::fail);
     }
 
-    private ObjectNode status(Session session) {
-        ObjectNode body = new StatusReport(self, proposals, session, self.epoch()).at(clock.instant());
+    private ObjectNode status(SqlSession session) {
+        ObjectNode body = new ConsortiumStatusRenderer(self, proposals, session, self.epoch()).at(clock.instant());
         ArrayNode pending = body.putArray("pending");
         amendments.tracker().candidatesAfter(self.epoch()).forEach(status -> pending.add(toJson(status)));
         return body.set("certificates", certificates.expiries());

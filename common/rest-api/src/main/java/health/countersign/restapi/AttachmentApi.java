@@ -2,10 +2,10 @@ package health.countersign.restapi;
 
 import health.countersign.domain.Digest;
 import health.countersign.domain.OrganizationId;
-import health.countersign.member.api.RequestParameters;
-import health.countersign.member.api.Scopes;
-import health.countersign.member.attachment.AttachmentFiles;
-import health.countersign.member.card.AttachmentAccess;
+import health.countersign.member.api.RequestParameterParser;
+import health.countersign.member.api.ApiScopes;
+import health.countersign.member.attachment.AttachmentFileService;
+import health.countersign.member.card.AttachmentAccessPolicy;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.platform.http.BearerAuthHandler;
@@ -21,7 +21,7 @@ import io.vertx.ext.web.RoutingContext;
  * The endpoint from which other organizations download the encrypted file of an attachment. They find the file's name
  * and decryption key in the card entry that references it.
  */
-record AttachmentApi(LocalMember self, StoreExecutor store, AttachmentFiles files) {
+record AttachmentApi(LocalMember self, StoreExecutor store, AttachmentFileService files) {
 
     void mount(Router router) {
         router.get("/v1/attachments/:file").handler(this::download);
@@ -29,10 +29,10 @@ record AttachmentApi(LocalMember self, StoreExecutor store, AttachmentFiles file
 
     private void download(RoutingContext context) {
         OrganizationId requester =
-                BearerAuthHandler.caller(context, Scopes.ATTACHMENTS).organization();
-        Digest file = RequestParameters.pathParameter(context, "file", Digest::new);
+                BearerAuthHandler.caller(context, ApiScopes.ATTACHMENTS).organization();
+        Digest file = RequestParameterParser.pathParameter(context, "file", Digest::new);
         HttpServerResponse response = context.response();
-        store.read(session -> new AttachmentAccess(self, session)
+        store.read(session -> new AttachmentAccessPolicy(self, session)
                         .mayFetch(requester, file, WallClock.system().instant()))
                 .compose(reader -> reader ? files.has(file) : Future.succeededFuture(false))
                 .compose(available -> available

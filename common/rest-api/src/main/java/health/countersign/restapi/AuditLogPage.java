@@ -4,11 +4,11 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.CardId;
-import health.countersign.member.api.RequestParameters;
+import health.countersign.member.api.RequestParameterParser;
 import health.countersign.platform.http.ApiResponse;
 import health.countersign.store.audit.AuditLogTable;
 import health.countersign.store.audit.AuditLogTable.LoggedAccess;
-import health.countersign.store.engine.Session;
+import health.countersign.store.engine.SqlSession;
 import io.vertx.ext.web.RoutingContext;
 import java.util.List;
 import java.util.function.Function;
@@ -23,7 +23,7 @@ record AuditLogPage(long after, int limit) {
     static AuditLogPage of(RoutingContext context) {
         boolean hasLimit = context.request().getParam("limit") != null;
         return new AuditLogPage(
-                RequestParameters.afterNumber(context), hasLimit ? RequestParameters.limit(context) : DEFAULT_LIMIT);
+                RequestParameterParser.afterNumber(context), hasLimit ? RequestParameterParser.limit(context) : DEFAULT_LIMIT);
     }
 
     /**
@@ -31,13 +31,13 @@ record AuditLogPage(long after, int limit) {
      *
      * @param forPatient whether to redact text that can name other patients
      */
-    ApiResponse read(Session session, CardId card, boolean forPatient) {
+    ApiResponse read(SqlSession session, CardId card, boolean forPatient) {
         return page(
                 new AuditLogTable(session).of(card, after, limit),
                 "/v1/cards/%s/reads".formatted(card.value()),
                 loggedAccess -> row(
                         loggedAccess,
-                        forPatient ? PatientAuditView.redact(loggedAccess.event()) : loggedAccess.event()));
+                        forPatient ? PatientAuditLogRedactor.redact(loggedAccess.event()) : loggedAccess.event()));
     }
 
     /**
@@ -65,7 +65,7 @@ record AuditLogPage(long after, int limit) {
                                 .formatted(
                                         path,
                                         page.get(limit - 1).position().length(),
-                                        Math.min(limit, RequestParameters.MAX_LIMIT)));
+                                        Math.min(limit, RequestParameterParser.MAX_LIMIT)));
     }
 
     private static ObjectNode row(LoggedAccess loggedAccess, AuditLogTable.AccessEvent accessEvent) {

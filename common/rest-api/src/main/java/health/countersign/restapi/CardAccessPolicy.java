@@ -2,15 +2,15 @@ package health.countersign.restapi;
 
 import health.countersign.domain.CardId;
 import health.countersign.domain.OrganizationId;
-import health.countersign.member.api.Scopes;
-import health.countersign.member.view.CardReport;
+import health.countersign.member.api.ApiScopes;
+import health.countersign.member.view.CardJsonRenderer;
 import health.countersign.platform.auth.Caller;
-import health.countersign.platform.auth.FhirAccess;
+import health.countersign.platform.auth.FhirAccessLevel;
 import health.countersign.platform.auth.Permission;
 import health.countersign.platform.http.BearerAuthHandler;
 import health.countersign.platform.http.Problems;
-import health.countersign.store.engine.Session;
-import health.countersign.store.entry.JoinedCards;
+import health.countersign.store.engine.SqlSession;
+import health.countersign.store.entry.LinkedCardFinder;
 import io.vertx.ext.web.RoutingContext;
 import java.util.List;
 import java.util.Optional;
@@ -24,20 +24,20 @@ record CardAccessPolicy(Caller caller) {
     static CardAccessPolicy of(RoutingContext context, OrganizationId self) {
         Caller caller = BearerAuthHandler.caller(context);
         boolean patient = caller.organization().equals(self)
-                && !caller.hasScope(Scopes.READ)
-                && caller.access(Permission.READ, EVERY_TYPE) == FhirAccess.PATIENT;
-        return new CardAccessPolicy(patient ? caller : BearerAuthHandler.ownCaller(context, Scopes.READ, self));
+                && !caller.hasScope(ApiScopes.READ)
+                && caller.access(Permission.READ, EVERY_TYPE) == FhirAccessLevel.PATIENT;
+        return new CardAccessPolicy(patient ? caller : BearerAuthHandler.ownCaller(context, ApiScopes.READ, self));
     }
 
     /** Requires access to a card. A patient gets 404 for the cards of other people. */
-    void require(Session session, CardId card) {
+    void require(SqlSession session, CardId card) {
         if (isPatient() && !ownCards(session).contains(card)) {
             throw Problems.notFound();
         }
     }
 
     /** Returns a page of the cards that this caller may read, ordered by id. */
-    List<CardId> page(Session session, CardReport cards, Optional<CardId> after, int limit) {
+    List<CardId> page(SqlSession session, CardJsonRenderer cards, Optional<CardId> after, int limit) {
         return isPatient()
                 ? ownCards(session).stream()
                         .filter(card ->
@@ -49,10 +49,10 @@ record CardAccessPolicy(Caller caller) {
     }
 
     boolean isPatient() {
-        return !caller.hasScope(Scopes.READ);
+        return !caller.hasScope(ApiScopes.READ);
     }
 
-    private Set<CardId> ownCards(Session session) {
-        return new JoinedCards(session).ofPatient(caller.patient().orElseThrow());
+    private Set<CardId> ownCards(SqlSession session) {
+        return new LinkedCardFinder(session).ofPatient(caller.patient().orElseThrow());
     }
 }

@@ -2,7 +2,7 @@ package health.countersign.restapi;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.member.api.InlineAttachmentWriter;
-import health.countersign.member.attachment.AttachmentFiles;
+import health.countersign.member.attachment.AttachmentFileService;
 import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.platform.SequentialFutures;
 import health.countersign.platform.http.ApiResponse;
@@ -20,7 +20,7 @@ import java.util.stream.IntStream;
  * of release 5511a7d0 read the inline {@code data}, and clients of release 9781805c read the file reference in {@code
  * _data}.
  */
-record CardResponseWriter(StoreExecutor store, AttachmentFiles files) {
+record CardResponseWriter(StoreExecutor store, AttachmentFileService files) {
     /** A serialized response body, and the positions in it where a file reference replaces inline data. */
     private record Serialized(ApiResponse response, List<AttachmentField> references) {
         static Serialized of(ObjectNode body) {

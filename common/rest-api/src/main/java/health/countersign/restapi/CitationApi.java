@@ -4,15 +4,15 @@ import health.countersign.domain.CanonicalJson;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Citation;
-import health.countersign.domain.LeafField;
+import health.countersign.domain.DisclosableField;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Section;
 import health.countersign.fhir.value.FhirReference;
-import health.countersign.member.api.RequestParameters;
-import health.countersign.member.api.Scopes;
+import health.countersign.member.api.RequestParameterParser;
+import health.countersign.member.api.ApiScopes;
 import health.countersign.member.audit.AccessAuditor;
 import health.countersign.member.identity.LocalMember;
-import health.countersign.member.runtime.ChangeWaiters;
+import health.countersign.member.runtime.ChangeUpdateNotifier;
 import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.member.view.CitationService;
 import health.countersign.member.view.CitedContentCache;
@@ -21,9 +21,9 @@ import health.countersign.platform.http.ApiResponse;
 import health.countersign.platform.http.BearerAuthHandler;
 import health.countersign.platform.http.ProblemException;
 import health.countersign.platform.http.Problems;
-import health.countersign.platform.http.PurposeOfUse;
+import health.countersign.platform.http.PurposeOfUseParser;
 import health.countersign.store.audit.AuditLogTable;
-import health.countersign.store.engine.Session;
+import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.EntryTable.EntryVersion;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
@@ -41,7 +41,7 @@ import java.util.function.Function;
 record CitationApi(
         LocalMember self,
         StoreExecutor store,
-        ChangeWaiters waiters,
+        ChangeUpdateNotifier waiters,
         InstantSource clock,
         AccessAuditor auditor,
         CitedContentCache contents) {
@@ -54,10 +54,10 @@ record CitationApi(
     }
 
     private void ofChange(RoutingContext context) {
-        Caller caller = BearerAuthHandler.caller(context, Scopes.CITE);
-        CardId card = RequestParameters.card(context);
-        ChangeId change = RequestParameters.change(context);
-        Set<LeafField> fields = RequestParameters.fields(context);
+        Caller caller = BearerAuthHandler.caller(context, ApiScopes.CITE);
+        CardId card = RequestParameterParser.card(context);
+        ChangeId change = RequestParameterParser.change(context);
+        Set<DisclosableField> fields = RequestParameterParser.fields(context);
         String requested = context.request().getParam("entry");
         String entry = requested == null ? "0" : requested;
         respond(
@@ -70,9 +70,9 @@ record CitationApi(
     }
 
     private void ofReference(RoutingContext context) {
-        Caller caller = BearerAuthHandler.caller(context, Scopes.CITE);
-        CardId card = RequestParameters.card(context);
-        Set<LeafField> fields = RequestParameters.fields(context);
+        Caller caller = BearerAuthHandler.caller(context, ApiScopes.CITE);
+        CardId card = RequestParameterParser.card(context);
+        Set<DisclosableField> fields = RequestParameterParser.fields(context);
         String text = context.request().getParam("reference");
         FhirReference reference = FhirReference.of(text == null ? "" : text);
         if (!reference.isLocal()) {
@@ -92,17 +92,17 @@ record CitationApi(
      * tells an authorized caller that the entry does not exist.
      */
     private void respond(
-            RoutingContext context, Caller caller, CardId card, String wanted, Function<Session, Citation> citing) {
-        Optional<FhirReference> visit = RequestParameters.visit(context);
-        Function<Session, CitationResult> query = session -> {
+            RoutingContext context, Caller caller, CardId card, String wanted, Function<SqlSession, Citation> citing) {
+        Optional<FhirReference> visit = RequestParameterParser.visit(context);
+        Function<SqlSession, CitationResult> query = session -> {
             Optional<EntryVersion> billed = visit.map(
                     named -> new CitationService(self, session, contents).find(card, caller.organization(), named));
             return new CitationResult(citing.apply(session), billed.map(EntryVersion::name));
         };
-        Optional<String> reason = RequestParameters.reason(context)
-                .or(() -> PurposeOfUse.of(context.request()))
+        Optional<String> reason = RequestParameterParser.reason(context)
+                .or(() -> PurposeOfUseParser.of(context.request()))
                 .or(() -> defaultReason(caller.organization()));
-        cite(card, query, clock.millis() + RequestParameters.waitMillis(context))
+        cite(card, query, clock.millis() + RequestParameterParser.waitMillis(context))
                 .recover(failure -> AccessAuditor.auditFailure(
                         failure, 409, () -> auditor.record(caller, card, "no citation of " + wanted, reason)))
                 .compose(citationResult -> auditor.record(caller, card, citationResult.what(), reason)
@@ -131,7 +131,7 @@ record CitationApi(
      * Builds a citation (proof of a committed entry). If the entry is not committed yet, it waits for as long as the
      * caller requested.
      */
-    private Future<CitationResult> cite(CardId card, Function<Session, CitationResult> query, long until) {
+    private Future<CitationResult> cite(CardId card, Function<SqlSession, CitationResult> query, long until) {
         return waiters.awaitUntil(
                 card,
                 () -> until - clock.millis(),

@@ -6,10 +6,10 @@ import health.countersign.domain.OrganizationId;
 import health.countersign.domain.ProtocolFeature;
 import health.countersign.domain.Section;
 import health.countersign.domain.StrictObjectReader;
-import health.countersign.member.api.RequestParameters;
-import health.countersign.member.api.Scopes;
+import health.countersign.member.api.RequestParameterParser;
+import health.countersign.member.api.ApiScopes;
 import health.countersign.member.audit.AccessAuditor;
-import health.countersign.member.emergency.EmergencyAccess;
+import health.countersign.member.emergency.EmergencyAccessGrant;
 import health.countersign.member.emergency.RemoteEmergencyAccessClient;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.runtime.StoreExecutor;
@@ -18,12 +18,12 @@ import health.countersign.member.submit.Submitter;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.http.ApiResponse;
 import health.countersign.platform.http.BearerAuthHandler;
-import health.countersign.platform.http.JsonBody;
+import health.countersign.platform.http.JsonBodyParser;
 import health.countersign.platform.http.ProblemException;
 import health.countersign.platform.http.Problems;
 import health.countersign.rules.resource.EnforceableConsent;
-import health.countersign.store.engine.Session;
-import health.countersign.store.entry.JoinedCards;
+import health.countersign.store.engine.SqlSession;
+import health.countersign.store.entry.LinkedCardFinder;
 import health.countersign.store.ledger.CardTable;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
@@ -54,14 +54,14 @@ record EmergencyApi(
 
     private void open(RoutingContext context) {
         boolean own = BearerAuthHandler.caller(context).organization().equals(self.id());
-        Caller caller = BearerAuthHandler.caller(context, own ? Scopes.READ : Scopes.EMERGENCY);
-        CardId card = RequestParameters.card(context);
+        Caller caller = BearerAuthHandler.caller(context, own ? ApiScopes.READ : ApiScopes.EMERGENCY);
+        CardId card = RequestParameterParser.card(context);
         if (!self.document().reads(caller.organization(), Section.MEDICAL)) {
             throw Problems.forbidden(
                     "Only organizations with read access to the medical section may request emergency access.");
         }
-        JsonBody.fields(context)
-                .map(fields -> new EmergencyAccess(caller.organization(), reason(fields), clock.instant()))
+        JsonBodyParser.fields(context)
+                .map(fields -> new EmergencyAccessGrant(caller.organization(), reason(fields), clock.instant()))
                 .compose(emergency -> store.read(session -> writers(session, card, own))
                         .compose(writers -> auditor.record(
                                         caller, card, "emergency", Optional.of("ETREAT: " + emergency.reason()))
@@ -87,7 +87,7 @@ record EmergencyApi(
      * Returns the card's parties that may write the Consent for emergency access. For a request from another service,
      * this organization must be one of them, because such requests are not forwarded.
      */
-    private List<OrganizationId> writers(Session session, CardId card, boolean own) {
+    private List<OrganizationId> writers(SqlSession session, CardId card, boolean own) {
         Epoch epoch = self.epoch();
         List<OrganizationId> writers = new CardTable(session)
                 .parties(card)
@@ -108,13 +108,13 @@ record EmergencyApi(
         return writers;
     }
 
-    private Future<JsonObject> write(CardId card, EmergencyAccess emergency) {
-        return store.read(session -> new JoinedCards(session)
+    private Future<JsonObject> write(CardId card, EmergencyAccessGrant emergency) {
+        return store.read(session -> new LinkedCardFinder(session)
                         .patient(card)
                         .orElseThrow(() ->
                                 Problems.unavailable("This service does not have the Patient resource of this card," + " which it needs to grant emergency access. Try again later.")))
                 .map(patient -> emergency.submission(card, patient.id()))
                 .compose(submitter::enqueue)
-                .map(outboxRecord -> EmergencyAccess.response(card, outboxRecord.change(), emergency.until()));
+                .map(outboxRecord -> EmergencyAccessGrant.response(card, outboxRecord.change(), emergency.until()));
     }
 }

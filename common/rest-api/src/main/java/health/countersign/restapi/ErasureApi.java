@@ -6,22 +6,22 @@ import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Section;
 import health.countersign.domain.StrictObjectReader;
-import health.countersign.member.api.RequestParameters;
-import health.countersign.member.api.Scopes;
+import health.countersign.member.api.RequestParameterParser;
+import health.countersign.member.api.ApiScopes;
 import health.countersign.member.audit.AccessAuditor;
 import health.countersign.member.erasure.ErasureSigner;
-import health.countersign.member.erasure.LinkedErasures;
+import health.countersign.member.erasure.LinkedCardErasureService;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.member.submit.Submitter;
-import health.countersign.member.view.ProposalReport;
-import health.countersign.member.view.ProposalReport.Report;
+import health.countersign.member.view.ProposalStatusRenderer;
+import health.countersign.member.view.ProposalStatusRenderer.Report;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.http.ApiResponse;
 import health.countersign.platform.http.BearerAuthHandler;
-import health.countersign.platform.http.JsonBody;
-import health.countersign.platform.http.PurposeOfUse;
-import health.countersign.store.engine.Session;
+import health.countersign.platform.http.JsonBodyParser;
+import health.countersign.platform.http.PurposeOfUseParser;
+import health.countersign.store.engine.SqlSession;
 import health.countersign.store.proposal.ProposalTable;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
@@ -45,7 +45,7 @@ record ErasureApi(
         StoreExecutor store,
         Submitter submitter,
         InstantSource clock,
-        ProposalReport reports,
+        ProposalStatusRenderer reports,
         AccessAuditor auditor) {
 
     void mount(Router router) {
@@ -55,13 +55,13 @@ record ErasureApi(
     }
 
     private void propose(RoutingContext context) {
-        Caller caller = BearerAuthHandler.ownCaller(context, Scopes.ERASE, self.id());
-        CardId card = RequestParameters.card(context);
-        Optional<String> purpose = PurposeOfUse.of(context.request());
-        JsonBody.fields(context)
+        Caller caller = BearerAuthHandler.ownCaller(context, ApiScopes.ERASE, self.id());
+        CardId card = RequestParameterParser.card(context);
+        Optional<String> purpose = PurposeOfUseParser.of(context.request());
+        JsonBodyParser.fields(context)
                 .map(ErasureApi::section)
                 .compose(section -> store.write(
-                        session -> new LinkedErasures(self, session).propose(card, section, clock.instant())))
+                        session -> new LinkedCardErasureService(self, session).propose(card, section, clock.instant())))
                 .compose(erasureProposals -> Future.all(erasureProposals.erasures().stream()
                                 .flatMap(erasure -> Stream.of(
                                         submitter.send(erasure),
@@ -71,7 +71,7 @@ record ErasureApi(
                 .onFailure(context::fail);
     }
 
-    private static ApiResponse accepted(LinkedErasures.ErasureProposals erasureProposals) {
+    private static ApiResponse accepted(LinkedCardErasureService.ErasureProposals erasureProposals) {
         ApiResponse first = SubmitApi.accepted(erasureProposals.erasures().get(0));
         JsonObject body = first.body()
                 .toJsonObject()
@@ -91,8 +91,8 @@ record ErasureApi(
     }
 
     private void list(RoutingContext context) {
-        Caller caller = BearerAuthHandler.ownCaller(context, Scopes.READ, self.id());
-        Optional<String> purpose = PurposeOfUse.of(context.request());
+        Caller caller = BearerAuthHandler.ownCaller(context, ApiScopes.READ, self.id());
+        Optional<String> purpose = PurposeOfUseParser.of(context.request());
         store.read(this::undecided)
                 .compose(found -> {
                     ObjectNode body = JsonNodeFactory.instance.objectNode();
@@ -108,7 +108,7 @@ record ErasureApi(
                 .onFailure(context::fail);
     }
 
-    private List<Report> undecided(Session session) {
+    private List<Report> undecided(SqlSession session) {
         ProposalTable proposals = new ProposalTable(session);
         return proposals.undecided().stream()
                 .flatMap(open -> proposals.find(open.change()).stream())
@@ -118,10 +118,10 @@ record ErasureApi(
     }
 
     private void respond(RoutingContext context) {
-        Caller caller = BearerAuthHandler.ownCaller(context, Scopes.ERASE, self.id());
-        ChangeId change = RequestParameters.change(context);
-        Optional<String> purpose = PurposeOfUse.of(context.request());
-        JsonBody.fields(context)
+        Caller caller = BearerAuthHandler.ownCaller(context, ApiScopes.ERASE, self.id());
+        ChangeId change = RequestParameterParser.change(context);
+        Optional<String> purpose = PurposeOfUseParser.of(context.request());
+        JsonBodyParser.fields(context)
                 .map(this::keepUntil)
                 .compose(keepUntil -> store.write(session -> Map.entry(
                         new ErasureSigner(self, session).respond(change, keepUntil),

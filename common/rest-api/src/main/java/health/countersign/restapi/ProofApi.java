@@ -7,8 +7,8 @@ import health.countersign.domain.CanonicalJson;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.ledger.Transaction;
-import health.countersign.member.api.RequestParameters;
-import health.countersign.member.api.Scopes;
+import health.countersign.member.api.RequestParameterParser;
+import health.countersign.member.api.ApiScopes;
 import health.countersign.member.audit.AccessAuditor;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.runtime.StoreExecutor;
@@ -18,8 +18,8 @@ import health.countersign.member.view.CardProofBuilder.Page;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.http.ApiResponse;
 import health.countersign.platform.http.BearerAuthHandler;
-import health.countersign.platform.http.PurposeOfUse;
-import health.countersign.store.engine.Session;
+import health.countersign.platform.http.PurposeOfUseParser;
+import health.countersign.store.engine.SqlSession;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
@@ -31,7 +31,7 @@ import java.util.function.Function;
  * The endpoints for verifying this service's data independently. They return the consortium with its keys, and changes
  * with all their signatures as stored on the ledger.
  */
-record ProofApi(LocalMember self, StoreExecutor store, LedgerPages ledger, AccessAuditor auditor) {
+record ProofApi(LocalMember self, StoreExecutor store, LedgerPageFetcher ledger, AccessAuditor auditor) {
 
     /** Mounts the consortium endpoint, which needs no token because it contains only public keys. */
     void mountOpen(Router router) {
@@ -56,15 +56,15 @@ record ProofApi(LocalMember self, StoreExecutor store, LedgerPages ledger, Acces
 
     private void card(RoutingContext context) {
         CardAccessPolicy reader = CardAccessPolicy.of(context, self.id());
-        CardId card = RequestParameters.card(context);
-        Optional<ChangeId> after = RequestParameters.afterChange(context);
+        CardId card = RequestParameterParser.card(context);
+        Optional<ChangeId> after = RequestParameterParser.afterChange(context);
         prove(context, reader, card, "proof", session -> new CardProofBuilder(self, session).page(card, after));
     }
 
     private void change(RoutingContext context) {
         CardAccessPolicy reader = CardAccessPolicy.of(context, self.id());
-        CardId card = RequestParameters.card(context);
-        ChangeId change = RequestParameters.change(context);
+        CardId card = RequestParameterParser.card(context);
+        ChangeId change = RequestParameterParser.change(context);
         prove(
                 context,
                 reader,
@@ -78,8 +78,8 @@ record ProofApi(LocalMember self, StoreExecutor store, LedgerPages ledger, Acces
             CardAccessPolicy reader,
             CardId card,
             String what,
-            Function<Session, Page> loadPage) {
-        Optional<String> purpose = PurposeOfUse.of(context.request());
+            Function<SqlSession, Page> loadPage) {
+        Optional<String> purpose = PurposeOfUseParser.of(context.request());
         store.read(session -> {
                     reader.require(session, card);
                     return loadPage.apply(session);
@@ -97,10 +97,10 @@ record ProofApi(LocalMember self, StoreExecutor store, LedgerPages ledger, Acces
      * missing.
      */
     private void lane(RoutingContext context) {
-        Caller caller = BearerAuthHandler.ownCaller(context, Scopes.READ, self.id());
-        CardId card = RequestParameters.card(context);
-        Optional<String> after = RequestParameters.afterTransaction(context);
-        Optional<String> purpose = PurposeOfUse.of(context.request());
+        Caller caller = BearerAuthHandler.ownCaller(context, ApiScopes.READ, self.id());
+        CardId card = RequestParameterParser.card(context);
+        Optional<String> after = RequestParameterParser.afterTransaction(context);
+        Optional<String> purpose = PurposeOfUseParser.of(context.request());
         store.read(session -> new CardProofBuilder(self, session).lane(card, after))
                 .compose(ids -> ledger.fetch(ids).compose(found -> store.compute(() -> response(card, found))))
                 .compose(response ->
@@ -115,7 +115,7 @@ record ProofApi(LocalMember self, StoreExecutor store, LedgerPages ledger, Acces
      */
     private static ApiResponse response(CardId card, List<Transaction> found) {
         ObjectNode body = JsonNodeFactory.instance.objectNode().put("card", card.value());
-        body.set("transactions", LedgerPages.list(found));
+        body.set("transactions", LedgerPageFetcher.list(found));
         if (!found.isEmpty()) {
             String last = found.get(found.size() - 1).id();
             body.put("next", "/v1/cards/%s/lane?after=%s".formatted(card.value(), last));
@@ -132,7 +132,7 @@ record ProofApi(LocalMember self, StoreExecutor store, LedgerPages ledger, Acces
                 .toList();
         ArrayNode list = body.putArray("changes");
         changes.forEach(disclosedChange -> list.add(disclosedChange.tree()));
-        body.set("transactions", LedgerPages.list(found));
+        body.set("transactions", LedgerPageFetcher.list(found));
         if (page.more() || changes.size() < page.changes().size()) {
             ChangeId last = changes.get(changes.size() - 1).place().change();
             body.put("next", "/v1/cards/%s/proof?after=%s".formatted(card.value(), last.hex()));

@@ -7,26 +7,26 @@ import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Section;
 import health.countersign.member.api.ReadinessHandler;
-import health.countersign.member.api.RequestParameters;
-import health.countersign.member.api.Scopes;
+import health.countersign.member.api.RequestParameterParser;
+import health.countersign.member.api.ApiScopes;
 import health.countersign.member.audit.AccessAuditor;
-import health.countersign.member.citation.UnclaimedCitations;
+import health.countersign.member.citation.UnusedCitationRequestFinder;
 import health.countersign.member.identity.LocalMember;
-import health.countersign.member.runtime.ChangeWaiters;
+import health.countersign.member.runtime.ChangeUpdateNotifier;
 import health.countersign.member.runtime.StoreExecutor;
-import health.countersign.member.view.CardReport;
-import health.countersign.member.view.ProposalReport;
-import health.countersign.member.view.ProposalReport.Report;
+import health.countersign.member.view.CardJsonRenderer;
+import health.countersign.member.view.ProposalStatusRenderer;
+import health.countersign.member.view.ProposalStatusRenderer.Report;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.http.ApiResponse;
 import health.countersign.platform.http.BearerAuthHandler;
 import health.countersign.platform.http.Problems;
-import health.countersign.platform.http.PurposeOfUse;
+import health.countersign.platform.http.PurposeOfUseParser;
 import health.countersign.rules.resource.FhirJson;
 import health.countersign.store.audit.AuditLogTable;
 import health.countersign.store.audit.LegacyAuditLogMigration;
-import health.countersign.store.engine.Session;
-import health.countersign.store.ledger.MissingContents;
+import health.countersign.store.engine.SqlSession;
+import health.countersign.store.ledger.MissingContentTable;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.ext.web.Router;
@@ -46,10 +46,10 @@ import java.util.stream.Collectors;
 record ReadApi(
         LocalMember self,
         StoreExecutor store,
-        ChangeWaiters waiters,
+        ChangeUpdateNotifier waiters,
         InstantSource clock,
-        ProposalReport proposals,
-        CardReport cards,
+        ProposalStatusRenderer proposals,
+        CardJsonRenderer cards,
         CardResponseWriter responses,
         AccessAuditor auditor) {
 
@@ -68,20 +68,20 @@ record ReadApi(
     }
 
     private void catalog(RoutingContext context) {
-        BearerAuthHandler.ownCaller(context, Scopes.READ, self.id());
+        BearerAuthHandler.ownCaller(context, ApiScopes.READ, self.id());
         ObjectNode body = JsonNodeFactory.instance.objectNode();
         new TreeMap<>(proposals.catalog().all()).forEach(body::put);
         json(body).send(context);
     }
 
     private void page(RoutingContext context) {
-        Optional<PersonSearch> search = PersonSearch.of(context);
+        Optional<CardSearchParameter> search = CardSearchParameter.of(context);
         CardAccessPolicy reader = search.isEmpty()
                 ? CardAccessPolicy.of(context, self.id())
-                : new CardAccessPolicy(BearerAuthHandler.ownCaller(context, Scopes.READ, self.id()));
-        Optional<CardId> after = RequestParameters.after(context);
-        int limit = RequestParameters.limit(context);
-        Optional<String> purpose = PurposeOfUse.of(context.request());
+                : new CardAccessPolicy(BearerAuthHandler.ownCaller(context, ApiScopes.READ, self.id()));
+        Optional<CardId> after = RequestParameterParser.after(context);
+        int limit = RequestParameterParser.limit(context);
+        Optional<String> purpose = PurposeOfUseParser.of(context.request());
         if (search.isPresent() && !self.reads(Section.IDENTITY)) {
             throw Problems.forbidden(
                     "This organization cannot search for patients, because it does not have read access to"
@@ -90,8 +90,8 @@ record ReadApi(
         store.read(session -> search.map(wanted -> {
                             List<CardId> found = cards.page(session, wanted.person(), after, limit);
                             ArrayNode flags =
-                                    CardReport.flags(new MissingContents(session).of(Section.IDENTITY, limit));
-                            return new Cards(found, flags.addAll(CardReport.identityFlags(session, found)));
+                                    CardJsonRenderer.flags(new MissingContentTable(session).of(Section.IDENTITY, limit));
+                            return new Cards(found, flags.addAll(CardJsonRenderer.identityFlags(session, found)));
                         })
                         .orElseGet(() -> new Cards(
                                 reader.page(session, cards, after, limit), JsonNodeFactory.instance.arrayNode())))
@@ -114,7 +114,7 @@ record ReadApi(
      * Returns the audit description of a listing. A search without results includes its query, which is the only record
      * of who was searched for.
      */
-    private static String auditDescription(Optional<PersonSearch> search, List<CardId> found) {
+    private static String auditDescription(Optional<CardSearchParameter> search, List<CardId> found) {
         return search.map(wanted -> found.isEmpty() ? "search " + wanted.query() : "search")
                 .orElse("list");
     }
@@ -147,11 +147,11 @@ record ReadApi(
     private void card(
             RoutingContext context,
             String what,
-            BiFunction<Session, CardId, Optional<ObjectNode>> report,
+            BiFunction<SqlSession, CardId, Optional<ObjectNode>> report,
             Function<ObjectNode, Future<Void>> send) {
         CardAccessPolicy reader = CardAccessPolicy.of(context, self.id());
-        CardId card = RequestParameters.card(context);
-        Optional<String> purpose = PurposeOfUse.of(context.request());
+        CardId card = RequestParameterParser.card(context);
+        Optional<String> purpose = PurposeOfUseParser.of(context.request());
         store.read(session -> {
                     reader.require(session, card);
                     return report.apply(session, card).map(body -> {
@@ -172,8 +172,8 @@ record ReadApi(
      */
     private void reads(RoutingContext context) {
         CardAccessPolicy reader = CardAccessPolicy.of(context, self.id());
-        CardId card = RequestParameters.card(context);
-        Optional<String> purpose = PurposeOfUse.of(context.request());
+        CardId card = RequestParameterParser.card(context);
+        Optional<String> purpose = PurposeOfUseParser.of(context.request());
         AuditLogPage page = AuditLogPage.of(context);
         store.read(session -> {
                     reader.require(session, card);
@@ -191,11 +191,11 @@ record ReadApi(
     }
 
     private void unclaimed(RoutingContext context) {
-        Caller caller = BearerAuthHandler.ownCaller(context, Scopes.READ, self.id());
-        Optional<String> purpose = PurposeOfUse.of(context.request());
+        Caller caller = BearerAuthHandler.ownCaller(context, ApiScopes.READ, self.id());
+        Optional<String> purpose = PurposeOfUseParser.of(context.request());
         AuditLogPage page = AuditLogPage.of(context);
         store.read(session ->
-                        new UnclaimedCitations(self.id(), session).find(page.after(), clock.instant(), page.limit()))
+                        new UnusedCitationRequestFinder(self.id(), session).find(page.after(), clock.instant(), page.limit()))
                 .compose(found -> auditor.record(
                                 caller,
                                 found.stream()
@@ -210,10 +210,10 @@ record ReadApi(
     }
 
     private void proposal(RoutingContext context) {
-        Caller caller = BearerAuthHandler.ownCaller(context, Scopes.READ, self.id());
-        ChangeId change = RequestParameters.change(context);
-        Optional<String> purpose = PurposeOfUse.of(context.request());
-        long wait = RequestParameters.waitMillis(context);
+        Caller caller = BearerAuthHandler.ownCaller(context, ApiScopes.READ, self.id());
+        ChangeId change = RequestParameterParser.change(context);
+        Optional<String> purpose = PurposeOfUseParser.of(context.request());
+        long wait = RequestParameterParser.waitMillis(context);
         report(change, clock.millis() + wait)
                 .compose(report -> wait > 0 && !report.isFinal() ? withOutages(report) : Future.succeededFuture(report))
                 .compose(report -> auditor.record(caller, report.header().card(), "proposal " + change.hex(), purpose)

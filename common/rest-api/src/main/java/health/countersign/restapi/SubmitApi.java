@@ -2,22 +2,22 @@ package health.countersign.restapi;
 
 import health.countersign.domain.CardId;
 import health.countersign.domain.MalformedException;
-import health.countersign.member.api.RequestParameters;
-import health.countersign.member.api.Scopes;
+import health.countersign.member.api.RequestParameterParser;
+import health.countersign.member.api.ApiScopes;
 import health.countersign.member.api.SubmissionPipeline;
 import health.countersign.member.audit.AccessAuditor;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.runtime.StoreExecutor;
-import health.countersign.member.submit.HandoverReader;
-import health.countersign.member.submit.Registration;
+import health.countersign.member.submit.CardHandoverRequestParser;
+import health.countersign.member.submit.ErasedDataCheckMode;
 import health.countersign.member.submit.Submission;
 import health.countersign.member.submit.SubmissionReader;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.http.ApiResponse;
 import health.countersign.platform.http.BearerAuthHandler;
-import health.countersign.platform.http.JsonBody;
-import health.countersign.platform.http.PurposeOfUse;
-import health.countersign.store.engine.Session;
+import health.countersign.platform.http.JsonBodyParser;
+import health.countersign.platform.http.PurposeOfUseParser;
+import health.countersign.store.engine.SqlSession;
 import health.countersign.store.proposal.Outbox.OutboxRecord;
 import health.countersign.store.proposal.ResubmissionTable;
 import io.vertx.core.Future;
@@ -36,7 +36,7 @@ record SubmitApi(
         LocalMember self,
         StoreExecutor store,
         SubmissionPipeline pipeline,
-        Idempotency idempotency,
+        IdempotencyKeyHandler idempotency,
         AccessAuditor auditor) {
 
     void mount(Router router) {
@@ -51,18 +51,18 @@ record SubmitApi(
     }
 
     private void change(RoutingContext context) {
-        CardId card = RequestParameters.card(context);
+        CardId card = RequestParameterParser.card(context);
         submit(context, body -> read(body, reader -> reader.change(card)));
     }
 
     private void handOver(RoutingContext context) {
-        CardId card = RequestParameters.card(context);
-        submit(context, body -> new ChangeRequest(HandoverReader.read(self, card, body), true));
+        CardId card = RequestParameterParser.card(context);
+        submit(context, body -> new ChangeRequest(CardHandoverRequestParser.read(self, card, body), true));
     }
 
     private void submit(RoutingContext context, Function<byte[], ChangeRequest> reader) {
-        Caller caller = BearerAuthHandler.ownCaller(context, Scopes.WRITE, self.id());
-        JsonBody.requireJson(context);
+        Caller caller = BearerAuthHandler.ownCaller(context, ApiScopes.WRITE, self.id());
+        JsonBodyParser.requireJson(context);
         idempotency
                 .submitOnce(context, caller, responseRecorder -> submit(context, caller, reader, responseRecorder))
                 .onSuccess(response -> response.send(context))
@@ -74,14 +74,14 @@ record SubmitApi(
             RoutingContext context,
             Caller caller,
             Function<byte[], ChangeRequest> reader,
-            Idempotency.ResponseRecorder responseRecorder) {
-        byte[] body = JsonBody.bytes(context);
-        Optional<String> purpose = PurposeOfUse.of(context.request());
-        Registration registration = RequestParameters.registration(context);
+            IdempotencyKeyHandler.ResponseRecorder responseRecorder) {
+        byte[] body = JsonBodyParser.bytes(context);
+        Optional<String> purpose = PurposeOfUseParser.of(context.request());
+        ErasedDataCheckMode registration = RequestParameterParser.registration(context);
         return store.compute(() -> reader.apply(body))
                 .compose(request -> pipeline.citations()
                         .complete(request.submission(), purpose)
-                        .compose(completed -> new OpeningWarning(store, caller)
+                        .compose(completed -> new DuplicateCardWarningDecorator(store, caller)
                                 .around(completed, () -> sign(request, completed, registration, responseRecorder)))
                         .recover(failure -> AccessAuditor.auditFailure(
                                 failure,
@@ -97,13 +97,13 @@ record SubmitApi(
     private Future<ApiResponse> sign(
             ChangeRequest request,
             Submission submission,
-            Registration registration,
-            Idempotency.ResponseRecorder responseRecorder) {
-        AtomicReference<SignedChanges> signed = new AtomicReference<>();
+            ErasedDataCheckMode registration,
+            IdempotencyKeyHandler.ResponseRecorder responseRecorder) {
+        AtomicReference<SubmissionResult> signed = new AtomicReference<>();
         return pipeline.submitter()
                 .submit(submission, registration, (session, outboxRecord) -> {
                     request.registerResubmission(session, outboxRecord);
-                    signed.set(SignedChanges.withLinkedCards(
+                    signed.set(SubmissionResult.withLinkedCards(
                             self, session, pipeline.submitter(), submission, outboxRecord));
                     responseRecorder.store(
                             session, outboxRecord.change(), signed.get().response());
@@ -114,7 +114,7 @@ record SubmitApi(
 
     /** A submission, and whether it is resubmitted automatically until it is approved or rejected. */
     private record ChangeRequest(Submission submission, boolean repeat) {
-        void registerResubmission(Session session, OutboxRecord outboxRecord) {
+        void registerResubmission(SqlSession session, OutboxRecord outboxRecord) {
             if (repeat) {
                 new ResubmissionTable(session).add(outboxRecord.change(), submission.deadline());
             }

@@ -1,6 +1,6 @@
 package health.countersign.restapi;
 
-import health.countersign.member.api.Scopes;
+import health.countersign.member.api.ApiScopes;
 import health.countersign.member.audit.AccessAuditor;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.runtime.StoreExecutor;
@@ -9,7 +9,7 @@ import health.countersign.platform.auth.Caller;
 import health.countersign.platform.http.BearerAuthHandler;
 import health.countersign.platform.http.CorsHandler;
 import health.countersign.platform.http.Problems;
-import health.countersign.platform.http.PurposeOfUse;
+import health.countersign.platform.http.PurposeOfUseParser;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import java.util.Optional;
@@ -34,8 +34,8 @@ record TraceApi(LocalMember self, StoreExecutor store, ChangeTracer tracer, Acce
     }
 
     private void find(RoutingContext context) {
-        Caller caller = BearerAuthHandler.ownCaller(context, Scopes.READ, self.id());
-        Optional<String> purpose = PurposeOfUse.of(context.request());
+        Caller caller = BearerAuthHandler.ownCaller(context, ApiScopes.READ, self.id());
+        Optional<String> purpose = PurposeOfUseParser.of(context.request());
         String text = context.pathParam("anything").strip();
         if (text.isEmpty() || text.length() > MAX_LENGTH || text.chars().anyMatch(Character::isISOControl)) {
             throw Problems.malformed("The value to trace must be an identifier or id, on one line of at most "

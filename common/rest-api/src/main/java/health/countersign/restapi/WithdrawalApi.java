@@ -1,20 +1,20 @@
 package health.countersign.restapi;
 
 import health.countersign.domain.ChangeId;
-import health.countersign.member.api.RequestParameters;
-import health.countersign.member.api.Scopes;
+import health.countersign.member.api.RequestParameterParser;
+import health.countersign.member.api.ApiScopes;
 import health.countersign.member.audit.AccessAuditor;
 import health.countersign.member.identity.LocalMember;
-import health.countersign.member.runtime.ChangeWaiters;
+import health.countersign.member.runtime.ChangeUpdateNotifier;
 import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.member.submit.Submitter;
-import health.countersign.member.submit.Withdrawal;
+import health.countersign.member.submit.ProposalWithdrawalSigner;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.http.ApiResponse;
 import health.countersign.platform.http.BearerAuthHandler;
 import health.countersign.platform.http.ProblemException;
-import health.countersign.platform.http.PurposeOfUse;
-import health.countersign.store.engine.Session;
+import health.countersign.platform.http.PurposeOfUseParser;
+import health.countersign.store.engine.SqlSession;
 import health.countersign.store.ledger.CommittedChangeTable;
 import health.countersign.store.proposal.ProposalTable;
 import health.countersign.store.proposal.StoredProposal;
@@ -33,7 +33,7 @@ record WithdrawalApi(
         LocalMember self,
         StoreExecutor store,
         Submitter submitter,
-        ChangeWaiters waiters,
+        ChangeUpdateNotifier waiters,
         InstantSource clock,
         AccessAuditor auditor) {
     private static final long DEFAULT_WAIT_MILLIS = 10_000;
@@ -51,10 +51,10 @@ record WithdrawalApi(
     }
 
     private void withdraw(RoutingContext context) {
-        Caller caller = BearerAuthHandler.ownCaller(context, Scopes.WRITE, self.id());
-        ChangeId requested = RequestParameters.change(context);
-        Optional<String> purpose = PurposeOfUse.of(context.request());
-        long waitMillis = RequestParameters.waitMillis(context);
+        Caller caller = BearerAuthHandler.ownCaller(context, ApiScopes.WRITE, self.id());
+        ChangeId requested = RequestParameterParser.change(context);
+        Optional<String> purpose = PurposeOfUseParser.of(context.request());
+        long waitMillis = RequestParameterParser.waitMillis(context);
         long until = clock.millis() + (waitMillis > 0 ? waitMillis : DEFAULT_WAIT_MILLIS);
         submitter
                 .withdraw(requested)
@@ -84,7 +84,7 @@ record WithdrawalApi(
                 result -> result.result() == WithdrawalOutcome.UNKNOWN);
     }
 
-    private static WithdrawalOutcome outcome(Session session, ChangeId change) {
+    private static WithdrawalOutcome outcome(SqlSession session, ChangeId change) {
         if (new CommittedChangeTable(session).isCommitted(change)) {
             return WithdrawalOutcome.APPROVED;
         }
@@ -109,7 +109,7 @@ record WithdrawalApi(
                                 .put("withdrawn", true)
                                 .put("proposal", "/v1/proposals/" + change.hex())
                                 .toBuffer()));
-            case APPROVED -> Future.failedFuture(Withdrawal.alreadyApproved());
+            case APPROVED -> Future.failedFuture(ProposalWithdrawalSigner.alreadyApproved());
             case REJECTED ->
                 Future.failedFuture(new ProblemException(
                         409,

@@ -1,9 +1,9 @@
 package health.countersign.restapi;
 
-import static health.countersign.platform.http.JsonText.json;
+import static health.countersign.platform.http.JsonTemplates.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import health.countersign.platform.http.ApiContract;
+import health.countersign.platform.http.OpenApiContractValidator;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class ApiContractTest {
     private static final String JSON = "application/json";
 
-    private final ApiContract contract = new ApiContract(MemberApi.document());
+    private final OpenApiContractValidator contract = new OpenApiContractValidator(MemberApi.document());
     private final JsonObject history = json("""
                 {card: ?, organization: 'hospital-a', parties: ['hospital-a'], flags: [], changes: [],
                  proposals: []}

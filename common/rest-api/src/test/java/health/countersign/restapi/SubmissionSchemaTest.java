@@ -11,7 +11,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.CardId;
 import health.countersign.domain.MalformedException;
 import health.countersign.member.submit.SubmissionReader;
-import health.countersign.platform.http.ApiContract;
+import health.countersign.platform.http.OpenApiContractValidator;
 import health.countersign.platform.http.ProblemException;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
@@ -56,7 +56,7 @@ class SubmissionSchemaTest {
             "{\"x\":null}",
             "{\"x\":%s}".formatted(BASE64));
 
-    private final ApiContract contract = new ApiContract(MemberApi.document());
+    private final OpenApiContractValidator contract = new OpenApiContractValidator(MemberApi.document());
 
     @Test
     void changeIsAcceptedExactlyWhenItMatchesSchema() throws Exception {

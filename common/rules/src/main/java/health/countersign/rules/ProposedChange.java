@@ -48,7 +48,7 @@ public record ProposedChange(
     }
 
     /** Resolves a reference to an entry of this change, or else to an entry of the card. */
-    public Optional<CardEntry> resolve(FhirReference reference, CardState card) {
+    public Optional<CardEntry> resolve(FhirReference reference, ReviewerCardView card) {
         return entries.stream()
                 .filter(entry -> reference.refersTo(entry.type(), entry.id()))
                 .findFirst()
@@ -59,7 +59,7 @@ public record ProposedChange(
      * Returns the card's other resources of the same type, as they will be after this change. Canceled resources and
      * those entered in error are excluded.
      */
-    public Stream<CardEntry> activeSiblings(CardEntry entry, CardState card) {
+    public Stream<CardEntry> activeSiblings(CardEntry entry, ReviewerCardView card) {
         Set<String> replaced = entries.stream().map(CardEntry::name).collect(Collectors.toSet());
         return Stream.concat(
                         card.entries(entry.type()).filter(other -> !replaced.contains(other.name())), entries.stream())

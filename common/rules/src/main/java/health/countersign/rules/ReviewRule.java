@@ -1,7 +1,7 @@
 package health.countersign.rules;
 
-import health.countersign.domain.Finding;
-import health.countersign.fhir.value.SafeJsonPointers;
+import health.countersign.domain.ReviewFinding;
+import health.countersign.fhir.value.JsonPointerSanitizer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -10,7 +10,7 @@ import java.util.stream.Stream;
  * change and card always produce the same result.
  */
 public interface ReviewRule {
-    /** Returns the rule's public code, which is transmitted unencrypted; see {@link Finding#code()}. */
+    /** Returns the rule's public code, which is transmitted unencrypted; see {@link ReviewFinding#code()}. */
     String code();
 
     /**
@@ -23,7 +23,7 @@ public interface ReviewRule {
      * Returns the defects that this rule finds, in the order of the change's resources. The stream is empty if the
      * change passes.
      */
-    Stream<Finding> check(ProposedChange change, CardState card);
+    Stream<ReviewFinding> check(ProposedChange change, ReviewerCardView card);
 
     /** Creates a rule that checks each entry of the change separately. */
     static ReviewRule perEntry(String code, String sentence, EntryCheck check) {
@@ -40,8 +40,8 @@ public interface ReviewRule {
      * Creates a finding (a reported defect). Findings are sent unencrypted, so the JSON pointer is cut off before any
      * field name that does not look like a FHIR name.
      */
-    private static Finding finding(String code, String pointer) {
-        return new Finding(code, SafeJsonPointers.safePrefix(pointer));
+    private static ReviewFinding finding(String code, String pointer) {
+        return new ReviewFinding(code, JsonPointerSanitizer.safePrefix(pointer));
     }
 
     /**
@@ -50,19 +50,19 @@ public interface ReviewRule {
      */
     @FunctionalInterface
     interface EntryCheck {
-        Stream<String> pointers(CardEntry entry, ProposedChange change, CardState card);
+        Stream<String> pointers(CardEntry entry, ProposedChange change, ReviewerCardView card);
     }
 
     /** A check of a whole change. */
     @FunctionalInterface
     interface ChangeCheck {
-        Stream<Finding> findings(ProposedChange change, CardState card);
+        Stream<ReviewFinding> findings(ProposedChange change, ReviewerCardView card);
     }
 
     /** A rule that delegates to a function. */
     record FunctionRule(String code, String sentence, ChangeCheck check) implements ReviewRule {
         @Override
-        public Stream<Finding> check(ProposedChange change, CardState card) {
+        public Stream<ReviewFinding> check(ProposedChange change, ReviewerCardView card) {
             return check.findings(change, card);
         }
     }

@@ -1,6 +1,6 @@
 package health.countersign.rules;
 
-import health.countersign.domain.Finding;
+import health.countersign.domain.ReviewFinding;
 import java.util.List;
 
 /**
@@ -9,7 +9,7 @@ import java.util.List;
  * @param refusals the defects that block the change; it is approved only if there are none
  * @param remarks the defects that are reported but do not block the change
  */
-public record ReviewVerdict(List<Finding> refusals, List<Finding> remarks) {
+public record ReviewVerdict(List<ReviewFinding> refusals, List<ReviewFinding> remarks) {
     /**
      * The maximum number of defects that one rule reports for a change. More would not help the author, and would not
      * fit into the reviewer's signed response.

@@ -1,6 +1,6 @@
 package health.countersign.rules;
 
-import health.countersign.domain.Finding;
+import health.countersign.domain.ReviewFinding;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -33,21 +33,21 @@ public final class RuleSet {
      *
      * @throws RuleFailedException if a rule throws
      */
-    public ReviewVerdict review(ProposedChange change, CardState card) {
-        List<Finding> refusals = new ArrayList<>();
+    public ReviewVerdict review(ProposedChange change, ReviewerCardView card) {
+        List<ReviewFinding> refusals = new ArrayList<>();
         STRUCTURAL_RULES.forEach(rule -> refusals.addAll(check(rule, change, card)));
         if (!refusals.isEmpty()) {
             return new ReviewVerdict(refusals, List.of());
         }
-        List<Finding> remarks = new ArrayList<>();
+        List<ReviewFinding> remarks = new ArrayList<>();
         for (RatedRule rated : rules) {
-            List<Finding> target = rated.severity() == Severity.REFUSE ? refusals : remarks;
+            List<ReviewFinding> target = rated.severity() == Severity.REFUSE ? refusals : remarks;
             target.addAll(check(rated.rule(), change, card));
         }
         return new ReviewVerdict(refusals, remarks);
     }
 
-    private static List<Finding> check(ReviewRule rule, ProposedChange change, CardState card) {
+    private static List<ReviewFinding> check(ReviewRule rule, ProposedChange change, ReviewerCardView card) {
         try {
             return rule.check(change, card).limit(ReviewVerdict.MAX_PER_RULE).toList();
         } catch (RuntimeException e) {

@@ -1,6 +1,6 @@
 package health.countersign.rules;
 
-import health.countersign.rules.resource.SectionTable;
+import health.countersign.rules.resource.ResourceSectionTable;
 import java.math.BigDecimal;
 import java.time.DateTimeException;
 import java.time.Duration;
@@ -19,7 +19,7 @@ import java.util.TreeMap;
  * @param cents the tolerance for monetary totals, in the currency's main unit
  * @param encounterSlack how long before or after its encounter a resource may begin without being reported
  * @param within by FHIR type, how long before or after its encounter a resource may begin until it is reported as far
- *     outside; overrides the defaults in {@code SectionTable}
+ *     outside; overrides the defaults in {@code ResourceSectionTable}
  * @param severities severities by rule code, which override the rule set's defaults
  */
 public record RuleSettings(
@@ -69,7 +69,7 @@ public record RuleSettings(
      */
     public Optional<Duration> within(String type) {
         Optional<Duration> set = Optional.ofNullable(within.get(type));
-        return set.or(() -> SectionTable.r4().row(type).within());
+        return set.or(() -> ResourceSectionTable.r4().row(type).within());
     }
 
     /** Returns a copy with a different severity for one rule. */
@@ -99,7 +99,7 @@ public record RuleSettings(
         if (name.equals(SLACK)) {
             return new RuleSettings(cents, Duration.parse(value), within, severities);
         }
-        if (name.startsWith(WITHIN) && SectionTable.r4().supports(name.substring(WITHIN.length()))) {
+        if (name.startsWith(WITHIN) && ResourceSectionTable.r4().supports(name.substring(WITHIN.length()))) {
             Map<String, Duration> extended = plus(within, name.substring(WITHIN.length()), Duration.parse(value));
             return new RuleSettings(cents, encounterSlack, extended, severities);
         }

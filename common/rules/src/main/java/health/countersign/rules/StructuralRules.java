@@ -2,7 +2,7 @@ package health.countersign.rules;
 
 import static health.countersign.rules.ReviewRule.perEntry;
 
-import health.countersign.rules.resource.SectionTable;
+import health.countersign.rules.resource.ResourceSectionTable;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -27,12 +27,12 @@ final class StructuralRules {
                 perEntry(
                         "type-unsupported",
                         "This FHIR resource type is not supported in any section of a card.",
-                        (entry, c, s) -> when(!SectionTable.r4().supports(entry.type()))),
+                        (entry, c, s) -> when(!ResourceSectionTable.r4().supports(entry.type()))),
                 perEntry(
                         "section-wrong",
                         "The entry's resource type belongs in a different section of the card.",
-                        (entry, change, s) -> when(SectionTable.r4().supports(entry.type())
-                                && SectionTable.r4().sectionOf(entry.type()) != change.section())),
+                        (entry, change, s) -> when(ResourceSectionTable.r4().supports(entry.type())
+                                && ResourceSectionTable.r4().sectionOf(entry.type()) != change.section())),
                 perEntry(
                         "entry-twice",
                         "The change contains more than one version of the same entry.",

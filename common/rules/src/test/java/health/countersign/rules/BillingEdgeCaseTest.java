@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import health.countersign.domain.Finding;
+import health.countersign.domain.ReviewFinding;
 import health.countersign.rules.resource.CitedEntry;
-import health.countersign.rules.rule.SharedRules;
-import health.countersign.rules.rule.UniquenessKeys;
+import health.countersign.rules.rule.SharedRuleCatalog;
+import health.countersign.rules.rule.UniquenessKeyBuilder;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 class BillingEdgeCaseTest {
     private static final RuleSettings SETTINGS = RuleSettings.defaults();
-    private static final RuleSet RULES = RuleSet.of(SETTINGS, SharedRules.all(SETTINGS));
+    private static final RuleSet RULES = RuleSet.of(SETTINGS, SharedRuleCatalog.all(SETTINGS));
 
     @Test
     void reviewerWithoutMedicalAccessRefusesUncitedCare() {
@@ -47,8 +47,8 @@ class BillingEdgeCaseTest {
 
         ReviewVerdict verdict = scenario.review(RULES);
 
-        assertThat(verdict.refusals()).extracting(Finding::code).containsExactly("patient-foreign");
-        assertThat(verdict.remarks()).extracting(Finding::code).containsExactly("care-of-another-visit");
+        assertThat(verdict.refusals()).extracting(ReviewFinding::code).containsExactly("patient-foreign");
+        assertThat(verdict.remarks()).extracting(ReviewFinding::code).containsExactly("care-of-another-visit");
     }
 
     @Test
@@ -75,21 +75,21 @@ class BillingEdgeCaseTest {
 
     @Test
     void correctedClaimReplacesItsPrior() {
-        ReviewScenario byId = ReviewScenario.of(BillExamples.correctedClaim()).onCard(SyntheaPatientFixture.claim());
-        ReviewScenario byIdentifier = ReviewScenario.of(withIdentifier(BillExamples.correctedClaim()))
+        ReviewScenario byId = ReviewScenario.of(BillingRuleExamples.correctedClaim()).onCard(SyntheaPatientFixture.claim());
+        ReviewScenario byIdentifier = ReviewScenario.of(withIdentifier(BillingRuleExamples.correctedClaim()))
                 .onCard(withIdentifier(SyntheaPatientFixture.claim()))
                 .edit(claim -> ((ObjectNode) claim.at("/related/0"))
                         .putObject("claim")
                         .putObject("identifier")
                         .put("system", "urn:claims")
                         .put("value", "7"));
-        ReviewScenario thirdOne = ReviewScenario.of(BillExamples.correctedClaim())
+        ReviewScenario thirdOne = ReviewScenario.of(BillingRuleExamples.correctedClaim())
                 .set("/id", "third")
                 .set("/related/0/claim/reference", "Claim/corrected")
-                .onCard(BillExamples.correctedClaim())
+                .onCard(BillingRuleExamples.correctedClaim())
                 .onCard(SyntheaPatientFixture.claim());
         ReviewScenario priorAgain =
-                ReviewScenario.of(SyntheaPatientFixture.claim()).onCard(BillExamples.correctedClaim());
+                ReviewScenario.of(SyntheaPatientFixture.claim()).onCard(BillingRuleExamples.correctedClaim());
 
         assertThat(refusals(byId)).isEmpty();
         assertThat(refusals(byIdentifier)).isEmpty();
@@ -107,7 +107,7 @@ class BillingEdgeCaseTest {
     void otherProviderCanBillButCannotReplaceClaim(String field, String name, String other, String another) {
         ObjectNode earlier = SyntheaPatientFixture.claim();
         earlier.putObject("provider").put(field, name);
-        ObjectNode later = BillExamples.correctedClaim();
+        ObjectNode later = BillingRuleExamples.correctedClaim();
         later.putObject("provider").put(other, another);
 
         assertThat(refusals(ReviewScenario.of(later.deepCopy()).onCard(earlier)))
@@ -122,7 +122,7 @@ class BillingEdgeCaseTest {
     void claimWithoutPriorDuplicatesReplacementClaim() {
         ReviewScenario scenario = ReviewScenario.of(SyntheaPatientFixture.claim())
                 .set("/id", "again")
-                .onCard(BillExamples.correctedClaim());
+                .onCard(BillingRuleExamples.correctedClaim());
 
         assertThat(refusals(scenario)).containsExactly("billed-twice");
     }
@@ -130,14 +130,14 @@ class BillingEdgeCaseTest {
     @Test
     void replacedClaimIsValidAgainIfReplacementWasEnteredInError() {
         ReviewScenario payment = ReviewScenario.of(SyntheaPatientFixture.payment())
-                .onCard(BillExamples.correctedClaim().put("status", "entered-in-error"));
+                .onCard(BillingRuleExamples.correctedClaim().put("status", "entered-in-error"));
 
         assertThat(refusals(payment)).isEmpty();
     }
 
     @Test
     void acceptsOnlyPaymentsMadeBeforeClaimWasReplaced() {
-        ObjectNode corrected = BillExamples.correctedClaim().put("created", "2030-01-02");
+        ObjectNode corrected = BillingRuleExamples.correctedClaim().put("created", "2030-01-02");
         ReviewScenario before = ReviewScenario.of(
                         SyntheaPatientFixture.payment().put("paymentDate", "2030-01-01"))
                 .onCard(corrected);
@@ -250,8 +250,8 @@ class BillingEdgeCaseTest {
                 .edit(answer -> setCoveragePeriod(answer, "2001-01-01", null));
 
         assertThat(refusals(ended)).isEmpty();
-        assertThat(ended.review(RULES).remarks()).extracting(Finding::code).contains("coverage-not-in-force");
-        assertThat(openEnded.review(RULES).remarks()).extracting(Finding::code).doesNotContain("coverage-not-in-force");
+        assertThat(ended.review(RULES).remarks()).extracting(ReviewFinding::code).contains("coverage-not-in-force");
+        assertThat(openEnded.review(RULES).remarks()).extracting(ReviewFinding::code).doesNotContain("coverage-not-in-force");
     }
 
     @Test
@@ -281,7 +281,7 @@ class BillingEdgeCaseTest {
                 .edit(observation ->
                         observation.putObject("Brady998 Weissnat378 was here").put("reference", "urn:uuid:nowhere"));
 
-        assertThat(scenario.review(RULES).remarks()).containsExactly(new Finding("reference-unresolved", "/entries/0"));
+        assertThat(scenario.review(RULES).remarks()).containsExactly(new ReviewFinding("reference-unresolved", "/entries/0"));
     }
 
     @Test
@@ -297,7 +297,7 @@ class BillingEdgeCaseTest {
     }
 
     private static Set<String> facts(JsonNode resource) {
-        return UniquenessKeys.of(
+        return UniquenessKeyBuilder.of(
                 resource,
                 reference -> SyntheaPatientFixture.resources().stream()
                         .filter(other -> reference.refersTo(
@@ -316,6 +316,6 @@ class BillingEdgeCaseTest {
     }
 
     private static List<String> refusals(ReviewScenario scenario) {
-        return scenario.review(RULES).refusals().stream().map(Finding::code).toList();
+        return scenario.review(RULES).refusals().stream().map(ReviewFinding::code).toList();
     }
 }

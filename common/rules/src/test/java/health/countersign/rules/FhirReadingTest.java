@@ -12,7 +12,7 @@ import health.countersign.fhir.value.FhirReference.Kind;
 import health.countersign.fhir.value.TimeRange;
 import health.countersign.rules.resource.EntrySummary;
 import health.countersign.rules.resource.FhirJson;
-import health.countersign.rules.resource.SectionTable;
+import health.countersign.rules.resource.ResourceSectionTable;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -77,7 +77,7 @@ class FhirReadingTest {
 
     @Test
     void assignsTypesToSections() {
-        SectionTable table = SectionTable.r4();
+        ResourceSectionTable table = ResourceSectionTable.r4();
 
         assertThat(table.sectionOf("Patient")).isEqualTo(Section.IDENTITY);
         assertThat(table.sectionOf("Observation")).isEqualTo(Section.MEDICAL);
@@ -89,9 +89,9 @@ class FhirReadingTest {
 
     @Test
     void unsupportedTypeErrorCarriesType() {
-        assertThatThrownBy(() -> SectionTable.r4().sectionOf("StructureDefinition"))
+        assertThatThrownBy(() -> ResourceSectionTable.r4().sectionOf("StructureDefinition"))
                 .isInstanceOfSatisfying(
-                        SectionTable.UnsupportedTypeException.class,
+                        ResourceSectionTable.UnsupportedTypeException.class,
                         e -> assertThat(e.type()).isEqualTo("StructureDefinition"));
     }
 

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import health.countersign.domain.Finding;
-import health.countersign.rules.rule.SharedRules;
+import health.countersign.domain.ReviewFinding;
+import health.countersign.rules.rule.SharedRuleCatalog;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 /** Checks that the rules return a verdict quickly, whatever a resource contains. */
 class HostileResourceTest {
     private static final RuleSettings SETTINGS = RuleSettings.defaults();
-    private static final RuleSet RULES = RuleSet.of(SETTINGS, SharedRules.all(SETTINGS));
+    private static final RuleSet RULES = RuleSet.of(SETTINGS, SharedRuleCatalog.all(SETTINGS));
     private static final int ROUNDS = 40;
 
     @Test
@@ -39,10 +39,10 @@ class HostileResourceTest {
         ReviewScenario scenario =
                 ReviewScenario.of(SyntheaPatientFixture.claim()).set("/total/value", new BigDecimal("1e999999999"));
 
-        List<Finding> refusals = Assertions.assertTimeoutPreemptively(
+        List<ReviewFinding> refusals = Assertions.assertTimeoutPreemptively(
                 Duration.ofSeconds(10), () -> scenario.review(RULES).refusals());
 
-        assertThat(refusals).extracting(Finding::code).containsExactly("amount-out-of-range");
+        assertThat(refusals).extracting(ReviewFinding::code).containsExactly("amount-out-of-range");
     }
 
     @Test

@@ -5,14 +5,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.ChangeId;
-import health.countersign.domain.Finding;
+import health.countersign.domain.ReviewFinding;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Section;
-import health.countersign.rules.resource.CareCitations;
+import health.countersign.rules.resource.RequiredCitationFinder;
 import health.countersign.rules.resource.CitedEntry;
 import health.countersign.rules.resource.EntrySummary;
-import health.countersign.rules.resource.SectionTable;
-import health.countersign.rules.rule.UniquenessKeys;
+import health.countersign.rules.resource.ResourceSectionTable;
+import health.countersign.rules.rule.UniquenessKeyBuilder;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  */
 final class ReviewScenario {
     private final ObjectNode resource;
-    private final InMemoryCardState card;
+    private final InMemoryCardView card;
     private final List<ObjectNode> otherEntries = new ArrayList<>();
     private final List<CitedEntry> citations = new ArrayList<>();
     private final Map<String, Optional<ChangeId>> extraTouches = new HashMap<>();
@@ -39,8 +39,8 @@ final class ReviewScenario {
 
     private ReviewScenario(ObjectNode resource, Set<Section> reads) {
         this.resource = resource;
-        this.section = SectionTable.r4().sectionOf(resource.path("resourceType").asText());
-        this.card = new InMemoryCardState(reads);
+        this.section = ResourceSectionTable.r4().sectionOf(resource.path("resourceType").asText());
+        this.card = new InMemoryCardView(reads);
         SyntheaPatientFixture.resources().stream()
                 .filter(other -> !other.path("id").equals(resource.path("id")))
                 .forEach(this::onCard);
@@ -92,15 +92,15 @@ final class ReviewScenario {
 
     /** Puts an entry on the card, replacing any entry with the same type and id. */
     ReviewScenario onCard(ObjectNode other) {
-        CardEntry entry = InMemoryCardState.entry(other);
-        card.put(InMemoryCardState.withVersion(entry, SyntheaPatientFixture.changeId(entry.name())));
+        CardEntry entry = InMemoryCardView.entry(other);
+        card.put(InMemoryCardView.withVersion(entry, SyntheaPatientFixture.changeId(entry.name())));
         return this;
     }
 
     /** Puts a resource on the card with a newer version id, as if a later change had corrected it. */
     ReviewScenario correctedOnCard(ObjectNode other) {
-        CardEntry entry = InMemoryCardState.entry(other);
-        card.put(InMemoryCardState.withVersion(
+        CardEntry entry = InMemoryCardView.entry(other);
+        card.put(InMemoryCardView.withVersion(
                 entry, SyntheaPatientFixture.changeId("a later version of " + entry.name())));
         return this;
     }
@@ -126,10 +126,10 @@ final class ReviewScenario {
     }
 
     String name() {
-        return InMemoryCardState.entry(resource).name();
+        return InMemoryCardView.entry(resource).name();
     }
 
-    List<Finding> review(ReviewRule rule) {
+    List<ReviewFinding> review(ReviewRule rule) {
         return rule.check(change(), card).toList();
     }
 
@@ -149,7 +149,7 @@ final class ReviewScenario {
         Map<String, Optional<ChangeId>> touches = new HashMap<>();
         for (CardEntry entry : entries) {
             touches.put(entry.name(), Optional.empty());
-            UniquenessKeys.of(entry, bare).forEach(fact -> touches.put(fact, Optional.empty()));
+            UniquenessKeyBuilder.of(entry, bare).forEach(fact -> touches.put(fact, Optional.empty()));
         }
         touches.putAll(extraTouches);
         touches.keySet().removeIf(name -> untouched.stream().anyMatch(name::startsWith));
@@ -159,7 +159,7 @@ final class ReviewScenario {
     private ProposedChange change(
             List<CardEntry> entries, Map<String, Optional<ChangeId>> touches, List<CitedEntry> cited) {
         return new ProposedChange(
-                InMemoryCardState.CARD, section, new OrganizationId("author"), "test", entries, touches, cited);
+                InMemoryCardView.CARD, section, new OrganizationId("author"), "test", entries, touches, cited);
     }
 
     /**
@@ -167,7 +167,7 @@ final class ReviewScenario {
      * patient's resources.
      */
     private List<CitedEntry> everyCitation() {
-        return CareCitations.requiredBy(resource)
+        return RequiredCitationFinder.requiredBy(resource)
                 .flatMap(found -> SyntheaPatientFixture.resources().stream()
                         .filter(other -> found.reference()
                                 .refersTo(

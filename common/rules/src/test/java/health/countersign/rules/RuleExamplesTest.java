@@ -3,9 +3,9 @@ package health.countersign.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import health.countersign.domain.Finding;
+import health.countersign.domain.ReviewFinding;
 import health.countersign.domain.Section;
-import health.countersign.rules.rule.SharedRules;
+import health.countersign.rules.rule.SharedRuleCatalog;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +26,7 @@ class RuleExamplesTest {
     private static final RuleSettings SETTINGS = RuleSettings.defaults();
     private static final Map<String, ReviewRule> RULES = Stream.concat(
                     StructuralRules.all().stream(),
-                    SharedRules.all(SETTINGS).stream().map(RuleSet.RatedRule::rule))
+                    SharedRuleCatalog.all(SETTINGS).stream().map(RuleSet.RatedRule::rule))
             .collect(Collectors.toMap(ReviewRule::code, rule -> rule, (one, two) -> one, LinkedHashMap::new));
 
     record Example(String code, Supplier<ReviewScenario> valid, Consumer<ReviewScenario> defect) {
@@ -45,14 +45,14 @@ class RuleExamplesTest {
     }
 
     static Stream<Example> examples() {
-        return Stream.of(entries(), references(), corrections(), BillExamples.all())
+        return Stream.of(entries(), references(), corrections(), BillingRuleExamples.all())
                 .flatMap(examples -> examples);
     }
 
     @ParameterizedTest
     @MethodSource("examples")
     void validExamplePasses(Example example) {
-        List<Finding> findings = example.valid().get().review(RULES.get(example.code()));
+        List<ReviewFinding> findings = example.valid().get().review(RULES.get(example.code()));
 
         assertThat(findings).isEmpty();
     }
@@ -63,7 +63,7 @@ class RuleExamplesTest {
         ReviewScenario scenario = example.valid().get();
         example.defect().accept(scenario);
 
-        List<Finding> findings = scenario.review(RULES.get(example.code()));
+        List<ReviewFinding> findings = scenario.review(RULES.get(example.code()));
 
         assertThat(findings).isNotEmpty().allMatch(finding -> finding.code().equals(example.code()));
     }
@@ -75,7 +75,7 @@ class RuleExamplesTest {
 
     @Test
     void everyRealEntryPassesEveryRule() {
-        RuleSet ruleSet = RuleSet.of(SETTINGS, SharedRules.all(SETTINGS));
+        RuleSet ruleSet = RuleSet.of(SETTINGS, SharedRuleCatalog.all(SETTINGS));
 
         for (ObjectNode resource : SyntheaPatientFixture.resources()) {
             assertThat(ReviewScenario.of(resource).review(ruleSet).refusals()).isEmpty();
@@ -150,7 +150,7 @@ class RuleExamplesTest {
                         scenario -> scenario.set("/id", "another")
                                 .touching(scenario.name(), Optional.of(SyntheaPatientFixture.changeId("unseen")))),
                 new Example(
-                        "fact-untouched", BillExamples::claim, scenario -> scenario.notTouching("billed|Encounter")),
+                        "fact-untouched", BillingRuleExamples::claim, scenario -> scenario.notTouching("billed|Encounter")),
                 new Example(
                         "touch-unfounded",
                         RuleExamplesTest::observation,

@@ -3,8 +3,8 @@ package health.countersign.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import health.countersign.domain.Finding;
-import health.countersign.rules.rule.SharedRules;
+import health.countersign.domain.ReviewFinding;
+import health.countersign.rules.rule.SharedRuleCatalog;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.Map;
@@ -17,20 +17,20 @@ class RuleSetTest {
     @Test
     void aSettingTurnsARefusalIntoARemark() {
         RuleSettings settings = RuleSettings.of(Map.of("severity.care-uncited", "remark"));
-        RuleSet rules = RuleSet.of(settings, SharedRules.all(settings));
+        RuleSet rules = RuleSet.of(settings, SharedRuleCatalog.all(settings));
 
         ReviewVerdict verdict =
                 ReviewScenario.of(SyntheaPatientFixture.claim()).uncited().review(rules);
 
         assertThat(verdict.approves()).isTrue();
-        assertThat(verdict.remarks()).extracting(Finding::code).contains("care-uncited");
+        assertThat(verdict.remarks()).extracting(ReviewFinding::code).contains("care-uncited");
     }
 
     @Test
     void aSeverityForAnUnknownRuleIsAnError() {
         RuleSettings settings = RuleSettings.of(Map.of("severity.no-such-rule", "refuse"));
 
-        assertThatThrownBy(() -> RuleSet.of(settings, SharedRules.all(settings)))
+        assertThatThrownBy(() -> RuleSet.of(settings, SharedRuleCatalog.all(settings)))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("no-such-rule");
     }
@@ -59,22 +59,22 @@ class RuleSetTest {
 
     @Test
     void catalogDescribesEveryCode() {
-        RuleSet rules = RuleSet.of(RuleSettings.defaults(), SharedRules.all(RuleSettings.defaults()));
+        RuleSet rules = RuleSet.of(RuleSettings.defaults(), SharedRuleCatalog.all(RuleSettings.defaults()));
 
         assertThat(rules.catalog()).containsKeys("entry-malformed", "billed-twice");
         assertThat(rules.catalog().values())
                 .allMatch(sentence -> SENTENCE.matcher(sentence).matches());
         assertThat(rules.catalog().keySet())
-                .allSatisfy(code -> assertThat(Finding.of(code).code()).isEqualTo(code));
+                .allSatisfy(code -> assertThat(ReviewFinding.of(code).code()).isEqualTo(code));
     }
 
     @Test
     void skipsOtherRulesAfterStructuralRefusal() {
-        RuleSet rules = RuleSet.of(RuleSettings.defaults(), SharedRules.all(RuleSettings.defaults()));
+        RuleSet rules = RuleSet.of(RuleSettings.defaults(), SharedRuleCatalog.all(RuleSettings.defaults()));
         ReviewScenario scenario = ReviewScenario.of(SyntheaPatientFixture.first("Observation", observation -> true))
                 .set("/resourceType", "Basic")
                 .set("/subject/reference", "urn:uuid:nobody");
 
-        assertThat(scenario.review(rules).refusals()).extracting(Finding::code).containsExactly("type-unsupported");
+        assertThat(scenario.review(rules).refusals()).extracting(ReviewFinding::code).containsExactly("type-unsupported");
     }
 }

@@ -15,7 +15,7 @@ import java.util.function.Predicate;
  * explanations of benefit.
  */
 final class SyntheaPatientFixture {
-    private static final JsonNode BUNDLE = InMemoryCardState.bundle(SyntheaPatientFixture.class, "patient.json");
+    private static final JsonNode BUNDLE = InMemoryCardView.bundle(SyntheaPatientFixture.class, "patient.json");
 
     private SyntheaPatientFixture() {}
 

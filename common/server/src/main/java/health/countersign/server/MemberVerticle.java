@@ -9,17 +9,17 @@ import health.countersign.ledger.Ed25519;
 import health.countersign.member.api.ReadinessHandler;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.view.ReadModelReadiness;
-import health.countersign.platform.ServiceContext;
+import health.countersign.platform.VerticleDependencies;
 import health.countersign.platform.auth.Authenticator;
 import health.countersign.platform.auth.SmartConfiguration;
 import health.countersign.platform.http.BearerAuthHandler;
-import health.countersign.platform.http.HttpApi;
+import health.countersign.platform.http.HttpServerFactory;
 import health.countersign.platform.log.EventLog;
 import health.countersign.platform.log.Topics;
-import health.countersign.restapi.CertificateExpiry;
+import health.countersign.restapi.CertificateExpiryReporter;
 import health.countersign.rules.RuleSet;
 import health.countersign.store.Database;
-import health.countersign.store.InitialSyncState;
+import health.countersign.store.InitialSyncTracker;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.http.HttpServer;
@@ -46,16 +46,16 @@ public final class MemberVerticle extends VerticleBase {
     private static final Logger LOG = LoggerFactory.getLogger(MemberVerticle.class);
 
     private final MemberSettings settings;
-    private final ServiceContext platform;
+    private final VerticleDependencies platform;
     private final RuleSet rules;
     private Database database;
     private EventLog log;
     private BigchainDbLedger ledger;
-    private Member member;
+    private MemberServiceRuntime member;
     /** The HTTP server; null until it is listening. It is volatile because other threads check that. */
     private volatile HttpServer server;
 
-    public MemberVerticle(MemberSettings settings, ServiceContext platform, RuleSet rules) {
+    public MemberVerticle(MemberSettings settings, VerticleDependencies platform, RuleSet rules) {
         this.settings = settings;
         this.platform = platform;
         this.rules = rules;
@@ -79,7 +79,7 @@ public final class MemberVerticle extends VerticleBase {
      */
     private Future<Void> createTopics(int lanes) {
         Future<Void> created = Topics.create(vertx, settings.kafka(), lanes);
-        return vertx.executeBlocking(() -> database.read(session -> new InitialSyncState(session).isComplete()))
+        return vertx.executeBlocking(() -> database.read(session -> new InitialSyncTracker(session).isComplete()))
                 .compose(filled -> filled
                         ? created.timeout(BROKER_TIMEOUT_SECONDS, TimeUnit.SECONDS)
                                 .recover(failure -> continueWithoutKafka(failure, created, lanes))
@@ -100,7 +100,7 @@ public final class MemberVerticle extends VerticleBase {
         if (member != null) {
             member.endWaiting();
         }
-        return logFailure(server == null ? Future.succeededFuture() : HttpApi.stop(server))
+        return logFailure(server == null ? Future.succeededFuture() : HttpServerFactory.stop(server))
                 .compose(v -> logFailure(member == null ? Future.succeededFuture() : stopMember(member)))
                 .compose(v -> logFailure(log == null ? Future.succeededFuture() : log.close()))
                 .compose(v -> vertx.executeBlocking(this::close));
@@ -141,7 +141,7 @@ public final class MemberVerticle extends VerticleBase {
         return self;
     }
 
-    private Member createMember(LocalMember self) {
+    private MemberServiceRuntime createMember(LocalMember self) {
         log = platform.log(vertx, settings.kafka());
         platform.health()
                 .addRequired(
@@ -166,12 +166,12 @@ public final class MemberVerticle extends VerticleBase {
                                 .compose(problem ->
                                         problem.map(Future::<Void>failedFuture).orElseGet(Future::succeededFuture)));
 
-        member = new Member(vertx, self, rules, dependencies());
+        member = new MemberServiceRuntime(vertx, self, rules, dependencies());
         return member;
     }
 
-    private Member.Dependencies dependencies() {
-        return new Member.Dependencies(
+    private MemberServiceRuntime.Dependencies dependencies() {
+        return new MemberServiceRuntime.Dependencies(
                 database,
                 log,
                 settings.kafka().retention(),
@@ -179,13 +179,13 @@ public final class MemberVerticle extends VerticleBase {
                 platform.clock(),
                 settings.auth().outbound(),
                 settings.fhir(),
-                new CertificateExpiry(settings.http(), settings.kafka()),
+                new CertificateExpiryReporter(settings.http(), settings.kafka()),
                 settings.store().effectiveAttachments(),
                 platform.health()::outages);
     }
 
-    private Future<HttpServer> serve(Member member, Authenticator authenticator) {
-        Router router = HttpApi.router(
+    private Future<HttpServer> serve(MemberServiceRuntime member, Authenticator authenticator) {
+        Router router = HttpServerFactory.router(
                 vertx,
                 settings.http(),
                 Map.of("/fhir", new OperationOutcomeFormatter()),
@@ -199,7 +199,7 @@ public final class MemberVerticle extends VerticleBase {
         router.route("/v1/*").handler(bearer).handler(readinessHandler);
         router.route("/fhir/*").handler(bearer).handler(readinessHandler);
         member.mount(router);
-        return HttpApi.serve(vertx, router, settings.http()).onSuccess(listening -> server = listening);
+        return HttpServerFactory.serve(vertx, router, settings.http()).onSuccess(listening -> server = listening);
     }
 
     private Future<Void> pingDatabase() {
@@ -219,7 +219,7 @@ public final class MemberVerticle extends VerticleBase {
     }
 
     /** Stops the organization's background work, with a timeout. Work that has not finished by then is redone later. */
-    private static Future<Void> stopMember(Member member) {
+    private static Future<Void> stopMember(MemberServiceRuntime member) {
         return member.stop().timeout(STOP_TIMEOUT_SECONDS, TimeUnit.SECONDS);
     }
 

@@ -4,7 +4,7 @@ import static health.countersign.processes.Eventually.await;
 import static health.countersign.processes.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import health.countersign.processes.ExternalDependency;
+import health.countersign.processes.TestPrerequisiteCheck;
 import health.countersign.processes.LongRunning;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.ext.web.client.HttpResponse;
@@ -35,7 +35,7 @@ class AlertsIT {
         consortium = new EmbeddedConsortium(directory);
         consortium.start("clinic");
         Path dataDirectory = Files.createDirectory(directory.resolve("prometheus"));
-        prometheus = ExternalDependency.require(
+        prometheus = TestPrerequisiteCheck.require(
                 () -> Uncheck.get(() -> new PrometheusServer(dataDirectory, consortium.managementPort("clinic"))));
     }
 

@@ -2,7 +2,7 @@ package health.countersign.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import health.countersign.member.api.ApiContext;
+import health.countersign.member.api.SharedApiDependencies;
 import health.countersign.member.api.SubmissionPipeline;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.platform.http.ApiRoutes;
@@ -28,7 +28,7 @@ class ApiDocumentTest {
     /** Returns an API with just enough dependencies to mount its routes. */
     static MemberApi api(LocalMember self) {
         SubmissionPipeline pipeline = new SubmissionPipeline(null, null);
-        ApiContext context = new ApiContext(self, null, pipeline, null, null, null, null, null);
+        SharedApiDependencies context = new SharedApiDependencies(self, null, pipeline, null, null, null, null, null);
         return new MemberApi(context, new MemberApi.RemoteClients(null, null, null), null, null, null);
     }
 }

@@ -1,9 +1,9 @@
 package health.countersign.server;
 
-import static health.countersign.platform.http.JsonText.arrayAt;
-import static health.countersign.platform.http.JsonText.json;
-import static health.countersign.platform.http.JsonText.objectAt;
-import static health.countersign.platform.http.JsonText.texts;
+import static health.countersign.platform.http.JsonTemplates.arrayAt;
+import static health.countersign.platform.http.JsonTemplates.json;
+import static health.countersign.platform.http.JsonTemplates.objectAt;
+import static health.countersign.platform.http.JsonTemplates.texts;
 import static health.countersign.processes.Eventually.await;
 import static health.countersign.processes.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;

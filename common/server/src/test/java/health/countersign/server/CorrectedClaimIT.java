@@ -1,11 +1,11 @@
 package health.countersign.server;
 
-import static health.countersign.platform.http.JsonText.json;
+import static health.countersign.platform.http.JsonTemplates.json;
 import static health.countersign.processes.Eventually.await;
 import static health.countersign.processes.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import health.countersign.processes.Samples;
+import health.countersign.processes.SampleDataLocator;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonArray;
@@ -125,7 +125,7 @@ class CorrectedClaimIT extends MemberApiTestBase {
     }
 
     private static Map<String, List<JsonObject>> sample(String name) throws IOException {
-        return Files.readAllLines(Samples.folder("again").resolve(name)).stream()
+        return Files.readAllLines(SampleDataLocator.folder("again").resolve(name)).stream()
                 .map(JsonObject::new)
                 .collect(Collectors.groupingBy(resource -> switch (resource.getString("resourceType")) {
                     case "Claim" -> OFFICE;

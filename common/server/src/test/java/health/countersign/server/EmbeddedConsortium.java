@@ -4,8 +4,8 @@ import static health.countersign.processes.Eventually.await;
 import static health.countersign.processes.Eventually.until;
 
 import health.countersign.consortium.keys.Agreement;
-import health.countersign.consortium.keys.ConsortiumFounding;
-import health.countersign.consortium.keys.ConsortiumFounding.FoundingResult;
+import health.countersign.consortium.keys.LocalConsortiumCreator;
+import health.countersign.consortium.keys.LocalConsortiumCreator.FoundingResult;
 import health.countersign.consortium.keys.Founder;
 import health.countersign.domain.OrganizationId;
 import health.countersign.embedded.broker.BrokerDiskSnapshot;
@@ -18,22 +18,22 @@ import health.countersign.ledger.BigchainDbLedger;
 import health.countersign.ledger.BigchainDbSettings;
 import health.countersign.ledger.Ed25519;
 import health.countersign.ledger.Transaction;
-import health.countersign.member.api.Scopes;
+import health.countersign.member.api.ApiScopes;
 import health.countersign.member.card.ParsedEntryCache;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.submit.ProposalSigner;
 import health.countersign.member.submit.Submission;
-import health.countersign.platform.ServiceContext;
+import health.countersign.platform.VerticleDependencies;
 import health.countersign.platform.auth.AuthSettings;
-import health.countersign.platform.auth.LocalIssuer;
+import health.countersign.platform.auth.LocalTokenIssuer;
 import health.countersign.platform.auth.OutboundSettings.Local;
-import health.countersign.platform.http.CheckedClient;
+import health.countersign.platform.http.ContractCheckingClientFactory;
 import health.countersign.platform.http.HttpSettings;
 import health.countersign.platform.log.EventLog;
 import health.countersign.platform.log.KafkaSettings;
 import health.countersign.platform.log.Topic;
 import health.countersign.platform.log.Topics;
-import health.countersign.platform.operations.Health;
+import health.countersign.platform.operations.HealthCheckRegistry;
 import health.countersign.platform.operations.LogSettings;
 import health.countersign.platform.operations.ManagementServer;
 import health.countersign.platform.operations.ManagementSettings;
@@ -42,7 +42,7 @@ import health.countersign.platform.settings.Settings;
 import health.countersign.restapi.MemberApi;
 import health.countersign.rules.RuleSet;
 import health.countersign.rules.RuleSettings;
-import health.countersign.rules.rule.SharedRules;
+import health.countersign.rules.rule.SharedRuleCatalog;
 import health.countersign.store.Database;
 import health.countersign.store.engine.Durability;
 import health.countersign.store.engine.StoreSettings;
@@ -95,8 +95,8 @@ final class EmbeddedConsortium {
     EventLog log;
     private final Path directory;
     private final Function<OrganizationId, StoreSettings> stores;
-    private final ConsortiumFounding founding;
-    private final LocalIssuer issuer;
+    private final LocalConsortiumCreator founding;
+    private final LocalTokenIssuer issuer;
     private final WebClient client;
     private final Map<OrganizationId, MemberVerticle> members = new ConcurrentHashMap<>();
     private final Map<String, ManagementServer> endpoints = new HashMap<>();
@@ -117,14 +117,14 @@ final class EmbeddedConsortium {
         this.directory = directory;
         this.stores = stores;
         Ed25519 ed25519 = Ed25519.preferred();
-        this.founding = new ConsortiumFounding(directory.resolve("consortium"), ed25519);
+        this.founding = new LocalConsortiumCreator(directory.resolve("consortium"), ed25519);
         this.foundingResult = founding.found(Agreement.localExample());
-        this.issuer = LocalIssuer.loadOrCreate(directory.resolve("issuer.key"), ISSUER, WallClock.system());
+        this.issuer = LocalTokenIssuer.loadOrCreate(directory.resolve("issuer.key"), ISSUER, WallClock.system());
         issuer.publish(directory.resolve("jwks.json"));
         this.node = await(EmbeddedLedgerNode.start(vertx, LedgerSettings.in(directory.resolve("ledger")), ed25519));
         this.ledger = new BigchainDbLedger(
                 vertx, BigchainDbSettings.of(new BigchainDbSettings.Node(node.uri(), node.eventsUri())));
-        this.client = CheckedClient.create(vertx, new PoolOptions().setHttp1MaxSize(4_000), MemberApi.document());
+        this.client = ContractCheckingClientFactory.create(vertx, new PoolOptions().setHttp1MaxSize(4_000), MemberApi.document());
         startBroker("broker");
         for (Transaction genesis : foundingResult.genesis()) {
             await(ledger.post(genesis));
@@ -142,7 +142,7 @@ final class EmbeddedConsortium {
     /** Starts the validator and every member. */
     EmbeddedConsortium start() throws Exception {
         SimpleMeterRegistry metrics = new SimpleMeterRegistry();
-        ServiceContext platform = new ServiceContext(WallClock.system(), metrics, new Health(metrics));
+        VerticleDependencies platform = new VerticleDependencies(WallClock.system(), metrics, new HealthCheckRegistry(metrics));
         validator = await(vertx.deployVerticle(new ValidatorVerticle(validator(), platform)));
         for (Founder founder : Agreement.localExample().founders()) {
             start(founder.id().value());
@@ -167,8 +167,8 @@ final class EmbeddedConsortium {
     void start(String organization) {
         OrganizationId id = new OrganizationId(organization);
         PrometheusMeterRegistry metrics = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
-        Health health = new Health(metrics);
-        ServiceContext platform = new ServiceContext(WallClock.system(), metrics, health);
+        HealthCheckRegistry health = new HealthCheckRegistry(metrics);
+        VerticleDependencies platform = new VerticleDependencies(WallClock.system(), metrics, health);
         ManagementSettings endpoint = new ManagementSettings("127.0.0.1", 0);
         endpoints.put(organization, await(ManagementServer.start(vertx, endpoint, health, metrics)));
         MemberVerticle member = new MemberVerticle(settings(id), platform, rules());
@@ -250,7 +250,7 @@ final class EmbeddedConsortium {
 
     private static RuleSet rules() {
         RuleSettings settings = RuleSettings.defaults();
-        return RuleSet.of(settings, SharedRules.all(settings));
+        return RuleSet.of(settings, SharedRuleCatalog.all(settings));
     }
 
     private MemberSettings settings(OrganizationId id) {
@@ -268,7 +268,7 @@ final class EmbeddedConsortium {
                 new AuthSettings(
                         AUDIENCE,
                         Map.of("local", issuer()),
-                        Optional.of(PeerAddresses.of(members, new Local(ISSUER, directory.resolve("issuer.key"))))),
+                        Optional.of(PeerSettingsBuilder.of(members, new Local(ISSUER, directory.resolve("issuer.key"))))),
                 kafka(),
                 new MemberSettings.LedgerNodes(List.of(node.uri()), List.of(node.eventsUri()), Duration.ofSeconds(10)),
                 Settings.of(FhirSettings.class, Map.of()),
@@ -349,7 +349,7 @@ final class EmbeddedConsortium {
                 AUDIENCE,
                 new OrganizationId(caller),
                 "test",
-                Set.of(Scopes.READ, Scopes.WRITE, Scopes.CITE, Scopes.READS, Scopes.ERASE));
+                Set.of(ApiScopes.READ, ApiScopes.WRITE, ApiScopes.CITE, ApiScopes.READS, ApiScopes.ERASE));
     }
 
     /** Returns a token that lets a patient read their own record. */

@@ -1,6 +1,6 @@
 package health.countersign.server;
 
-import static health.countersign.platform.http.JsonText.textAt;
+import static health.countersign.platform.http.JsonTemplates.textAt;
 import static health.countersign.processes.Eventually.await;
 import static health.countersign.processes.Eventually.eventually;
 import static health.countersign.processes.Eventually.until;

@@ -1,7 +1,7 @@
 package health.countersign.server;
 
-import static health.countersign.platform.http.JsonText.json;
-import static health.countersign.platform.http.JsonText.textAt;
+import static health.countersign.platform.http.JsonTemplates.json;
+import static health.countersign.platform.http.JsonTemplates.textAt;
 import static health.countersign.processes.Eventually.await;
 import static health.countersign.processes.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;

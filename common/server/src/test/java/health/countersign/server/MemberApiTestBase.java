@@ -1,8 +1,8 @@
 package health.countersign.server;
 
-import static health.countersign.platform.http.JsonText.at;
-import static health.countersign.platform.http.JsonText.json;
-import static health.countersign.platform.http.JsonText.texts;
+import static health.countersign.platform.http.JsonTemplates.at;
+import static health.countersign.platform.http.JsonTemplates.json;
+import static health.countersign.platform.http.JsonTemplates.texts;
 import static health.countersign.processes.Eventually.await;
 import static health.countersign.processes.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -10,7 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import health.countersign.consortium.amendment.AmendmentBuilder;
 import health.countersign.consortium.amendment.AmendmentFile;
 import health.countersign.consortium.amendment.ConsortiumHistory;
-import health.countersign.consortium.amendment.OfflineKeys;
+import health.countersign.consortium.amendment.RecoveryKeySigner;
 import health.countersign.domain.CanonicalJson;
 import health.countersign.domain.Event;
 import health.countersign.domain.OrganizationId;
@@ -231,7 +231,7 @@ abstract class MemberApiTestBase {
                 new AmendmentFile(history, new AmendmentBuilder(history.latest()).build(), Optional.empty());
         for (OrganizationId member : history.latest().members()) {
             Path offline = directory.resolve("consortium/offline").resolve(member.value());
-            file = new OfflineKeys(member, offline, Ed25519.preferred()).sign(file);
+            file = new RecoveryKeySigner(member, offline, Ed25519.preferred()).sign(file);
         }
         JsonObject signed = new JsonObject(CanonicalJson.text(file.amendment().tree()));
         await(consortium.post("hospital-a", "/v1/consortium/amendments", signed));

@@ -1,12 +1,12 @@
 package health.countersign.server;
 
-import static health.countersign.platform.http.JsonText.objects;
+import static health.countersign.platform.http.JsonTemplates.objects;
 import static health.countersign.processes.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.processes.CommandRunner;
 import health.countersign.processes.ExecutableLocator;
-import health.countersign.processes.ExternalDependency;
+import health.countersign.processes.TestPrerequisiteCheck;
 import health.countersign.processes.LongRunning;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
@@ -78,7 +78,7 @@ class NightlyExportIT extends MemberApiTestBase {
 
     private static List<JsonObject> records() throws IOException {
         Path into = Files.createTempDirectory(directory, "synthea");
-        Path maven = ExternalDependency.require(() -> ExecutableLocator.require("mvn", "apt-get install maven"));
+        Path maven = TestPrerequisiteCheck.require(() -> ExecutableLocator.require("mvn", "apt-get install maven"));
         CommandRunner.run(
                 root(),
                 maven.toString(),

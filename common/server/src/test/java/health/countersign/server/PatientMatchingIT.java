@@ -1,13 +1,13 @@
 package health.countersign.server;
 
-import static health.countersign.platform.http.JsonText.arrayAt;
-import static health.countersign.platform.http.JsonText.at;
-import static health.countersign.platform.http.JsonText.json;
+import static health.countersign.platform.http.JsonTemplates.arrayAt;
+import static health.countersign.platform.http.JsonTemplates.at;
+import static health.countersign.platform.http.JsonTemplates.json;
 import static health.countersign.processes.Eventually.await;
 import static health.countersign.processes.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import health.countersign.member.api.Scopes;
+import health.countersign.member.api.ApiScopes;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonArray;
@@ -66,7 +66,7 @@ class PatientMatchingIT extends MemberApiTestBase {
     void aWriteOnlyTokenLearnsNothingAboutOtherPatients() {
         JsonObject man = person("Casimir", "Oyelaran", "1955-11-30");
         register(A, man);
-        String token = consortium.tokenWithScopes(A, Scopes.WRITE);
+        String token = consortium.tokenWithScopes(A, ApiScopes.WRITE);
 
         List<HttpResponse<Buffer>> responses = List.of(
                 expect(201, send(A, token, "/fhir/Patient", man.copy().put("gender", "male"))),
@@ -132,8 +132,8 @@ class PatientMatchingIT extends MemberApiTestBase {
                         .getString("outcome"))
                 .isEqualTo("no-match");
         expect(403, post("insurer", QUERIES, query(woman)));
-        expect(403, send(A, consortium.tokenWithScopes("insurer", Scopes.EMERGENCY), QUERIES, query(woman)));
-        expect(403, send(A, consortium.tokenWithScopes(CLINIC, Scopes.READ), QUERIES, query(woman)));
+        expect(403, send(A, consortium.tokenWithScopes("insurer", ApiScopes.EMERGENCY), QUERIES, query(woman)));
+        expect(403, send(A, consortium.tokenWithScopes(CLINIC, ApiScopes.READ), QUERIES, query(woman)));
     }
 
     @Test
@@ -167,7 +167,7 @@ class PatientMatchingIT extends MemberApiTestBase {
     @Test
     void aMemberOverItsLimitIsRefusedAndAnUnreachableOneIsReported() {
         JsonObject nobody = person("Perpetua", "Lindqvist", "1939-01-17");
-        String service = consortium.tokenWithScopes(B, Scopes.EMERGENCY);
+        String service = consortium.tokenWithScopes(B, ApiScopes.EMERGENCY);
 
         IntStream.range(0, 60).forEach(count -> expect(200, send(CLINIC, service, QUERIES, query(nobody))));
         HttpResponse<Buffer> refused = expect(429, send(CLINIC, service, QUERIES, query(nobody)));

@@ -1,10 +1,10 @@
 package health.countersign.server;
 
-import static health.countersign.platform.http.JsonText.objects;
+import static health.countersign.platform.http.JsonTemplates.objects;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import health.countersign.processes.ExecutableLocator;
-import health.countersign.processes.FreePorts;
+import health.countersign.processes.FreePortAllocator;
 import health.countersign.processes.ManagedProcess;
 import health.countersign.processes.ProcessSpec;
 import io.vertx.core.buffer.Buffer;
@@ -31,7 +31,7 @@ final class PrometheusServer implements AutoCloseable {
 
     private final HttpClient client = HttpClient.newHttpClient();
     private final ManagedProcess process;
-    private final int port = FreePorts.take(1).get(0);
+    private final int port = FreePortAllocator.take(1).get(0);
 
     /**
      * Starts Prometheus and waits until it is ready.

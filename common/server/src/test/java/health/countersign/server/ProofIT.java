@@ -1,7 +1,7 @@
 package health.countersign.server;
 
-import static health.countersign.platform.http.JsonText.json;
-import static health.countersign.platform.http.JsonText.objects;
+import static health.countersign.platform.http.JsonTemplates.json;
+import static health.countersign.platform.http.JsonTemplates.objects;
 import static health.countersign.processes.Eventually.await;
 import static health.countersign.processes.Eventually.eventually;
 import static health.countersign.processes.Eventually.until;

@@ -3,7 +3,7 @@ package health.countersign.server;
 import static health.countersign.processes.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import health.countersign.platform.http.ApiContract;
+import health.countersign.platform.http.OpenApiContractValidator;
 import health.countersign.restapi.MemberApi;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
@@ -39,7 +39,7 @@ class QueryParametersIT extends MemberApiTestBase {
     void rejectsExactlyTheValuesThatSchemaRejects() throws Exception {
         String card = open(patient);
         String change = section("hospital-a", card, "identity").getJsonObject(0).getString("version");
-        ApiContract contract = new ApiContract(MemberApi.document());
+        OpenApiContractValidator contract = new OpenApiContractValidator(MemberApi.document());
         List<String> disagreements = new ArrayList<>();
 
         for (Map.Entry<String, List<JsonObject>> query : contract.queries().entrySet()) {

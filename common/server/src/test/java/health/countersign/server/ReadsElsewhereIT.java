@@ -1,6 +1,6 @@
 package health.countersign.server;
 
-import static health.countersign.platform.http.JsonText.objects;
+import static health.countersign.platform.http.JsonTemplates.objects;
 import static health.countersign.processes.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
 

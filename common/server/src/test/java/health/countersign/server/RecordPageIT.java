@@ -1,7 +1,7 @@
 package health.countersign.server;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
-import static health.countersign.platform.http.JsonText.json;
+import static health.countersign.platform.http.JsonTemplates.json;
 import static health.countersign.processes.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -381,7 +381,7 @@ class RecordPageIT extends MemberApiTestBase {
         assertThat(page.locator(".code canvas")).isVisible();
         String address = "http://127.0.0.1:%d/record/?card=%s".formatted(consortium.port("hospital-a"), card);
         assertThat(page.locator(".code")).containsText(address);
-        assertThat(QrCodes.decode(page.locator(".code canvas"))).isEqualTo(address);
+        assertThat(QrCodeDecoder.decode(page.locator(".code canvas"))).isEqualTo(address);
         assertThat(page.locator(".allergies")).isVisible();
         assertThat(page.getByText("Emergency")).isHidden();
     }

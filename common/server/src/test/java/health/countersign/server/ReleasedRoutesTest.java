@@ -1,7 +1,7 @@
 package health.countersign.server;
 
 import health.countersign.consortium.keys.Agreement;
-import health.countersign.consortium.keys.ConsortiumFounding;
+import health.countersign.consortium.keys.LocalConsortiumCreator;
 import health.countersign.domain.OrganizationId;
 import health.countersign.fhirapi.FhirApi;
 import health.countersign.fhirapi.FhirSettings;
@@ -43,7 +43,7 @@ class ReleasedRoutesTest {
     private LocalMember hospital() throws Exception {
         OrganizationId id = new OrganizationId("hospital-a");
         Ed25519 ed25519 = Ed25519.preferred();
-        ConsortiumFounding founding = new ConsortiumFounding(directory, ed25519);
+        LocalConsortiumCreator founding = new LocalConsortiumCreator(directory, ed25519);
         var consortium = founding.found(Agreement.localExample()).consortium();
         return new LocalMember(id, founding.keys(id).ring(), consortium, ed25519);
     }

@@ -1,6 +1,6 @@
 package health.countersign.server;
 
-import static health.countersign.platform.http.JsonText.json;
+import static health.countersign.platform.http.JsonTemplates.json;
 import static health.countersign.processes.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -4,7 +4,7 @@ import health.countersign.store.audit.AuditLogContinuityCheck;
 import health.countersign.store.engine.DatabaseDialect;
 import health.countersign.store.engine.GroupCommitWriter;
 import health.countersign.store.engine.PostgresEngine;
-import health.countersign.store.engine.Session;
+import health.countersign.store.engine.SqlSession;
 import health.countersign.store.engine.SqliteEngine;
 import health.countersign.store.engine.StoreException;
 import health.countersign.store.engine.StoreSettings;
@@ -73,7 +73,7 @@ public final class Database implements AutoCloseable {
      * Runs a write in a group commit with other queued writes. The future completes when the write is durable. A
      * failure of the work rolls back only this write.
      */
-    public <T> CompletableFuture<T> write(Function<Session, T> work) {
+    public <T> CompletableFuture<T> write(Function<SqlSession, T> work) {
         return writer.submit(work);
     }
 
@@ -81,7 +81,7 @@ public final class Database implements AutoCloseable {
      * Like {@link #write}, for background work. The write is delayed briefly, so that it can share a transaction with
      * the next urgent write.
      */
-    public <T> CompletableFuture<T> writeInBackground(Function<Session, T> work) {
+    public <T> CompletableFuture<T> writeInBackground(Function<SqlSession, T> work) {
         return writer.submitBackground(work);
     }
 
@@ -105,7 +105,7 @@ public final class Database implements AutoCloseable {
     }
 
     /** Reads a consistent snapshot that includes all earlier writes. Blocks. */
-    public <T> T read(Function<Session, T> work) {
+    public <T> T read(Function<SqlSession, T> work) {
         try {
             makeVisible().join();
         } catch (CompletionException e) {
@@ -128,8 +128,8 @@ public final class Database implements AutoCloseable {
     }
 
     /** Reads a consistent snapshot without forcing the writer to commit. The most recent writes may be missing. */
-    public <T> T readCommitted(Function<Session, T> work) {
-        Session session = engine.reader();
+    public <T> T readCommitted(Function<SqlSession, T> work) {
+        SqlSession session = engine.reader();
         try {
             return session.inSnapshot(work);
         } finally {

@@ -3,7 +3,7 @@ package health.countersign.store;
 import health.countersign.store.audit.AuditLogContinuityCheck;
 import health.countersign.store.audit.LegacyAuditLogMigration;
 import health.countersign.store.engine.DatabaseDialect;
-import health.countersign.store.engine.Session;
+import health.countersign.store.engine.SqlSession;
 import health.countersign.store.engine.StoreMetadata;
 import health.countersign.store.entry.PatientIndex;
 import java.io.IOException;
@@ -37,17 +37,17 @@ record StoreUpgrader(DatabaseDialect engine) {
         }
         return inTransaction(session -> {
             new AuditLogContinuityCheck(session).begin(storeState, allowNewAuditLog);
-            new ErasureTraces(session).catchUp();
+            new PreErasureProcessor(session).catchUp();
             StoreMetadata meta = new StoreMetadata(session);
             if (meta.get(GENERATION).isEmpty()) {
-                new InitialSyncState(session).begin();
+                new InitialSyncTracker(session).begin();
                 meta.put(GENERATION, UUID.randomUUID());
             }
             return meta.get(GENERATION).orElseThrow();
         });
     }
 
-    private <T> T inTransaction(Function<Session, T> work) {
+    private <T> T inTransaction(Function<SqlSession, T> work) {
         return withSession(engine.writer(), session -> {
             engine.begin(session);
             T result = work.apply(session);
@@ -56,7 +56,7 @@ record StoreUpgrader(DatabaseDialect engine) {
         });
     }
 
-    private <T> T withSession(Session session, Function<Session, T> work) {
+    private <T> T withSession(SqlSession session, Function<SqlSession, T> work) {
         try {
             return work.apply(session);
         } finally {

@@ -10,8 +10,8 @@ import health.countersign.store.audit.AuditLogTable;
 import health.countersign.store.audit.AuditLogTable.AccessEvent;
 import health.countersign.store.audit.AuditLogVerifier;
 import health.countersign.store.audit.LegacyAuditLogMigration;
-import health.countersign.store.audit.Redactions;
-import health.countersign.store.engine.Session;
+import health.countersign.store.audit.AuditLogRedactor;
+import health.countersign.store.engine.SqlSession;
 import health.countersign.store.engine.StoreSettings;
 import java.util.ArrayList;
 import java.util.List;
@@ -68,16 +68,16 @@ public abstract class AuditLogContract {
     void redactionKeepsEveryHashAndTheChainStillVerifies() {
         AccessEvent query = new AccessEvent(1, new OrganizationId("clinic"), "nurse", CARD, "search identifier=4711");
         AccessEvent redacted = new AccessEvent(1, query.organization(), "nurse", CARD, "search identifier=[erased]");
-        TestStores.run(
+        TestStoreFactory.run(
                 database,
                 session -> new AuditLogTable(session)
                         .add(List.of(accessEvent(0, "first"), query, accessEvent(2, "last"))));
         String headHash =
                 AuditLogVerifier.of(settings(), Optional.empty()).end().head();
 
-        TestStores.run(
+        TestStoreFactory.run(
                 database,
-                session -> new Redactions(session)
+                session -> new AuditLogRedactor(session)
                         .redactAll(new ChangeId("ab".repeat(32)), entry -> entry.equals(query) ? redacted : entry));
 
         List<AccessEvent> stored = database.read(session -> new AuditLogTable(session).of(CARD));
@@ -90,11 +90,11 @@ public abstract class AuditLogContract {
 
     @Test
     void entryThatOnlyLooksRedactedBreaksTheChain() {
-        TestStores.run(
+        TestStoreFactory.run(
                 database,
                 session -> new AuditLogTable(session).add(List.of(accessEvent(0, "first"), accessEvent(1, "second"))));
 
-        TestStores.run(
+        TestStoreFactory.run(
                 database,
                 session -> session.updateAuditLog(
                         "UPDATE read_records SET what = '[erased]' WHERE number = ?",
@@ -147,7 +147,7 @@ public abstract class AuditLogContract {
         return new AccessEvent(at, new OrganizationId("clinic"), subject, CARD, "card");
     }
 
-    private static int insertLegacyEntry(Session session, AccessEvent event) {
+    private static int insertLegacyEntry(SqlSession session, AccessEvent event) {
         return session.update(
                 "INSERT INTO reads (at, organization, subject, card, what) VALUES (?, ?, ?, ?, ?)",
                 event.at(),
@@ -157,11 +157,11 @@ public abstract class AuditLogContract {
                 event.what());
     }
 
-    public final <T> T write(Function<Session, T> work) throws Exception {
+    public final <T> T write(Function<SqlSession, T> work) throws Exception {
         return database.write(work).get();
     }
 
-    public final void run(Consumer<Session> work) {
-        TestStores.run(database, work);
+    public final void run(Consumer<SqlSession> work) {
+        TestStoreFactory.run(database, work);
     }
 }

@@ -89,6 +89,6 @@ class FullFileTest {
     }
 
     private static StoreSettings settings(Path directory) {
-        return TestStores.in(directory);
+        return TestStoreFactory.in(directory);
     }
 }

@@ -199,6 +199,6 @@ class KilledStoreTest {
     }
 
     private static StoreSettings settings(Path directory) {
-        return TestStores.in(directory);
+        return TestStoreFactory.in(directory);
     }
 }

@@ -9,7 +9,7 @@ import static org.awaitility.Awaitility.await;
 import health.countersign.processes.LongRunning;
 import health.countersign.store.engine.PostgresSettings;
 import health.countersign.store.engine.PostgresSettings.Timeouts;
-import health.countersign.store.engine.Session;
+import health.countersign.store.engine.SqlSession;
 import health.countersign.store.engine.StoreException;
 import health.countersign.store.engine.StoreSettings;
 import health.countersign.store.engine.StoreUnavailableException;
@@ -222,11 +222,11 @@ class PostgresOutageIT {
         return database.write(session -> put(session, number));
     }
 
-    private static int put(Session session, int number) {
+    private static int put(SqlSession session, int number) {
         return session.update("INSERT INTO meta (name, value) VALUES (?, ?)", "n" + number, String.valueOf(number));
     }
 
-    private static int highest(Session session) {
+    private static int highest(SqlSession session) {
         return session.one("SELECT MAX(CAST(value AS INTEGER)) FROM meta WHERE name LIKE 'n%'", row -> row.getInt(1))
                 .orElse(0);
     }

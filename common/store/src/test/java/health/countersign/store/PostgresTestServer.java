@@ -3,7 +3,7 @@ package health.countersign.store;
 import health.countersign.platform.settings.Secret;
 import health.countersign.platform.settings.Settings;
 import health.countersign.postgres.PostgresServer;
-import health.countersign.processes.ExternalDependency;
+import health.countersign.processes.TestPrerequisiteCheck;
 import health.countersign.store.engine.PostgresSettings;
 import health.countersign.store.engine.PostgresSettings.Login;
 import health.countersign.store.engine.PostgresSettings.Timeouts;
@@ -39,7 +39,7 @@ public final class PostgresTestServer implements AutoCloseable {
     /** Starts a new server. If PostgreSQL is not available on this machine, the calling test does not continue. */
     public static PostgresTestServer start() {
         Path directory = Uncheck.get(() -> Files.createTempDirectory("countersign-views-"));
-        PostgresServer server = ExternalDependency.require(() -> PostgresServer.start(directory));
+        PostgresServer server = TestPrerequisiteCheck.require(() -> PostgresServer.start(directory));
         server.createRole(SERVICE, PASSWORD.reveal());
         server.createRole(MIGRATOR, PASSWORD.reveal());
         server.createDatabase(DATABASE, MIGRATOR, List.of(SERVICE));

@@ -14,8 +14,8 @@ import health.countersign.domain.Parties;
 import health.countersign.domain.Section;
 import health.countersign.store.audit.AuditLogTable;
 import health.countersign.store.audit.AuditLogTable.AccessEvent;
-import health.countersign.store.engine.JsonColumn;
-import health.countersign.store.engine.Session;
+import health.countersign.store.engine.JsonColumnCodec;
+import health.countersign.store.engine.SqlSession;
 import health.countersign.store.engine.StoreException;
 import health.countersign.store.entry.AttachmentTable;
 import health.countersign.store.entry.EntryTable;
@@ -31,7 +31,7 @@ import health.countersign.store.proposal.IdempotencyKeyTable.StoredResult;
 import health.countersign.store.proposal.LastSeenTable;
 import health.countersign.store.proposal.Outbox;
 import health.countersign.store.proposal.Outbox.OutboxRecord;
-import health.countersign.store.proposal.UncommittedMessages;
+import health.countersign.store.proposal.UncommittedMessageRepository;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -182,9 +182,9 @@ public abstract class StoreContract extends StoredResourceContract {
         }
         run(session -> new Outbox(session).remove(change(13)));
 
-        assertThat(database.<List<Byte>>read(session -> new UncommittedMessages(session)
+        assertThat(database.<List<Byte>>read(session -> new UncommittedMessageRepository(session)
                         .all(card -> 0).stream()
-                                .map(message -> new UncommittedMessages(session)
+                                .map(message -> new UncommittedMessageRepository(session)
                                         .record(message)
                                         .orElseThrow()
                                         .array()[0])
@@ -314,15 +314,15 @@ public abstract class StoreContract extends StoredResourceContract {
         });
     }
 
-    private static int open(Session session, CardId card, Parties parties) {
+    private static int open(SqlSession session, CardId card, Parties parties) {
         return session.update(
                 "INSERT INTO cards (card, change_id, parties) VALUES (?, ?, ?)",
                 card.value(),
                 CHANGE.hex(),
-                JsonColumn.bytes(parties));
+                JsonColumnCodec.bytes(parties));
     }
 
-    public static int put(Session session, String name) {
+    public static int put(SqlSession session, String name) {
         return session.update("INSERT INTO meta (name, value) VALUES (?, '')", name);
     }
 
@@ -330,16 +330,16 @@ public abstract class StoreContract extends StoredResourceContract {
         return database.read(StoreContract::names);
     }
 
-    private static List<String> names(Session session) {
+    private static List<String> names(SqlSession session) {
         return session.list("SELECT name FROM meta WHERE name LIKE 'n%' ORDER BY name", row -> row.getString(1));
     }
 
-    private static int count(Session session) {
+    private static int count(SqlSession session) {
         return session.one("SELECT COUNT(*) FROM meta WHERE name LIKE 'n%'", row -> row.getInt(1))
                 .orElseThrow();
     }
 
-    private static Void commit(Session session, int change, int place, String id) {
+    private static Void commit(SqlSession session, int change, int place, String id) {
         session.update(
                 "INSERT INTO proposals VALUES (?, ?, '', '', '', '', '', 0, NULL, NULL, 1) ON CONFLICT DO NOTHING",
                 change,
@@ -357,7 +357,7 @@ public abstract class StoreContract extends StoredResourceContract {
         return null;
     }
 
-    private static Void putKey(Session session, IdempotencyKeyTable.Key key, StoredResult result, long now) {
+    private static Void putKey(SqlSession session, IdempotencyKeyTable.Key key, StoredResult result, long now) {
         new IdempotencyKeyTable(session).put(key, result, any -> true, now);
         return null;
     }

@@ -14,16 +14,16 @@ import java.io.IOException;
 @AnalyzeClasses(packages = "health.countersign", importOptions = ArchitectureTest.WithoutTests.class)
 class ArchitectureTest {
     @ArchTest
-    static final ArchTests rules = ArchTests.in(Rules.class);
+    static final ArchTests rules = ArchTests.in(ArchitectureRules.class);
 
     @ArchTest
     static void everyModuleWithClassesIsAnalyzed(JavaClasses imported) throws IOException {
-        assertThat(Modules.withClasses())
+        assertThat(MavenModuleFinder.withClasses())
                 .isNotEmpty()
                 .allSatisfy(module -> assertThat(imported)
                         .filteredOn(type -> !type.getSimpleName().equals("package-info"))
                         .extracting(JavaClass::getName)
-                        .anyMatch(name -> name.startsWith(Modules.packageOf(module) + ".")));
+                        .anyMatch(name -> name.startsWith(MavenModuleFinder.packageOf(module) + ".")));
     }
 
     /**

@@ -70,7 +70,7 @@ class ImageLibrariesIT {
     @Test
     void imagesHaveNoClassOfTheLaboratoryOrOfTests() throws IOException {
         List<String> forbidden = new ArrayList<>(FORBIDDEN_PREFIXES);
-        Rules.laboratory().map(each -> each + ".").forEach(forbidden::add);
+        ArchitectureRules.laboratory().map(each -> each + ".").forEach(forbidden::add);
         List<String> found = new ArrayList<>();
         List<Path> jars = new ArrayList<>(jars());
         jars.add(program);

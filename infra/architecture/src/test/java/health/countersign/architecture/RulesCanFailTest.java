@@ -22,22 +22,22 @@ class RulesCanFailTest {
 
     static Stream<ArchRule> rules() {
         return Stream.of(
-                Rules.MODULE_DEPENDENCIES,
-                Rules.PRODUCT_STANDS_ALONE,
-                Rules.DOMAIN_IS_PURE,
-                Rules.NO_CYCLES,
-                Rules.KAFKA_CLIENT_IS_CONFINED,
-                Rules.STREAMS_IS_CONFINED,
-                Rules.BROKER_IS_CONFINED,
-                Rules.BIGCHAINDB_IS_CONFINED,
-                Rules.JDBC_IS_CONFINED,
-                Rules.HAPI_IS_CONFINED,
-                Rules.ONE_CLOCK,
-                Rules.ONE_ENVIRONMENT,
-                Rules.NO_SLEEP,
-                Rules.NO_BLOCKING,
-                Rules.NO_ABSTRACT_VERTICLE,
-                Rules.NO_VAGUE_NAMES,
-                Rules.NO_STANDARD_STREAMS);
+                ArchitectureRules.MODULE_DEPENDENCIES,
+                ArchitectureRules.PRODUCT_STANDS_ALONE,
+                ArchitectureRules.DOMAIN_IS_PURE,
+                ArchitectureRules.NO_CYCLES,
+                ArchitectureRules.KAFKA_CLIENT_IS_CONFINED,
+                ArchitectureRules.STREAMS_IS_CONFINED,
+                ArchitectureRules.BROKER_IS_CONFINED,
+                ArchitectureRules.BIGCHAINDB_IS_CONFINED,
+                ArchitectureRules.JDBC_IS_CONFINED,
+                ArchitectureRules.HAPI_IS_CONFINED,
+                ArchitectureRules.ONE_CLOCK,
+                ArchitectureRules.ONE_ENVIRONMENT,
+                ArchitectureRules.NO_SLEEP,
+                ArchitectureRules.NO_BLOCKING,
+                ArchitectureRules.NO_ABSTRACT_VERTICLE,
+                ArchitectureRules.NO_VAGUE_NAMES,
+                ArchitectureRules.NO_STANDARD_STREAMS);
     }
 }

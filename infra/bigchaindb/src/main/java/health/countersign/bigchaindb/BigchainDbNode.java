@@ -1,6 +1,6 @@
 package health.countersign.bigchaindb;
 
-import health.countersign.processes.JavaProgram;
+import health.countersign.processes.JavaCommandBuilder;
 import health.countersign.processes.ManagedProcess;
 import health.countersign.processes.ProcessSpec;
 import java.net.URI;
@@ -125,7 +125,7 @@ public final class BigchainDbNode {
                 String.valueOf(ports.database()),
                 directory.resolve("database.mv").toString());
         List<String> options = List.of("-Xmx256m", "-XX:+UseSerialGC");
-        List<String> command = JavaProgram.command(StandInDatabaseMain.class.getName(), options, arguments);
+        List<String> command = JavaCommandBuilder.command(StandInDatabaseMain.class.getName(), options, arguments);
         ManagedProcess.start(new ProcessSpec(DATABASE, command, Map.of(), directory));
     }
 
@@ -142,7 +142,7 @@ public final class BigchainDbNode {
         ManagedProcess.find(directory, DATABASE)
                 .ifPresent(database -> database.await(
                         "started listening", START_TIMEOUT, () -> ReadinessProbe.listens(ports.database())));
-        PinnedFiles.writeScripts(directory);
+        BundledFileExtractor.writeScripts(directory);
         List<String> command = List.of(
                 programs.python().toString(),
                 "-E",

@@ -1,6 +1,6 @@
 package health.countersign.bigchaindb;
 
-import health.countersign.processes.FreePorts;
+import health.countersign.processes.FreePortAllocator;
 import java.util.List;
 import java.util.Properties;
 import java.util.stream.IntStream;
@@ -20,7 +20,7 @@ record NodePorts(int api, int stream, int rpc, int peers, int abci, int database
 
     /** Returns currently free ports for the given number of nodes. */
     static List<NodePorts> free(int nodes) {
-        List<Integer> ports = FreePorts.take(NAMES.size() * nodes);
+        List<Integer> ports = FreePortAllocator.take(NAMES.size() * nodes);
         return IntStream.range(0, nodes)
                 .mapToObj(node -> of(ports.subList(NAMES.size() * node, NAMES.size() * (node + 1))))
                 .toList();

@@ -40,8 +40,8 @@ public record NodePrograms(Path python, Path tendermint) {
      * @throws health.countersign.processes.ProcessFailedException if a step fails
      */
     public static synchronized NodePrograms install(Path cache, Consumer<String> progress) {
-        Toolchain toolchain = Toolchain.find();
-        String name = "bigchaindb-" + PinnedFiles.hash(toolchain.pythonVersion());
+        BuildToolchain toolchain = BuildToolchain.find();
+        String name = "bigchaindb-" + BundledFileExtractor.hash(toolchain.pythonVersion());
         Path home = cache.toAbsolutePath().resolve(name);
         NodePrograms programs =
                 new NodePrograms(home.resolve("venv/bin/python"), home.resolve("tendermint/tendermint"));
@@ -63,18 +63,18 @@ public record NodePrograms(Path python, Path tendermint) {
     /** Returns a message that names a missing build prerequisite, or empty if none is missing. */
     public static Optional<String> missing() {
         try {
-            Toolchain.find();
+            BuildToolchain.find();
             return Optional.empty();
         } catch (MissingProgramException missing) {
             return Optional.of(missing.getMessage());
         }
     }
 
-    private static void build(Toolchain toolchain, Path home, NodePrograms programs, Consumer<String> progress)
+    private static void build(BuildToolchain toolchain, Path home, NodePrograms programs, Consumer<String> progress)
             throws IOException {
         FileUtils.deleteDirectory(home.toFile()); // Remove any leftovers of an interrupted build.
         Files.createDirectories(home);
-        PinnedFiles.writeBuild(home);
+        BundledFileExtractor.writeBuild(home);
         progress.accept("BigchainDB 2.2.2: installing it and its libraries from PyPI (first run only)");
         CommandRunner.run(home, toolchain.python().toString(), "-m", "venv", "venv");
         pip(home, programs, "-r", "build.lock");

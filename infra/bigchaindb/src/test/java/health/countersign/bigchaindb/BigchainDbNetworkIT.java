@@ -3,7 +3,7 @@ package health.countersign.bigchaindb;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.processes.CommandRunner;
-import health.countersign.processes.ExternalDependency;
+import health.countersign.processes.TestPrerequisiteCheck;
 import health.countersign.processes.LongRunning;
 import health.countersign.processes.ManagedProcess;
 import java.nio.file.Path;
@@ -24,7 +24,7 @@ class BigchainDbNetworkIT {
 
     @BeforeAll
     static void install() {
-        ExternalDependency.require(NodePrograms.missing());
+        TestPrerequisiteCheck.require(NodePrograms.missing());
         programs = NodePrograms.install(line -> {});
     }
 

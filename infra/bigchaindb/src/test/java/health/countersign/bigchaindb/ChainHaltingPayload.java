@@ -5,15 +5,15 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import health.countersign.ledger.Asset;
 import health.countersign.ledger.Base58;
-import health.countersign.ledger.Condition;
+import health.countersign.ledger.SpendingCondition;
 import health.countersign.ledger.Ed25519;
 import health.countersign.ledger.Fulfillment;
 import health.countersign.ledger.Input;
-import health.countersign.ledger.LedgerVector;
+import health.countersign.ledger.TransactionTestVector;
 import health.countersign.ledger.Output;
 import health.countersign.ledger.SigningKey;
 import health.countersign.ledger.TransactionBody;
-import health.countersign.ledger.Wallet;
+import health.countersign.ledger.SingleKeyTransactionFactory;
 import io.vertx.core.buffer.Buffer;
 import java.security.MessageDigest;
 import java.util.Collections;
@@ -38,11 +38,11 @@ record ChainHaltingPayload(String name, Buffer content) {
                 withMetadata("nesting that no database stores", "[".repeat(120) + "]".repeat(120)),
                 withMetadata("600 KiB of metadata", '"' + "x".repeat(600 * 1024) + '"'),
                 withOutput("a threshold in a threshold, four deep", thresholds(4)),
-                withOutput("65 keys under one threshold", new Condition.Threshold(1, Collections.nCopies(65, key()))));
+                withOutput("65 keys under one threshold", new SpendingCondition.Threshold(1, Collections.nCopies(65, key()))));
         Stream<ChainHaltingPayload> vectors = Stream.of(
                         "w05_int64_overflow", "x30_id_not_hex", "x32_garbage_fulfilment")
                 .map(name -> new ChainHaltingPayload(
-                        name, Buffer.buffer(LedgerVector.named(name).json())));
+                        name, Buffer.buffer(TransactionTestVector.named(name).json())));
         return Stream.concat(generated, vectors).toList();
     }
 
@@ -58,17 +58,17 @@ record ChainHaltingPayload(String name, Buffer content) {
     }
 
     private static ChainHaltingPayload withMetadata(String name, String json) {
-        SigningKey key = Wallet.ED25519.signingKey(Ed25519.newSeed());
-        Condition.Key owner = key(key);
+        SigningKey key = SingleKeyTransactionFactory.ED25519.signingKey(Ed25519.newSeed());
+        SpendingCondition.Key owner = key(key);
         return signed(name, key, body(owner, owner).replace(String.valueOf(PLACEHOLDER), json));
     }
 
-    private static ChainHaltingPayload withOutput(String name, Condition output) {
-        SigningKey key = Wallet.ED25519.signingKey(Ed25519.newSeed());
+    private static ChainHaltingPayload withOutput(String name, SpendingCondition output) {
+        SigningKey key = SingleKeyTransactionFactory.ED25519.signingKey(Ed25519.newSeed());
         return signed(name, key, body(key(key), output));
     }
 
-    private static String body(Condition.Key owner, Condition output) {
+    private static String body(SpendingCondition.Key owner, SpendingCondition output) {
         return TransactionBody.of(
                         new Asset.Created(Map.of("kind", "hazard")),
                         List.of(new Input(List.of(owner.publicKey()), Optional.empty())),
@@ -89,16 +89,16 @@ record ChainHaltingPayload(String name, Buffer content) {
         return new ChainHaltingPayload(name, Buffer.buffer(signed.replace("\"id\":null", "\"id\":\"" + id + '"')));
     }
 
-    private static Condition thresholds(int depth) {
-        return depth == 0 ? key() : new Condition.Threshold(1, List.of(thresholds(depth - 1)));
+    private static SpendingCondition thresholds(int depth) {
+        return depth == 0 ? key() : new SpendingCondition.Threshold(1, List.of(thresholds(depth - 1)));
     }
 
-    private static Condition key() {
-        return new Condition.Key(new Wallet().publicKey());
+    private static SpendingCondition key() {
+        return new SpendingCondition.Key(new SingleKeyTransactionFactory().publicKey());
     }
 
-    private static Condition.Key key(SigningKey key) {
-        return new Condition.Key(Base58.encode(key.publicKey().bytes()));
+    private static SpendingCondition.Key key(SigningKey key) {
+        return new SpendingCondition.Key(Base58.encode(key.publicKey().bytes()));
     }
 
     private static byte[] sha3(String text) {

@@ -3,7 +3,7 @@ package health.countersign.bigchaindb;
 import health.countersign.embedded.ledger.EmbeddedLedgerNode;
 import health.countersign.embedded.ledger.LedgerSettings;
 import health.countersign.ledger.BigchainDbSettings.Node;
-import health.countersign.ledger.Wallet;
+import health.countersign.ledger.SingleKeyTransactionFactory;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.net.URI;
@@ -80,7 +80,7 @@ class EmbeddedNodeTest extends LedgerNodeContract {
         public void restore() {
             if (running.isEmpty()) {
                 EmbeddedLedgerNode node =
-                        result(EmbeddedLedgerNode.start(vertx, LedgerSettings.in(directory), Wallet.ED25519));
+                        result(EmbeddedLedgerNode.start(vertx, LedgerSettings.in(directory), SingleKeyTransactionFactory.ED25519));
                 running = Optional.of(node);
                 nodes = List.of(new Node(node.uri(), node.eventsUri()));
             }

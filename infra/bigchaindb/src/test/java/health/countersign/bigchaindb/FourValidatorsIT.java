@@ -3,7 +3,7 @@ package health.countersign.bigchaindb;
 import static org.awaitility.Awaitility.await;
 
 import health.countersign.ledger.Transaction;
-import health.countersign.ledger.Wallet;
+import health.countersign.ledger.SingleKeyTransactionFactory;
 import health.countersign.processes.LongRunning;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
@@ -36,7 +36,7 @@ class FourValidatorsIT extends LedgerNodeContract {
 
     @Test
     void hangingValidatorDoesNotBlockCommitsAndCatchesUp() {
-        Wallet wallet = new Wallet();
+        SingleKeyTransactionFactory wallet = new SingleKeyTransactionFactory();
         Transaction genesis = wallet.create("before");
         commit(genesis);
         BigchainDbNode hanging = network.network().node(3);
@@ -49,7 +49,7 @@ class FourValidatorsIT extends LedgerNodeContract {
             hanging.resume();
         }
         Transaction meanwhile = wallet.transfer(genesis, "meanwhile");
-        NodeHttp resumed = new NodeHttp(hanging.api());
+        NodeHttpClient resumed = new NodeHttpClient(hanging.api());
         await().until(() ->
                 resumed.get("/api/v1/transactions/" + meanwhile.id()).status() == 200);
     }

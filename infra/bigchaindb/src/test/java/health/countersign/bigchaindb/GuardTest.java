@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.processes.CommandRunner;
 import health.countersign.processes.ExecutableLocator;
-import health.countersign.processes.ExternalDependency;
+import health.countersign.processes.TestPrerequisiteCheck;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class GuardTest {
     @Test
     void guardUnitTestsPass() {
-        ExternalDependency.require(
+        TestPrerequisiteCheck.require(
                 ExecutableLocator.onPath("python3").isPresent()
                         ? Optional.empty()
                         : Optional.of("the guard's tests need Python 3: apt-get install python3"));

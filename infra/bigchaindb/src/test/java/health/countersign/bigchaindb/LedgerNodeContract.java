@@ -11,7 +11,7 @@ import health.countersign.ledger.Ledger;
 import health.countersign.ledger.LedgerException.LedgerRefused;
 import health.countersign.ledger.LedgerException.LedgerUnknown;
 import health.countersign.ledger.Transaction;
-import health.countersign.ledger.Wallet;
+import health.countersign.ledger.SingleKeyTransactionFactory;
 import health.countersign.processes.SeverableProxy;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -38,10 +38,10 @@ public abstract class LedgerNodeContract extends NodeResponsesContract {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final int RACES = 500;
 
-    private final Wallet wallet = new Wallet();
+    private final SingleKeyTransactionFactory wallet = new SingleKeyTransactionFactory();
     private Vertx vertx;
     private BigchainDbLedger ledger;
-    private NodeHttp http;
+    private NodeHttpClient http;
 
     /** Returns the ledger under test, which all tests of a class share. */
     protected abstract LedgerUnderTest underTest();
@@ -51,7 +51,7 @@ public abstract class LedgerNodeContract extends NodeResponsesContract {
         Awaitility.setDefaultTimeout(TIMEOUT);
         vertx = Vertx.vertx();
         ledger = ledger(underTest().nodes());
-        http = new NodeHttp(underTest().nodes().get(0).api());
+        http = new NodeHttpClient(underTest().nodes().get(0).api());
     }
 
     @AfterEach
@@ -73,7 +73,7 @@ public abstract class LedgerNodeContract extends NodeResponsesContract {
     }
 
     @Override
-    final NodeHttp http() {
+    final NodeHttpClient http() {
         return http;
     }
 
@@ -97,7 +97,7 @@ public abstract class LedgerNodeContract extends NodeResponsesContract {
 
     @Test
     void tendermintRejectsChainHaltingPayloads() {
-        Optional<NodeHttp> tendermint = underTest().rpc().map(NodeHttp::new);
+        Optional<NodeHttpClient> tendermint = underTest().rpc().map(NodeHttpClient::new);
 
         tendermint.ifPresent(rpc -> Stream.concat(
                         ChainHaltingPayload.all().stream(), ChainHaltingPayload.garbage().stream())
@@ -129,16 +129,16 @@ public abstract class LedgerNodeContract extends NodeResponsesContract {
 
     @Test
     void commitsExactlyOneOfTwoAcceptedConflictingTransactions() {
-        NodeHttp last = new NodeHttp(lastNode().api());
+        NodeHttpClient last = new NodeHttpClient(lastNode().api());
         boolean bothAccepted = false;
         for (int race = 0; race < RACES && !bothAccepted; race++) {
             Transaction genesis = wallet.create("race " + race);
             commit(genesis);
             List<Transaction> rivals = List.of(wallet.transfer(genesis, "one"), wallet.transfer(genesis, "the other"));
 
-            CompletableFuture<NodeHttp.NodeResponse> one =
+            CompletableFuture<NodeHttpClient.NodeResponse> one =
                     http.postAsync(rivals.get(0).bytes());
-            CompletableFuture<NodeHttp.NodeResponse> other =
+            CompletableFuture<NodeHttpClient.NodeResponse> other =
                     last.postAsync(rivals.get(1).bytes());
 
             bothAccepted = one.join().status() == 202 && other.join().status() == 202;
@@ -219,7 +219,7 @@ public abstract class LedgerNodeContract extends NodeResponsesContract {
         commit(next);
         underTest().restore();
         for (Node node : underTest().nodes()) {
-            NodeHttp each = new NodeHttp(node.api());
+            NodeHttpClient each = new NodeHttpClient(node.api());
             await().until(() -> each.get("/api/v1/transactions/" + next.id()).status() == 200);
         }
     }

@@ -1,7 +1,7 @@
 package health.countersign.bigchaindb;
 
 import health.countersign.ledger.BigchainDbSettings.Node;
-import health.countersign.processes.ExternalDependency;
+import health.countersign.processes.TestPrerequisiteCheck;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
@@ -11,7 +11,7 @@ import java.util.Optional;
 record NetworkUnderTest(BigchainDbNetwork network) implements LedgerUnderTest {
 
     static NetworkUnderTest start(Path directory, int validators) {
-        ExternalDependency.require(NodePrograms.missing());
+        TestPrerequisiteCheck.require(NodePrograms.missing());
         NodePrograms programs = NodePrograms.install(System.out::println);
         return new NetworkUnderTest(
                 BigchainDbNetwork.start(NetworkSettings.of(directory, validators), programs, System.out::println));

@@ -6,9 +6,9 @@ import static org.assertj.core.api.SoftAssertions.assertSoftly;
 import static org.awaitility.Awaitility.await;
 
 import health.countersign.ledger.LedgerContract;
-import health.countersign.ledger.LedgerVector;
+import health.countersign.ledger.TransactionTestVector;
 import health.countersign.ledger.Transaction;
-import health.countersign.ledger.Wallet;
+import health.countersign.ledger.SingleKeyTransactionFactory;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.WebSocketClient;
 import io.vertx.core.http.WebSocketConnectOptions;
@@ -26,9 +26,9 @@ import org.junit.jupiter.api.Test;
 abstract class NodeResponsesContract extends LedgerContract {
     private static final Set<String> UNHANDLED = Set.of("Error", "IndexError", "RecursionError");
 
-    private final Wallet wallet = new Wallet();
+    private final SingleKeyTransactionFactory wallet = new SingleKeyTransactionFactory();
 
-    abstract NodeHttp http();
+    abstract NodeHttpClient http();
 
     abstract URI firstNodeStream();
 
@@ -36,7 +36,7 @@ abstract class NodeResponsesContract extends LedgerContract {
     void acceptsTransactionWith202AndReturnsItUnchanged() {
         Transaction tx = wallet.create("taken");
 
-        NodeHttp.NodeResponse response = http().post(tx.bytes());
+        NodeHttpClient.NodeResponse response = http().post(tx.bytes());
 
         assertThat(response.status()).as(response.body()).isEqualTo(202);
         assertThat(new JsonObject(response.body())).isEqualTo(json(tx));
@@ -46,7 +46,7 @@ abstract class NodeResponsesContract extends LedgerContract {
 
     @Test
     void acceptsVectorsThatRealNodeAccepted() {
-        List<LedgerVector> accepted = LedgerVector.all()
+        List<TransactionTestVector> accepted = TransactionTestVector.all()
                 .filter(vector -> vector.error().isEmpty() && !vector.haltsLedger())
                 .filter(vector ->
                         new JsonObject(vector.text()).getString("operation").equals("CREATE"))
@@ -68,7 +68,7 @@ abstract class NodeResponsesContract extends LedgerContract {
      * Waits until the test vector's transaction can be read from the node, and asserts that it is unchanged. The vector
      * with a wrong {@code condition.uri} is not compared, because a real node returns it with that field corrected.
      */
-    private void awaitReadBack(LedgerVector vector) {
+    private void awaitReadBack(TransactionTestVector vector) {
         JsonObject posted = new JsonObject(vector.text());
         String path = "/api/v1/transactions/" + posted.getString("id");
         await().until(() -> http().get(path).status() == 200);
@@ -83,7 +83,7 @@ abstract class NodeResponsesContract extends LedgerContract {
      */
     @Test
     void rejectsVectorsWithSameStatusAndErrorAsRealNode() {
-        List<LedgerVector> refused = LedgerVector.all()
+        List<TransactionTestVector> refused = TransactionTestVector.all()
                 .filter(vector -> vector.error().isPresent() && vector.block().isEmpty())
                 .filter(vector -> !vector.error().get().equals("InputDoesNotExist"))
                 .filter(vector -> committed(vector).allMatch(tx -> tx.parent().isEmpty()))
@@ -101,7 +101,7 @@ abstract class NodeResponsesContract extends LedgerContract {
         assertThat(refused).hasSizeGreaterThan(30);
     }
 
-    private static Stream<Transaction> committed(LedgerVector vector) {
+    private static Stream<Transaction> committed(TransactionTestVector vector) {
         return vector.committed().stream().map(Transaction::of);
     }
 
@@ -120,7 +120,7 @@ abstract class NodeResponsesContract extends LedgerContract {
                                 .bytes())
                         .summary())
                 .isEqualTo("400 InputDoesNotExist");
-        assertThat(http().post(new Wallet().transfer(next, "theft").bytes()).summary())
+        assertThat(http().post(new SingleKeyTransactionFactory().transfer(next, "theft").bytes()).summary())
                 .isEqualTo("400 InvalidSignature");
     }
 
@@ -148,7 +148,7 @@ abstract class NodeResponsesContract extends LedgerContract {
         assertThat(outputs(outputs)).containsExactlyInAnyOrder(genesis.id(), next.id());
         assertThat(outputs(outputs + "&spent=true")).containsExactly(genesis.id());
         assertThat(outputs(outputs + "&spent=false")).containsExactly(next.id());
-        assertThat(outputs("/api/v1/outputs?public_key=" + new Wallet().publicKey()))
+        assertThat(outputs("/api/v1/outputs?public_key=" + new SingleKeyTransactionFactory().publicKey()))
                 .isEmpty();
     }
 
@@ -173,7 +173,7 @@ abstract class NodeResponsesContract extends LedgerContract {
         JsonObject notFound = new JsonObject().put("message", "Not found").put("status", 404);
 
         for (String path : List.of("/api/v1/transactions/" + "0".repeat(64), "/api/v1/blocks/100000000")) {
-            NodeHttp.NodeResponse response = http().get(path);
+            NodeHttpClient.NodeResponse response = http().get(path);
 
             assertThat(response.status()).as(path).isEqualTo(404);
             assertThat(new JsonObject(response.body())).as(path).isEqualTo(notFound);

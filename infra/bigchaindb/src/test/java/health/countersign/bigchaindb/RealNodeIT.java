@@ -9,9 +9,9 @@ import com.bigchaindb.api.TransactionsApi;
 import com.bigchaindb.api.ValidatorsApi;
 import com.bigchaindb.builders.BigchainDbConfigBuilder;
 import health.countersign.ledger.Ed25519;
-import health.countersign.ledger.OfficialDriverClient;
+import health.countersign.ledger.OfficialDriverTransactionBuilder;
 import health.countersign.ledger.Transaction;
-import health.countersign.ledger.Wallet;
+import health.countersign.ledger.SingleKeyTransactionFactory;
 import health.countersign.processes.LongRunning;
 import health.countersign.processes.ManagedProcess;
 import java.io.IOException;
@@ -55,7 +55,7 @@ class RealNodeIT extends LedgerNodeContract {
     @Test
     void officialDriverCanWriteAndRead() throws Exception {
         BigchainDbConfigBuilder.baseUrl(node.nodes().get(0).api().toString()).setup();
-        OfficialDriverClient driver = new OfficialDriverClient(Ed25519.newSeed());
+        OfficialDriverTransactionBuilder driver = new OfficialDriverTransactionBuilder(Ed25519.newSeed());
 
         Transaction created = send(driver.create("hello"));
         Transaction transferred = send(driver.transfer(created.id(), "again"));
@@ -76,9 +76,9 @@ class RealNodeIT extends LedgerNodeContract {
 
     @Test
     void nodeExitsOnDatabaseLossAndRecoversAfterRestart() {
-        Transaction tx = new Wallet().create("while the database is away");
+        Transaction tx = new SingleKeyTransactionFactory().create("while the database is away");
         BigchainDbNode single = node.network().node(0);
-        NodeHttp tendermint = new NodeHttp(single.rpc());
+        NodeHttpClient tendermint = new NodeHttpClient(single.rpc());
         single.processes().get(0).kill();
 
         CompletableFuture<Integer> response = CompletableFuture.supplyAsync(() -> tendermint.broadcast(tx.bytes()));
@@ -108,9 +108,9 @@ class RealNodeIT extends LedgerNodeContract {
      */
     private void assertRecoversFromCrashAt(int step) {
         BigchainDbNode single = node.network().node(0);
-        Wallet wallet = new Wallet();
+        SingleKeyTransactionFactory wallet = new SingleKeyTransactionFactory();
         Transaction tx = wallet.create("a node dies at step " + step);
-        awaitEmptyBlock(new NodeHttp(single.rpc()));
+        awaitEmptyBlock(new NodeHttpClient(single.rpc()));
         single.stop();
         single.startDatabase();
         single.startBigchainDb();
@@ -131,7 +131,7 @@ class RealNodeIT extends LedgerNodeContract {
      * Waits for the empty block that Tendermint creates after each transaction. Otherwise that block would be created
      * after the restart, and the injected crash would hit it instead of the test's transaction.
      */
-    private static void awaitEmptyBlock(NodeHttp tendermint) {
+    private static void awaitEmptyBlock(NodeHttpClient tendermint) {
         await().until(() -> EMPTY.matcher(tendermint.get("/block").body()).find());
     }
 

@@ -1,17 +1,17 @@
 package health.countersign.containers;
 
-import health.countersign.app.consortium.Addresses;
-import health.countersign.app.consortium.ConsortiumFiles;
-import health.countersign.app.consortium.ConsortiumFolder;
+import health.countersign.app.consortium.ProgramAddresses;
+import health.countersign.app.consortium.ConsortiumDirectoryLayout;
+import health.countersign.app.consortium.ConsortiumSettingsWriter;
 import health.countersign.app.consortium.GenesisWriter;
 import health.countersign.app.consortium.InfrastructureEndpoints;
 import health.countersign.app.consortium.InfrastructureEndpoints.LedgerAddress;
-import health.countersign.app.consortium.OrganizationFolder;
+import health.countersign.app.consortium.OrganizationSettingsWriter;
 import health.countersign.app.consortium.PostgresProvisioning;
 import health.countersign.app.consortium.ProgramKind;
 import health.countersign.app.consortium.ProgramPorts;
 import health.countersign.consortium.keys.Agreement;
-import health.countersign.consortium.keys.ConsortiumFounding;
+import health.countersign.consortium.keys.LocalConsortiumCreator;
 import health.countersign.domain.OrganizationId;
 import health.countersign.ledger.BigchainDbLedger;
 import health.countersign.ledger.BigchainDbSettings;
@@ -36,8 +36,8 @@ import org.testcontainers.utility.MountableFile;
 final class ContainerConsortium implements AutoCloseable {
     private static final long TIMEOUT_SECONDS = 300;
 
-    private final ConsortiumFiles files;
-    private final ConsortiumFolder folder;
+    private final ConsortiumDirectoryLayout files;
+    private final ConsortiumSettingsWriter folder;
     private final Network network = Network.newNetwork();
     private final LedgerContainer ledger = new LedgerContainer();
     private final KafkaContainer kafka = new KafkaContainer(
@@ -49,8 +49,8 @@ final class ContainerConsortium implements AutoCloseable {
     private ProgramContainer validator;
 
     private ContainerConsortium(Path directory) throws IOException {
-        files = new ConsortiumFiles(directory);
-        folder = ConsortiumFolder.openOrCreate(files, Agreement.localExample());
+        files = new ConsortiumDirectoryLayout(directory);
+        folder = ConsortiumSettingsWriter.openOrCreate(files, Agreement.localExample());
     }
 
     /** Starts all containers and waits until they are ready. */
@@ -94,7 +94,7 @@ final class ContainerConsortium implements AutoCloseable {
         BigchainDbLedger client = new BigchainDbLedger(vertx, BigchainDbSettings.of(ledger.node()));
         try {
             new GenesisWriter(vertx, client)
-                    .open(ConsortiumFounding.readGenesis(files.genesis()))
+                    .open(LocalConsortiumCreator.readGenesis(files.genesis()))
                     .await(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } finally {
             client.close();
@@ -103,9 +103,9 @@ final class ContainerConsortium implements AutoCloseable {
     }
 
     private void startPrograms() throws IOException {
-        OrganizationFolder first = folder.organizations().get(0);
+        OrganizationSettingsWriter first = folder.organizations().get(0);
         Map<OrganizationId, ProgramContainer> services = new TreeMap<>();
-        for (OrganizationFolder organization : folder.organizations()) {
+        for (OrganizationSettingsWriter organization : folder.organizations()) {
             services.put(
                     organization.organization().id(), new ProgramContainer(organization, ProgramKind.SERVICE, network));
         }
@@ -117,7 +117,7 @@ final class ContainerConsortium implements AutoCloseable {
         start(programs);
         Map<OrganizationId, URI> addresses = new TreeMap<>();
         services.forEach((organization, service) -> addresses.put(organization, service.api()));
-        new Addresses(
+        new ProgramAddresses(
                         kafka.getBootstrapServers(),
                         ledger.node().api(),
                         ledger.node().stream(),
@@ -131,7 +131,7 @@ final class ContainerConsortium implements AutoCloseable {
         Startables.deepStart(parts).join();
     }
 
-    ConsortiumFiles files() {
+    ConsortiumDirectoryLayout files() {
         return files;
     }
 

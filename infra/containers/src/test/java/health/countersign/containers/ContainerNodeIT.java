@@ -3,7 +3,7 @@ package health.countersign.containers;
 import health.countersign.bigchaindb.LedgerNodeContract;
 import health.countersign.bigchaindb.LedgerUnderTest;
 import health.countersign.ledger.BigchainDbSettings.Node;
-import health.countersign.processes.ExternalDependency;
+import health.countersign.processes.TestPrerequisiteCheck;
 import health.countersign.processes.LongRunning;
 import java.net.URI;
 import java.util.List;
@@ -18,7 +18,7 @@ class ContainerNodeIT extends LedgerNodeContract {
 
     @BeforeAll
     static void start() {
-        ExternalDependency.require(DockerEngine.missing(List.of(DockerEngine.LEDGER)));
+        TestPrerequisiteCheck.require(DockerEngine.missing(List.of(DockerEngine.LEDGER)));
         container = new LedgerContainer();
         container.start();
     }

@@ -8,7 +8,7 @@ import health.countersign.lab.attack.ConsortiumClients;
 import health.countersign.lab.attack.FhirSamples;
 import health.countersign.lab.client.AcceptedChange;
 import health.countersign.lab.demo.DemoSession;
-import health.countersign.processes.ExternalDependency;
+import health.countersign.processes.TestPrerequisiteCheck;
 import health.countersign.processes.LongRunning;
 import java.nio.file.Path;
 import java.util.List;
@@ -36,7 +36,7 @@ class ContainersIT {
 
     @BeforeAll
     static void start() throws Exception {
-        ExternalDependency.require(DockerEngine.missing(List.of(
+        TestPrerequisiteCheck.require(DockerEngine.missing(List.of(
                 DockerEngine.KAFKA,
                 DockerEngine.LEDGER,
                 DockerEngine.POSTGRES,

@@ -3,7 +3,7 @@ package health.countersign.containers;
 import static org.awaitility.Awaitility.await;
 
 import health.countersign.ledger.BigchainDbSettings.Node;
-import health.countersign.processes.FreePorts;
+import health.countersign.processes.FreePortAllocator;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -25,7 +25,7 @@ final class LedgerContainer extends GenericContainer<LedgerContainer> {
 
     LedgerContainer() {
         super(DockerEngine.LEDGER);
-        List<Integer> free = FreePorts.take(3);
+        List<Integer> free = FreePortAllocator.take(3);
         publish(free.get(0), API);
         publish(free.get(1), STREAM);
         publish(free.get(2), RPC);

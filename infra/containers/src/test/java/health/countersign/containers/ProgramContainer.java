@@ -2,7 +2,7 @@ package health.countersign.containers;
 
 import com.github.dockerjava.api.model.Bind;
 import com.github.dockerjava.api.model.Volume;
-import health.countersign.app.consortium.OrganizationFolder;
+import health.countersign.app.consortium.OrganizationSettingsWriter;
 import health.countersign.app.consortium.ProgramKind;
 import java.io.IOException;
 import java.net.URI;
@@ -24,7 +24,7 @@ final class ProgramContainer extends GenericContainer<ProgramContainer> {
      */
     private static final String JVM = "-Xmx256m -XX:+UseSerialGC -XX:TieredStopAtLevel=1";
 
-    ProgramContainer(OrganizationFolder organization, ProgramKind kind, Network network) throws IOException {
+    ProgramContainer(OrganizationSettingsWriter organization, ProgramKind kind, Network network) throws IOException {
         super(DockerEngine.image(organization.program(kind)));
         Path folder = organization.folder();
         String owner =

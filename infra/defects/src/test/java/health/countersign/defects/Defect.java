@@ -17,7 +17,7 @@ enum Defect {
             "store.engine.SqliteStoreTest#idempotencyKeyIsStoredOnceAndExpires"),
     DROP_DEDUPE(
             "The validator does not check whether an organization has already answered a change.",
-            "validator.lane.OpenChange#answerOf(OrganizationId)",
+            "validator.lane.PendingChange#answerOf(OrganizationId)",
             DefectAdvice.ReturnsEmptyOptional.class,
             "validator.lane.LaneStateMachineTest#ignoresForgedAndContradictoryResponses"),
     BELIEVE_202(
@@ -67,17 +67,17 @@ enum Defect {
             "validator.stream.LaneTopologyTest#timelyResponseIsValidEvenIfReadLate"),
     LET_A_FAILED_REQUIREMENT_PASS(
             "A change proceeds although a change that it requires was rejected.",
-            "validator.lane.WaitIndex#dependents(ChangeId)",
+            "validator.lane.PendingChangeIndex#dependents(ChangeId)",
             DefectAdvice.ReturnsEmptyList.class,
             "validator.lane.LaneStateMachineTest#parkedChangeProceedsWhenWinnerFails"),
     TAKE_AN_APPROVAL_AS_A_SEAL(
             "A signature made with an organization's approval key is accepted as its batch signature.",
-            "ledger.LaneTransactions#assemble(UnsignedTransaction, Branch, Map, SignatureVerifier)",
+            "ledger.LaneTransactionBuilder#assemble(UnsignedTransaction, Branch, Map, SignatureVerifier)",
             DefectAdvice.TakesEitherKey.class,
-            "ledger.LaneTransactionsTest#dropsInvalidSealAndReportsItsOrganization"),
+            "ledger.LaneTransactionBuilderTest#dropsInvalidSealAndReportsItsOrganization"),
     JUDGE_THE_COMMITTED_STATE_ONLY(
             "A reviewer ignores the effect that earlier, uncommitted proposals have on a card.",
-            "store.proposal.VersionTable#isPending(CardId, TouchKey, ChangeId)",
+            "store.proposal.TouchVersionTable#isPending(CardId, TouchKey, ChangeId)",
             DefectAdvice.DoesNothing.class,
             "member.reviewer.ReviewerTest#changesAreChainedWithoutWaitingForTheLedger"),
     REVIEW_AFTER_THE_DEADLINE(
@@ -152,7 +152,7 @@ enum Defect {
             "ledger.EpochVerifierTest#changeInEpochBatchIsRejectedAndNotApplied"),
     ENTER_TWO_AMENDMENTS_AT_ONCE(
             "A lane can apply a different amendment than lane 0 applied.",
-            "ledger.Epochs#admits(LaneState, Amendment)",
+            "ledger.EpochRegistry#admits(LaneState, Amendment)",
             DefectAdvice.ReturnsTrue.class,
             "ledger.EpochVerifierTest#laneZeroDecidesBetweenCompetingAmendments");
 

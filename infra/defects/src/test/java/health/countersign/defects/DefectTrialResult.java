@@ -10,11 +10,11 @@ import org.awaitility.core.ConditionTimeoutException;
  *
  * @param hits how often the injected code ran
  */
-record DefectTrialResult(NestedRun baseline, NestedRun withDefect, int hits) {
+record DefectTrialResult(NestedTestResult baseline, NestedTestResult withDefect, int hits) {
     static DefectTrialResult of(Defect defect, String test) throws ClassNotFoundException, IOException {
-        NestedRun baseline = NestedRun.of(test);
+        NestedTestResult baseline = NestedTestResult.of(test);
         try (InjectedDefect injectedDefect = InjectedDefect.inject(defect)) {
-            NestedRun withDefect = NestedRun.of(test);
+            NestedTestResult withDefect = NestedTestResult.of(test);
             return new DefectTrialResult(baseline, withDefect, injectedDefect.hits());
         }
     }

@@ -7,19 +7,19 @@ import health.countersign.faults.harness.FaultInjector;
 import health.countersign.faults.harness.LossInjector;
 import health.countersign.faults.harness.SystemUnderTest;
 import health.countersign.faults.judge.InvariantChecker;
-import health.countersign.faults.judge.SignatureInvariants;
+import health.countersign.faults.judge.SignatureInvariantChecker;
 import health.countersign.faults.judge.Violation;
 import health.countersign.faults.load.AmendmentWorkload;
 import health.countersign.faults.load.ChangeWorkload;
 import health.countersign.faults.load.PostLossWorkload;
 import health.countersign.faults.load.PrivacyWorkload;
-import health.countersign.faults.load.Replicas;
+import health.countersign.faults.load.ReplicaFailoverClient;
 import health.countersign.faults.load.SentChange;
-import health.countersign.faults.load.Subscriber;
+import health.countersign.faults.load.RecordingEventSubscriber;
 import health.countersign.faults.plan.FaultPlan;
-import health.countersign.faults.plan.Loss;
+import health.countersign.faults.plan.DataLossKind;
 import health.countersign.faults.plan.PlannedFault;
-import health.countersign.lab.attack.RoleAssignment;
+import health.countersign.lab.attack.ScenarioRoleSelector;
 import io.vertx.core.Future;
 import java.io.IOException;
 import java.net.URI;
@@ -46,7 +46,7 @@ final class FaultRun {
 
     FaultRun(SystemUnderTest system, long seed, RunSettings settings, Consumer<String> progress) {
         this.system = system;
-        this.medical = new RoleAssignment(system.folder().consortium().document()).medical();
+        this.medical = new ScenarioRoleSelector(system.folder().consortium().document()).medical();
         this.plan = FaultPlan.of(
                 seed,
                 settings.changes(),
@@ -67,22 +67,22 @@ final class FaultRun {
      */
     RunResult run(Path evidence) throws IOException, InterruptedException {
         long startNanos = System.nanoTime();
-        try (Replicas replicas = new Replicas(system)) {
-            List<Subscriber> subscribers = subscribe(replicas);
+        try (ReplicaFailoverClient replicas = new ReplicaFailoverClient(system)) {
+            List<RecordingEventSubscriber> subscribers = subscribe(replicas);
             EvidenceCollector collector = new EvidenceCollector(system, evidence);
             PrivacyWorkload privacyWorkload = new PrivacyWorkload(system.vertx(), replicas, medical, progress);
             List<SentChange> submissions = new ArrayList<>(drive(replicas, privacyWorkload));
             privacyWorkload.awaitReceipts();
             boolean settled = awaitQuiescence(replicas, submissions, subscribers);
-            Deque<Loss> losses = new ArrayDeque<>(plan.losses());
+            Deque<DataLossKind> losses = new ArrayDeque<>(plan.losses());
             while (settled && !losses.isEmpty()) {
-                if (losses.peek() == Loss.LOSE_KAFKA) {
+                if (losses.peek() == DataLossKind.LOSE_KAFKA) {
                     collector.writeOutcomesBeforeLoss();
                 }
                 submissions.addAll(injectLoss(replicas, losses.remove(), cards(submissions)));
                 settled = awaitQuiescence(replicas, submissions, subscribers);
             }
-            subscribers.forEach(Subscriber::close);
+            subscribers.forEach(RecordingEventSubscriber::close);
             privacyWorkload.awaitReceipts();
             collector.collectViews(replicas, privacyWorkload.markers());
             writeEvidence(collector, replicas, submissions, subscribers);
@@ -96,27 +96,27 @@ final class FaultRun {
 
     static List<Violation> checkInvariants(Path evidence) throws IOException, InterruptedException {
         List<Violation> violations = new ArrayList<>(InvariantChecker.check(evidence));
-        violations.addAll(SignatureInvariants.check(evidence));
+        violations.addAll(SignatureInvariantChecker.check(evidence));
         return violations;
     }
 
-    private List<Subscriber> subscribe(Replicas replicas) {
+    private List<RecordingEventSubscriber> subscribe(ReplicaFailoverClient replicas) {
         List<URI> notifications = system.programs().of(ProgramKind.NOTIFICATION).stream()
                 .map(running -> running.api())
                 .toList();
         List<OrganizationId> entitled = medical; // medical organizations are entitled to see all changes
-        List<Subscriber> subscribers = new ArrayList<>();
+        List<RecordingEventSubscriber> subscribers = new ArrayList<>();
         for (int n = 0; n < notifications.size(); n++) {
             OrganizationId organization = entitled.get(n % entitled.size());
             List<URI> rotated = new ArrayList<>(notifications);
             Collections.rotate(rotated, n);
             subscribers.add(
-                    Subscriber.follow(system.vertx(), organization, rotated, () -> replicas.token(organization)));
+                    RecordingEventSubscriber.follow(system.vertx(), organization, rotated, () -> replicas.token(organization)));
         }
         return subscribers;
     }
 
-    private List<SentChange> drive(Replicas replicas, PrivacyWorkload privacyWorkload) {
+    private List<SentChange> drive(ReplicaFailoverClient replicas, PrivacyWorkload privacyWorkload) {
         Deque<PlannedFault> pendingFaults = new ArrayDeque<>(plan.faults());
 
         List<SentChange> submissions;
@@ -154,7 +154,7 @@ final class FaultRun {
      * Injects a permanent data loss, such as a deleted database, while no change is in flight. Returns the changes sent
      * during and after the loss.
      */
-    private List<SentChange> injectLoss(Replicas replicas, Loss loss, Set<String> cards) {
+    private List<SentChange> injectLoss(ReplicaFailoverClient replicas, DataLossKind loss, Set<String> cards) {
         progress.accept(loss.name());
         PostLossWorkload workload = PostLossWorkload.read(system.vertx(), replicas, medical, cards);
         new LossInjector(system, workload, progress).inject(loss, Math.floorMod(plan.seed(), Short.MAX_VALUE));
@@ -163,7 +163,7 @@ final class FaultRun {
         return workload.submissions();
     }
 
-    private boolean awaitQuiescence(Replicas replicas, List<SentChange> submissions, List<Subscriber> subscribers) {
+    private boolean awaitQuiescence(ReplicaFailoverClient replicas, List<SentChange> submissions, List<RecordingEventSubscriber> subscribers) {
         boolean settled = new QuiescenceWaiter(system.vertx(), replicas).await(submissions, subscribers);
         progress.accept(settled ? "the system has settled: every service and subscriber knows the outcome of each change" : "the system did not settle: a service or subscriber still lacks the outcome of a change");
         return settled;
@@ -177,7 +177,7 @@ final class FaultRun {
     }
 
     private void writeEvidence(
-            EvidenceCollector collector, Replicas replicas, List<SentChange> submissions, List<Subscriber> subscribers)
+            EvidenceCollector collector, ReplicaFailoverClient replicas, List<SentChange> submissions, List<RecordingEventSubscriber> subscribers)
             throws IOException, InterruptedException {
         collector.writeSubmissions(submissions);
         collector.writeStreams(subscribers);

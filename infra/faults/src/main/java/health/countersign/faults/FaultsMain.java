@@ -1,10 +1,10 @@
 package health.countersign.faults;
 
-import health.countersign.app.console.LogFile;
+import health.countersign.app.console.LogConfigurator;
 import health.countersign.faults.harness.SystemUnderTest;
 import health.countersign.faults.judge.Violation;
 import health.countersign.faults.plan.FaultKind;
-import health.countersign.faults.plan.Loss;
+import health.countersign.faults.plan.DataLossKind;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.EnumSet;
@@ -80,7 +80,7 @@ public final class FaultsMain implements Callable<Integer> {
             paramLabel = "LOSS",
             split = ",",
             description = "Kinds of permanent data loss to inject, two per run: ${COMPLETION-CANDIDATES}. Default: all.")
-    private Set<Loss> losses = EnumSet.allOf(Loss.class);
+    private Set<DataLossKind> losses = EnumSet.allOf(DataLossKind.class);
 
     @Option(
             names = "--together",
@@ -116,7 +116,7 @@ public final class FaultsMain implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        LogFile.quiet(false);
+        LogConfigurator.quiet(false);
         PrintWriter out = new PrintWriter(spec.commandLine().getOut(), true);
         if (evidence != null) {
             List<Violation> violations = FaultRun.checkInvariants(evidence);
@@ -125,7 +125,7 @@ public final class FaultsMain implements Callable<Integer> {
             return violations.isEmpty() ? 0 : 1;
         }
         List<Long> seeds = LongStream.range(from, from + runs).boxed().toList();
-        List<RunResult> results = new Campaign(
+        List<RunResult> results = new FaultCampaignRunner(
                         cluster
                                 ? SystemUnderTest.InfrastructureKind.CLUSTER
                                 : SystemUnderTest.InfrastructureKind.EMBEDDED,

@@ -2,9 +2,9 @@ package health.countersign.faults;
 
 import health.countersign.client.Response;
 import health.countersign.client.RestClient;
-import health.countersign.faults.load.Replicas;
+import health.countersign.faults.load.ReplicaFailoverClient;
 import health.countersign.faults.load.SentChange;
-import health.countersign.faults.load.Subscriber;
+import health.countersign.faults.load.RecordingEventSubscriber;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;
@@ -37,10 +37,10 @@ final class QuiescenceWaiter {
     private static final long HISTORY_POLL_MILLIS = 1_000;
 
     private final Vertx vertx;
-    private final Replicas replicas;
+    private final ReplicaFailoverClient replicas;
     private final long startNanos = System.nanoTime();
 
-    QuiescenceWaiter(Vertx vertx, Replicas replicas) {
+    QuiescenceWaiter(Vertx vertx, ReplicaFailoverClient replicas) {
         this.vertx = vertx;
         this.replicas = replicas;
     }
@@ -52,7 +52,7 @@ final class QuiescenceWaiter {
     private record Card(String id, Set<String> changes) {}
 
     /** Waits until all subscribers and replicas know the outcome of every change. Returns false on timeout. */
-    boolean await(List<SentChange> submissions, List<Subscriber> subscribers) {
+    boolean await(List<SentChange> submissions, List<RecordingEventSubscriber> subscribers) {
         Map<String, Set<String>> acknowledged = submissions.stream()
                 .filter(submission -> submission.change().isPresent())
                 .collect(Collectors.groupingBy(
@@ -61,7 +61,7 @@ final class QuiescenceWaiter {
         return outcomesReported(acknowledged, subscribers) && awaitReplicas(acknowledged);
     }
 
-    private boolean outcomesReported(Map<String, Set<String>> acknowledged, List<Subscriber> subscribers) {
+    private boolean outcomesReported(Map<String, Set<String>> acknowledged, List<RecordingEventSubscriber> subscribers) {
         Set<String> changes =
                 acknowledged.values().stream().flatMap(Set::stream).collect(Collectors.toSet());
         while (!subscribers.stream().allMatch(subscriber -> subscriber.hasOutcomes(changes))) {

@@ -1,7 +1,7 @@
 package health.countersign.faults;
 
 import health.countersign.faults.plan.FaultKind;
-import health.countersign.faults.plan.Loss;
+import health.countersign.faults.plan.DataLossKind;
 import java.util.Set;
 
 /**
@@ -11,7 +11,7 @@ import java.util.Set;
  * @param faults the kinds of faults that may be injected
  * @param losses the kinds of permanent data loss that may be injected
  */
-record RunSettings(int changes, int cards, Set<FaultKind> faults, Set<Loss> losses) {
+record RunSettings(int changes, int cards, Set<FaultKind> faults, Set<DataLossKind> losses) {
     RunSettings {
         faults = Set.copyOf(faults);
         losses = Set.copyOf(losses);

@@ -3,8 +3,8 @@ package health.countersign.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.app.CountersignMain;
-import health.countersign.faults.harness.ProgramClasses;
-import health.countersign.faults.judge.SignatureInvariants;
+import health.countersign.faults.harness.ProgramClassPathBuilder;
+import health.countersign.faults.judge.SignatureInvariantChecker;
 import health.countersign.faults.judge.Violation;
 import health.countersign.processes.LongRunning;
 import java.io.BufferedReader;
@@ -36,7 +36,7 @@ class FaultsIT {
 
     @BeforeEach
     void createDirectory() throws IOException {
-        directory = Files.createTempDirectory(ProgramClasses.jar().getParent(), "fault-runs-");
+        directory = Files.createTempDirectory(ProgramClassPathBuilder.jar().getParent(), "fault-runs-");
     }
 
     @Test
@@ -47,7 +47,7 @@ class FaultsIT {
 
         assertThat(completedSeeds()).hasSize(runs);
         forge(directory.resolve("evidence-1").resolve("lanes"));
-        assertThat(SignatureInvariants.check(directory.resolve("evidence-1")))
+        assertThat(SignatureInvariantChecker.check(directory.resolve("evidence-1")))
                 .extracting(Violation::invariant)
                 .isNotEmpty()
                 .containsOnly("I1");
@@ -75,7 +75,7 @@ class FaultsIT {
         Path pack = directory.resolve("evidence-1").resolve("pack.zip");
         assertThat(CountersignMain.commandLine().execute("verify", "--pack", pack.toString()))
                 .isZero();
-        assertThat(SignatureInvariants.check(directory.resolve("evidence-1"))).isEmpty();
+        assertThat(SignatureInvariantChecker.check(directory.resolve("evidence-1"))).isEmpty();
     }
 
     private void deleteCluster() throws IOException {
@@ -97,7 +97,7 @@ class FaultsIT {
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1",
                 "-jar",
-                ProgramClasses.jar().toString(),
+                ProgramClassPathBuilder.jar().toString(),
                 "--changes",
                 "120",
                 "--cards",

@@ -31,9 +31,9 @@ public final class CertificateAuthority {
 
     private final Path directory;
     private final InstantSource clock;
-    private final Issuer issuer;
+    private final CertificateSigner issuer;
 
-    private CertificateAuthority(Path directory, InstantSource clock, Issuer issuer) {
+    private CertificateAuthority(Path directory, InstantSource clock, CertificateSigner issuer) {
         this.directory = directory;
         this.clock = clock;
         this.issuer = issuer;
@@ -48,7 +48,7 @@ public final class CertificateAuthority {
         Path certificate = directory.resolve("ca.pem");
         Path key = directory.resolve("ca-key.pem");
         try {
-            PrivateFile.createDirectory(directory);
+            PrivateFileWriter.createDirectory(directory);
             if (!Files.exists(certificate)) {
                 if (Files.exists(key)) {
                     throw new FileAlreadyExistsException(
@@ -57,13 +57,13 @@ public final class CertificateAuthority {
                             "ca.pem is missing next to this key; restore it, or remove the key to create"
                                     + " a new certificate authority");
                 }
-                KeyPair pair = Issuer.newKeys();
+                KeyPair pair = CertificateSigner.newKeys();
                 Instant now = clock.instant();
-                X509Certificate self = Issuer.selfSigned(pair, now.minus(BACKDATED), now.plus(CA_VALIDITY));
-                PrivateFile.write(key, Pem.of(pair.getPrivate()));
-                PrivateFile.write(certificate, Pem.of(self));
+                X509Certificate self = CertificateSigner.selfSigned(pair, now.minus(BACKDATED), now.plus(CA_VALIDITY));
+                PrivateFileWriter.write(key, Pem.of(pair.getPrivate()));
+                PrivateFileWriter.write(certificate, Pem.of(self));
             }
-            Issuer issuer = new Issuer(Pem.key(key), Pem.certificate(certificate));
+            CertificateSigner issuer = new CertificateSigner(Pem.key(key), Pem.certificate(certificate));
             return new CertificateAuthority(directory.toAbsolutePath(), clock, issuer);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot read or write the certificate authority files in " + directory, e);
@@ -97,10 +97,10 @@ public final class CertificateAuthority {
         Instant end = clock.instant().plus(validity).truncatedTo(ChronoUnit.SECONDS);
         Instant begin = clock.instant().minus(BACKDATED);
         try {
-            KeyPair pair = Issuer.newKeys();
+            KeyPair pair = CertificateSigner.newKeys();
             X509Certificate certificate =
                     issuer.issue(principal, pair.getPublic(), begin.isBefore(end) ? begin : end.minus(BACKDATED), end);
-            PrivateFile.write(file(principal), Pem.of(pair.getPrivate()) + Pem.of(certificate));
+            PrivateFileWriter.write(file(principal), Pem.of(pair.getPrivate()) + Pem.of(certificate));
             return file(principal);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot write the certificate of " + principal, e);

@@ -1,6 +1,6 @@
 package health.countersign.kafka;
 
-import health.countersign.processes.FreePorts;
+import health.countersign.processes.FreePortAllocator;
 import java.io.StringReader;
 import java.io.StringWriter;
 import java.nio.file.Files;
@@ -55,7 +55,7 @@ record ClusterMetadata(String id, int heap, List<Node> nodes) {
 
     /** Generates the metadata for a new cluster. */
     static ClusterMetadata generate(ClusterSettings settings) {
-        List<Integer> free = FreePorts.take(3 * settings.brokers());
+        List<Integer> free = FreePortAllocator.take(3 * settings.brokers());
         List<Node> nodes = new ArrayList<>();
         for (int i = 0; i < settings.brokers(); i++) {
             int clients = settings.ports().isEmpty()
@@ -78,8 +78,8 @@ record ClusterMetadata(String id, int heap, List<Node> nodes) {
         StringWriter text = new StringWriter();
         Uncheck.run(() -> {
             properties.store(text, null);
-            PrivateFile.createDirectory(directory);
-            PrivateFile.write(directory.resolve(FILE), text.toString());
+            PrivateFileWriter.createDirectory(directory);
+            PrivateFileWriter.write(directory.resolve(FILE), text.toString());
         });
     }
 

@@ -24,13 +24,13 @@ public final class KafkaCluster {
 
     private final ClusterMetadata metadata;
     private final CertificateAuthority authority;
-    private final List<Broker> brokers;
+    private final List<BrokerProcess> brokers;
 
     private KafkaCluster(Path directory, ClusterMetadata metadata) {
         this.metadata = metadata;
         this.authority = CertificateAuthority.in(directory.resolve("certificates"), WallClock.system());
         this.brokers = metadata.nodes().stream()
-                .map(node -> new Broker(metadata, node, directory.resolve(node.name()), authority))
+                .map(node -> new BrokerProcess(metadata, node, directory.resolve(node.name()), authority))
                 .toList();
     }
 
@@ -47,14 +47,14 @@ public final class KafkaCluster {
             return generated;
         });
         KafkaCluster cluster = new KafkaCluster(settings.directory(), metadata);
-        List<Broker> starting =
+        List<BrokerProcess> starting =
                 cluster.brokers.stream().filter(broker -> !broker.isRunning()).toList();
         try {
-            starting.forEach(Broker::start);
+            starting.forEach(BrokerProcess::start);
             cluster.awaitServing(TIMEOUT);
             return cluster;
         } catch (RuntimeException e) {
-            starting.forEach(Broker::kill);
+            starting.forEach(BrokerProcess::kill);
             throw e;
         }
     }
@@ -110,21 +110,21 @@ public final class KafkaCluster {
 
     /** Waits until every broker has joined the cluster and the cluster accepts clients. */
     public void awaitServing(Duration timeout) {
-        try (ClusterView view = new ClusterView(properties(OPERATOR))) {
+        try (ClusterStatusClient view = new ClusterStatusClient(properties(OPERATOR))) {
             brokers.forEach(broker -> broker.await("joined the cluster", timeout, () -> view.hasBroker(broker.id())));
         }
     }
 
     /** Waits until all replicas are in sync. */
     public void awaitInSync(Duration timeout) {
-        try (ClusterView view = new ClusterView(properties(OPERATOR))) {
+        try (ClusterStatusClient view = new ClusterStatusClient(properties(OPERATOR))) {
             brokers.get(0).await("reported all replicas in sync", timeout, () -> view.isInSync(brokers.size()));
         }
     }
 
     /** Asks the running brokers for the id of the active controller. */
     public int controller() {
-        try (ClusterView view = new ClusterView(properties(OPERATOR))) {
+        try (ClusterStatusClient view = new ClusterStatusClient(properties(OPERATOR))) {
             return view.controller();
         }
     }
@@ -167,7 +167,7 @@ public final class KafkaCluster {
         CompletableFuture.allOf(stops.toArray(CompletableFuture[]::new)).join();
     }
 
-    private Broker broker(int id) {
+    private BrokerProcess broker(int id) {
         return brokers.stream()
                 .filter(broker -> broker.id() == id)
                 .findFirst()

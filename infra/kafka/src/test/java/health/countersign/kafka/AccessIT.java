@@ -1,6 +1,6 @@
 package health.countersign.kafka;
 
-import static health.countersign.kafka.ThreeBrokers.north;
+import static health.countersign.kafka.ThreeBrokerClusterExtension.north;
 import static health.countersign.processes.Eventually.await;
 import static health.countersign.processes.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -12,12 +12,12 @@ import health.countersign.platform.access.AccessPlan;
 import health.countersign.platform.access.AccessRights;
 import health.countersign.platform.access.Principal;
 import health.countersign.platform.access.Principal.Component;
-import health.countersign.platform.log.AccessDenial;
+import health.countersign.platform.log.KafkaAccessDenial;
 import health.countersign.platform.log.EventCodec;
 import health.countersign.platform.log.EventLog;
 import health.countersign.platform.log.Topic;
-import health.countersign.platform.table.SharedTable;
-import health.countersign.validator.ValidatorMembers;
+import health.countersign.platform.table.KafkaBackedTable;
+import health.countersign.validator.MemberSigningFixture;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.util.EnumSet;
@@ -55,7 +55,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests that the brokers allow each component exactly what the access plan grants. */
-@ExtendWith(ThreeBrokers.class)
+@ExtendWith(ThreeBrokerClusterExtension.class)
 class AccessIT {
     private static final Duration POLL = Duration.ofSeconds(10);
 
@@ -63,7 +63,7 @@ class AccessIT {
     @EnumSource(
             value = Component.class,
             names = {"MEMBER", "VALIDATOR", "NOTIFICATION"})
-    void componentCanWriteOnlyPlannedTopics(Component component, ThreeBrokers brokers) throws Exception {
+    void componentCanWriteOnlyPlannedTopics(Component component, ThreeBrokerClusterExtension brokers) throws Exception {
         Set<Topic> written = EnumSet.noneOf(Topic.class);
         try (var producer = brokers.producer(north(component), Map.of())) {
             for (Topic topic : Topic.values()) {
@@ -83,7 +83,7 @@ class AccessIT {
     @EnumSource(
             value = Component.class,
             names = {"MEMBER", "VALIDATOR", "NOTIFICATION"})
-    void componentCanReadOnlyPlannedTopics(Component component, ThreeBrokers brokers) throws Exception {
+    void componentCanReadOnlyPlannedTopics(Component component, ThreeBrokerClusterExtension brokers) throws Exception {
         Set<Topic> read = EnumSet.noneOf(Topic.class);
         for (Topic topic : Topic.values()) {
             try (var operator = brokers.producer(KafkaCluster.OPERATOR, Map.of());
@@ -103,12 +103,12 @@ class AccessIT {
     }
 
     @Test
-    void memberCannotUseTransactionsOrAnotherMembersGroup(ThreeBrokers brokers) {
-        Map<String, Object> validators = Map.of("transactional.id", ThreeBrokers.APPLICATION + "-1");
+    void memberCannotUseTransactionsOrAnotherMembersGroup(ThreeBrokerClusterExtension brokers) {
+        Map<String, Object> validators = Map.of("transactional.id", ThreeBrokerClusterExtension.APPLICATION + "-1");
         try (var producer = brokers.producer(north(Component.MEMBER), validators)) {
             assertThatThrownBy(producer::initTransactions).isInstanceOf(TransactionalIdAuthorizationException.class);
         }
-        String foreign = "countersign." + ValidatorMembers.SOUTH + ".1";
+        String foreign = "countersign." + MemberSigningFixture.SOUTH + ".1";
         try (var consumer = consumer(brokers, north(Component.MEMBER), Optional.of(foreign))) {
             consumer.subscribe(List.of(Topic.PROPOSALS.wire()));
             assertThatThrownBy(() -> consumer.poll(POLL)).isInstanceOf(GroupAuthorizationException.class);
@@ -119,7 +119,7 @@ class AccessIT {
     @EnumSource(
             value = Component.class,
             names = {"MEMBER", "VALIDATOR", "NOTIFICATION"})
-    void onlyOperatorCanCreateOrDeleteTopicsOrListAcls(Component component, ThreeBrokers brokers) {
+    void onlyOperatorCanCreateOrDeleteTopicsOrListAcls(Component component, ThreeBrokerClusterExtension brokers) {
         try (Admin admin = Admin.create(brokers.cluster().properties(north(component)))) {
             NewTopic topic = new NewTopic("countersign.more.v1", 1, (short) 3);
 
@@ -132,11 +132,11 @@ class AccessIT {
     }
 
     @Test
-    void subscriptionsTopicIsPrivateToItsNotificationService(ThreeBrokers brokers) {
-        String topic = AccessPlan.subscriptions(ValidatorMembers.NORTH.value());
+    void subscriptionsTopicIsPrivateToItsNotificationService(ThreeBrokerClusterExtension brokers) {
+        String topic = AccessPlan.subscriptions(MemberSigningFixture.NORTH.value());
         var own = brokers.settings(north(Component.NOTIFICATION));
-        Principal other = new Principal(ValidatorMembers.SOUTH.value(), Component.NOTIFICATION);
-        SharedTable table = await(SharedTable.open(brokers.vertx(), own, topic));
+        Principal other = new Principal(MemberSigningFixture.SOUTH.value(), Component.NOTIFICATION);
+        KafkaBackedTable table = await(KafkaBackedTable.open(brokers.vertx(), own, topic));
 
         await(table.put("any", Optional.of(new byte[] {1}))
                 .compose(v -> table.awaitLeadership())
@@ -145,8 +145,8 @@ class AccessIT {
 
         assertThat(table.rows()).containsOnlyKeys("any", "leader");
         await(table.close());
-        Throwable refused = ThreeBrokers.failure(SharedTable.open(brokers.vertx(), brokers.settings(other), topic));
-        assertThat(AccessDenial.of(refused, own)).isPresent();
+        Throwable refused = ThreeBrokerClusterExtension.failure(KafkaBackedTable.open(brokers.vertx(), brokers.settings(other), topic));
+        assertThat(KafkaAccessDenial.of(refused, own)).isPresent();
         try (var consumer = consumer(brokers, other, Optional.empty())) {
             consumer.assign(List.of(new TopicPartition(topic, 0)));
             assertThatThrownBy(() -> consumer.position(new TopicPartition(topic, 0)))
@@ -155,14 +155,14 @@ class AccessIT {
     }
 
     @Test
-    void serviceWithoutCreatePermissionPassesTopicCheck(ThreeBrokers brokers) {
+    void serviceWithoutCreatePermissionPassesTopicCheck(ThreeBrokerClusterExtension brokers) {
         for (Component component : List.of(Component.MEMBER, Component.VALIDATOR, Component.NOTIFICATION)) {
             await(brokers.createTopics(brokers.settings(north(component))));
         }
     }
 
     @Test
-    void legacyTopicConfigDoesNotBlockServicesAndOperatorUpdatesIt(ThreeBrokers brokers) throws Exception {
+    void legacyTopicConfigDoesNotBlockServicesAndOperatorUpdatesIt(ThreeBrokerClusterExtension brokers) throws Exception {
         ConfigResource answers = new ConfigResource(ConfigResource.Type.TOPIC, Topic.ANSWERS.wire());
         var earlier = new AlterConfigOp(new ConfigEntry("compression.type", "producer"), AlterConfigOp.OpType.SET);
         try (Admin admin = Admin.create(brokers.cluster().properties(KafkaCluster.OPERATOR))) {
@@ -179,7 +179,7 @@ class AccessIT {
     }
 
     @Test
-    void serviceStartsWithoutKeysTopicAndDetectsThat(ThreeBrokers brokers) throws Exception {
+    void serviceStartsWithoutKeysTopicAndDetectsThat(ThreeBrokerClusterExtension brokers) throws Exception {
         var member = brokers.settings(north(Component.MEMBER));
         var operator = brokers.settings(KafkaCluster.OPERATOR);
         EventLog log = EventLog.open(brokers.vertx(), member, new SimpleMeterRegistry());
@@ -194,7 +194,7 @@ class AccessIT {
             until(() -> !await(log.canReadAndWrite(Topic.KEYS)));
             await(brokers.createTopics(member));
         } finally {
-            await(AccessRights.apply(brokers.vertx(), operator, ThreeBrokers.PLAN, Set.of()));
+            await(AccessRights.apply(brokers.vertx(), operator, ThreeBrokerClusterExtension.PLAN, Set.of()));
         }
         until(() -> await(log.canReadAndWrite(Topic.KEYS)));
         await(log.close());
@@ -210,10 +210,10 @@ class AccessIT {
     }
 
     @Test
-    void unknownPrincipalGetsErrorNamingMissingTopicsAndRemedy(ThreeBrokers brokers) {
+    void unknownPrincipalGetsErrorNamingMissingTopicsAndRemedy(ThreeBrokerClusterExtension brokers) {
         Principal stranger = new Principal("stranger", Component.MEMBER);
 
-        Throwable failure = ThreeBrokers.failure(brokers.createTopics(brokers.settings(stranger)));
+        Throwable failure = ThreeBrokerClusterExtension.failure(brokers.createTopics(brokers.settings(stranger)));
 
         assertThat(failure)
                 .isInstanceOf(IllegalStateException.class)
@@ -222,37 +222,37 @@ class AccessIT {
     }
 
     @Test
-    void applyingAclsIsIdempotent(ThreeBrokers brokers) {
+    void applyingAclsIsIdempotent(ThreeBrokerClusterExtension brokers) {
         var operator = brokers.settings(KafkaCluster.OPERATOR);
 
-        assertThat(await(AccessRights.apply(brokers.vertx(), operator, ThreeBrokers.PLAN, Set.of()))
+        assertThat(await(AccessRights.apply(brokers.vertx(), operator, ThreeBrokerClusterExtension.PLAN, Set.of()))
                         .isInSync())
                 .isTrue();
     }
 
     @Test
-    void formerMemberLosesItsAcls(ThreeBrokers brokers) throws Exception {
+    void formerMemberLosesItsAcls(ThreeBrokerClusterExtension brokers) throws Exception {
         var operator = brokers.settings(KafkaCluster.OPERATOR);
         Principal guest = new Principal("guest", Component.MEMBER);
         AccessPlan withGuest = AccessPlan.of(
-                Stream.concat(ThreeBrokers.PLAN.grants().stream().map(grant -> grant.principal()), Stream.of(guest))
+                Stream.concat(ThreeBrokerClusterExtension.PLAN.grants().stream().map(grant -> grant.principal()), Stream.of(guest))
                         .toList(),
-                ThreeBrokers.APPLICATION);
+                ThreeBrokerClusterExtension.APPLICATION);
         await(AccessRights.apply(brokers.vertx(), operator, withGuest, Set.of("guest")));
         var record = tick(Topic.SEALS);
         try (var producer = brokers.producer(guest, Map.of())) {
             producer.send(record).get();
 
-            await(AccessRights.apply(brokers.vertx(), operator, ThreeBrokers.PLAN, Set.of()));
+            await(AccessRights.apply(brokers.vertx(), operator, ThreeBrokerClusterExtension.PLAN, Set.of()));
 
             assertRefused(() -> producer.send(record).get());
         }
     }
 
     @Test
-    void revokedPrincipalStaysRevokedUntilOperatorRestoresIt(ThreeBrokers brokers) throws Exception {
+    void revokedPrincipalStaysRevokedUntilOperatorRestoresIt(ThreeBrokerClusterExtension brokers) throws Exception {
         var operator = brokers.settings(KafkaCluster.OPERATOR);
-        Principal south = new Principal(ValidatorMembers.SOUTH.value(), Component.MEMBER);
+        Principal south = new Principal(MemberSigningFixture.SOUTH.value(), Component.MEMBER);
         var record = tick(Topic.SEALS);
         var all = new AccessControlEntryFilter(south.kafkaName(), null, AclOperation.ANY, AclPermissionType.ANY);
         try (Admin admin = Admin.create(brokers.cluster().properties(KafkaCluster.OPERATOR));
@@ -261,11 +261,11 @@ class AccessIT {
                     .all()
                     .get();
 
-            await(AccessRights.apply(brokers.vertx(), operator, ThreeBrokers.PLAN, Set.of()));
+            await(AccessRights.apply(brokers.vertx(), operator, ThreeBrokerClusterExtension.PLAN, Set.of()));
             assertRefused(() -> producer.send(record).get());
 
-            await(AccessRights.apply(brokers.vertx(), operator, ThreeBrokers.PLAN, Set.of(south.name())));
-            await().atMost(ThreeBrokers.TIMEOUT)
+            await(AccessRights.apply(brokers.vertx(), operator, ThreeBrokerClusterExtension.PLAN, Set.of(south.name())));
+            await().atMost(ThreeBrokerClusterExtension.TIMEOUT)
                     .ignoreExceptions()
                     .until(() -> producer.send(record).get().hasOffset());
         }
@@ -279,7 +279,7 @@ class AccessIT {
     }
 
     private static KafkaConsumer<byte[], byte[]> consumer(
-            ThreeBrokers brokers, Principal principal, Optional<String> group) {
+            ThreeBrokerClusterExtension brokers, Principal principal, Optional<String> group) {
         Map<String, Object> config = new HashMap<>(brokers.cluster().properties(principal));
         group.ifPresent(name -> config.put("group.id", name));
         config.put("enable.auto.commit", false);

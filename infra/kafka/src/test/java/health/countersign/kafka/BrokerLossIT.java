@@ -1,6 +1,6 @@
 package health.countersign.kafka;
 
-import static health.countersign.kafka.ThreeBrokers.north;
+import static health.countersign.kafka.ThreeBrokerClusterExtension.north;
 import static health.countersign.processes.Eventually.await;
 import static health.countersign.processes.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -41,7 +41,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * Kills a broker while records are being written, and checks that acknowledged records survive and writing continues.
  * The test writes to topics from which no service of another test receives these records.
  */
-@ExtendWith(ThreeBrokers.class)
+@ExtendWith(ThreeBrokerClusterExtension.class)
 @LongRunning
 class BrokerLossIT {
     private static final int MORE_APPENDED = 50;
@@ -61,8 +61,8 @@ class BrokerLossIT {
     private Thread transactions;
 
     @BeforeEach
-    void startWriting(ThreeBrokers brokers) {
-        brokers.cluster().awaitInSync(ThreeBrokers.TIMEOUT);
+    void startWriting(ThreeBrokerClusterExtension brokers) {
+        brokers.cluster().awaitInSync(ThreeBrokerClusterExtension.TIMEOUT);
         log = EventLog.open(brokers.vertx(), brokers.settings(north(Component.MEMBER)), new SimpleMeterRegistry());
         brokers.vertx().runOnContext(v -> appendContinuously(0));
         brokers.vertx().runOnContext(v -> appendContinuously(1));
@@ -71,15 +71,15 @@ class BrokerLossIT {
     }
 
     @AfterEach
-    void closeLog(ThreeBrokers brokers) {
+    void closeLog(ThreeBrokerClusterExtension brokers) {
         done.set(true);
         await(log.close());
         brokers.cluster().brokers().forEach(brokers.cluster()::restart);
-        brokers.cluster().awaitServing(ThreeBrokers.TIMEOUT);
+        brokers.cluster().awaitServing(ThreeBrokerClusterExtension.TIMEOUT);
     }
 
     @Test
-    void losesNoAcknowledgedRecordWhenPartitionLeaderDies(ThreeBrokers brokers) throws Exception {
+    void losesNoAcknowledgedRecordWhenPartitionLeaderDies(ThreeBrokerClusterExtension brokers) throws Exception {
         KafkaCluster cluster = brokers.cluster();
         int other = 1 + cluster.controller() % 3;
 
@@ -87,7 +87,7 @@ class BrokerLossIT {
     }
 
     @Test
-    void losesNoAcknowledgedRecordWhenActiveControllerDies(ThreeBrokers brokers) throws Exception {
+    void losesNoAcknowledgedRecordWhenActiveControllerDies(ThreeBrokerClusterExtension brokers) throws Exception {
         int leader = brokers.cluster().controller();
 
         assertNothingIsLostWithout(leader, brokers);
@@ -95,12 +95,12 @@ class BrokerLossIT {
         assertThat(brokers.cluster().controller()).isNotEqualTo(leader);
     }
 
-    private void assertNothingIsLostWithout(int broker, ThreeBrokers brokers) throws InterruptedException {
+    private void assertNothingIsLostWithout(int broker, ThreeBrokerClusterExtension brokers) throws InterruptedException {
         awaitMore();
         brokers.cluster().kill(broker);
         awaitMore();
         brokers.cluster().restart(broker);
-        brokers.cluster().awaitServing(ThreeBrokers.TIMEOUT);
+        brokers.cluster().awaitServing(ThreeBrokerClusterExtension.TIMEOUT);
         awaitMore();
         done.set(true);
         transactions.join();
@@ -137,8 +137,8 @@ class BrokerLossIT {
      * Writes numbered records in Kafka transactions, as the validator's Kafka Streams application does. A record is
      * treated as acknowledged once its transaction is committed.
      */
-    private void transactContinuously(ThreeBrokers brokers) {
-        String id = ThreeBrokers.APPLICATION + "-" + NUMBERS.incrementAndGet();
+    private void transactContinuously(ThreeBrokerClusterExtension brokers) {
+        String id = ThreeBrokerClusterExtension.APPLICATION + "-" + NUMBERS.incrementAndGet();
         while (!done.get()) {
             try (var producer = brokers.producer(north(Component.VALIDATOR), Map.of("transactional.id", id))) {
                 producer.initTransactions();
@@ -158,7 +158,7 @@ class BrokerLossIT {
             var unused = producer.send(
                     new ProducerRecord<>( // the commit fails if this send failed
                             Topic.BATCHES.wire(),
-                            number % ThreeBrokers.LANES,
+                            number % ThreeBrokerClusterExtension.LANES,
                             new byte[] {'k'},
                             EventCodec.encode(numbered(number))));
         }
@@ -173,11 +173,11 @@ class BrokerLossIT {
      * Reads the topic from the beginning as the Kafka superuser, and returns the number that each committed test record
      * carries.
      */
-    private static Set<Integer> read(ThreeBrokers brokers, Topic topic) {
+    private static Set<Integer> read(ThreeBrokerClusterExtension brokers, Topic topic) {
         EventLog operatorLog =
                 EventLog.open(brokers.vertx(), brokers.settings(KafkaCluster.OPERATOR), new SimpleMeterRegistry());
         Set<Integer> numbers = ConcurrentHashMap.newKeySet();
-        var reader = await(operatorLog.readAll("loss", TopicLane.all(Set.of(topic), ThreeBrokers.LANES), batch -> {
+        var reader = await(operatorLog.readAll("loss", TopicLane.all(Set.of(topic), ThreeBrokerClusterExtension.LANES), batch -> {
             batch.events() // Ignore the other event types, which other tests write to the same brokers.
                     .filter(ProposalExpired.class::isInstance)
                     .forEach(event -> numbers.add(

@@ -1,6 +1,6 @@
 package health.countersign.kafka;
 
-import static health.countersign.kafka.ThreeBrokers.failure;
+import static health.countersign.kafka.ThreeBrokerClusterExtension.failure;
 import static health.countersign.processes.Eventually.await;
 import static health.countersign.processes.Eventually.eventually;
 import static health.countersign.processes.Eventually.until;
@@ -16,7 +16,7 @@ import health.countersign.platform.log.Topic;
 import health.countersign.platform.operations.WallClock;
 import health.countersign.platform.settings.Settings;
 import health.countersign.processes.LongRunning;
-import health.countersign.validator.ValidatorMembers;
+import health.countersign.validator.MemberSigningFixture;
 import health.countersign.validator.stream.LaneStreams;
 import health.countersign.validator.stream.StreamsSettings;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -34,16 +34,16 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that brokers admit only clients with a currently valid certificate from the right authority. */
-@ExtendWith(ThreeBrokers.class)
+@ExtendWith(ThreeBrokerClusterExtension.class)
 @LongRunning
 class CertificateIT {
-    private static final Principal CLINIC = new Principal(ValidatorMembers.CLINIC.value(), Component.MEMBER);
+    private static final Principal CLINIC = new Principal(MemberSigningFixture.CLINIC.value(), Component.MEMBER);
 
     @TempDir
     private Path directory;
 
     @Test
-    void reportsExpiredCertificateAndAcceptsRenewedOneWithoutRestart(ThreeBrokers brokers) {
+    void reportsExpiredCertificateAndAcceptsRenewedOneWithoutRestart(ThreeBrokerClusterExtension brokers) {
         KafkaSettings settings = brokers.settings(CLINIC);
         CertificateAuthority authority = brokers.cluster().authority();
         authority.issue(CLINIC, Duration.ofSeconds(-1));
@@ -67,8 +67,8 @@ class CertificateIT {
     }
 
     @Test
-    void rejectedConsumerResumesWithRenewedCertificate(ThreeBrokers brokers) {
-        Principal south = new Principal(ValidatorMembers.SOUTH.value(), Component.MEMBER);
+    void rejectedConsumerResumesWithRenewedCertificate(ThreeBrokerClusterExtension brokers) {
+        Principal south = new Principal(MemberSigningFixture.SOUTH.value(), Component.MEMBER);
         KafkaSettings settings = brokers.settings(south);
         CertificateAuthority authority = brokers.cluster().authority();
         AtomicInteger received = new AtomicInteger();
@@ -76,7 +76,7 @@ class CertificateIT {
         EventLog log = EventLog.open(brokers.vertx(), settings, new SimpleMeterRegistry());
         try {
             var consumer =
-                    await(log.consume("countersign." + ValidatorMembers.SOUTH + ".it", Set.of(Topic.ANSWERS), batch -> {
+                    await(log.consume("countersign." + MemberSigningFixture.SOUTH + ".it", Set.of(Topic.ANSWERS), batch -> {
                         received.addAndGet(batch.records().size());
                         return Future.succeededFuture();
                     }));
@@ -95,15 +95,15 @@ class CertificateIT {
     }
 
     @Test
-    void rejectedValidatorResumesWithRenewedCertificate(ThreeBrokers brokers) {
-        Principal validator = new Principal(ValidatorMembers.INSURER.value(), Component.VALIDATOR);
+    void rejectedValidatorResumesWithRenewedCertificate(ThreeBrokerClusterExtension brokers) {
+        Principal validator = new Principal(MemberSigningFixture.INSURER.value(), Component.VALIDATOR);
         KafkaSettings settings = brokers.settings(validator);
         CertificateAuthority authority = brokers.cluster().authority();
         authority.issue(validator, Duration.ofSeconds(-1));
         try (LogCapture logCapture = new LogCapture()) {
             LaneStreams lanes = await(LaneStreams.start(
                     brokers.vertx(),
-                    () -> ServicesIT.topology(new ValidatorMembers(ThreeBrokers.LANES)),
+                    () -> ServicesIT.topology(new MemberSigningFixture(ThreeBrokerClusterExtension.LANES)),
                     Settings.of(StreamsSettings.class, Map.of("directory", directory.toString())),
                     settings));
             until(() -> logCapture.messages().stream()
@@ -118,7 +118,7 @@ class CertificateIT {
     }
 
     @Test
-    void aCertificateOfAnotherAuthorityIsRefused(ThreeBrokers brokers) {
+    void aCertificateOfAnotherAuthorityIsRefused(ThreeBrokerClusterExtension brokers) {
         CertificateAuthority other = CertificateAuthority.in(directory, WallClock.system());
         Map<String, String> transport = new HashMap<>(other.clientSettings(CLINIC));
         transport.put(
@@ -134,7 +134,7 @@ class CertificateIT {
     }
 
     @Test
-    void rejectsClientWithoutCertificate(ThreeBrokers brokers) {
+    void rejectsClientWithoutCertificate(ThreeBrokerClusterExtension brokers) {
         Map<String, String> transport = new HashMap<>(brokers.cluster().clientSettings(CLINIC));
         transport.keySet().removeIf(name -> name.startsWith("ssl.keystore"));
 
@@ -146,7 +146,7 @@ class CertificateIT {
     }
 
     @Test
-    void clientDoesNotTrustBrokersOfAnotherAuthority(ThreeBrokers brokers) {
+    void clientDoesNotTrustBrokersOfAnotherAuthority(ThreeBrokerClusterExtension brokers) {
         CertificateAuthority other = CertificateAuthority.in(directory, WallClock.system());
         Map<String, String> transport = new HashMap<>(brokers.cluster().clientSettings(CLINIC));
         transport.put("ssl.truststore.location", other.caCertificate().toString());

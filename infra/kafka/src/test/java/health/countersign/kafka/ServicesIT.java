@@ -24,7 +24,7 @@ import health.countersign.platform.log.Topic;
 import health.countersign.platform.log.TopicLane;
 import health.countersign.platform.operations.WallClock;
 import health.countersign.platform.settings.Settings;
-import health.countersign.validator.ValidatorMembers;
+import health.countersign.validator.MemberSigningFixture;
 import health.countersign.validator.stream.BatchPacingSettings;
 import health.countersign.validator.stream.LaneMetrics;
 import health.countersign.validator.stream.LaneStreams;
@@ -54,9 +54,9 @@ import org.junit.jupiter.api.io.TempDir;
  * Runs a change from proposal to assembled transaction through the services' own code. Each component has exactly the
  * planned ACLs.
  */
-@ExtendWith(ThreeBrokers.class)
+@ExtendWith(ThreeBrokerClusterExtension.class)
 class ServicesIT {
-    private final ValidatorMembers members = new ValidatorMembers(ThreeBrokers.LANES);
+    private final MemberSigningFixture members = new MemberSigningFixture(ThreeBrokerClusterExtension.LANES);
     private final Queue<Event> notified = new ConcurrentLinkedQueue<>();
 
     @TempDir
@@ -71,12 +71,12 @@ class ServicesIT {
     }
 
     @Test
-    void plannedAclsSufficeForAllComponents(ThreeBrokers brokers) {
+    void plannedAclsSufficeForAllComponents(ThreeBrokerClusterExtension brokers) {
         startValidator(brokers);
         startNotification(brokers);
-        EventLog north = startMember(brokers, ValidatorMembers.NORTH);
-        startMember(brokers, ValidatorMembers.SOUTH);
-        startMember(brokers, ValidatorMembers.INSURER);
+        EventLog north = startMember(brokers, MemberSigningFixture.NORTH);
+        startMember(brokers, MemberSigningFixture.SOUTH);
+        startMember(brokers, MemberSigningFixture.INSURER);
 
         Proposal opening = submit(north);
 
@@ -88,7 +88,7 @@ class ServicesIT {
     }
 
     @Test
-    void findsClusterByItsDirectory(ThreeBrokers brokers) {
+    void findsClusterByItsDirectory(ThreeBrokerClusterExtension brokers) {
         KafkaCluster found = KafkaCluster.find(brokers.directory()).orElseThrow();
 
         assertThat(found.bootstrapServers()).isEqualTo(brokers.cluster().bootstrapServers());
@@ -96,24 +96,24 @@ class ServicesIT {
         assertThat(found.controller()).isBetween(1, 3);
     }
 
-    static Topology topology(ValidatorMembers members) {
+    static Topology topology(MemberSigningFixture members) {
         return members.topology(
                 Settings.of(BatchPacingSettings.class, Map.of()), new LaneMetrics(new SimpleMeterRegistry()));
     }
 
-    private void startValidator(ThreeBrokers brokers) {
+    private void startValidator(ThreeBrokerClusterExtension brokers) {
         LaneStreams validator = await(LaneStreams.start(
                 brokers.vertx(),
                 () -> topology(members),
                 Settings.of(StreamsSettings.class, Map.of("directory", directory.toString())),
-                brokers.settings(new Principal(ValidatorMembers.CLINIC.value(), Component.VALIDATOR))));
+                brokers.settings(new Principal(MemberSigningFixture.CLINIC.value(), Component.VALIDATOR))));
         closers.add(validator::close);
     }
 
-    private void startNotification(ThreeBrokers brokers) {
-        EventLog log = open(brokers, ValidatorMembers.BILLING, Component.NOTIFICATION);
+    private void startNotification(ThreeBrokerClusterExtension brokers) {
+        EventLog log = open(brokers, MemberSigningFixture.BILLING, Component.NOTIFICATION);
         Set<Topic> flow = Set.of(Topic.PROPOSALS, Topic.ANSWERS, Topic.BATCHES, Topic.SEALS, Topic.OUTCOMES);
-        EventReader reader = await(log.readAll("notification", TopicLane.all(flow, ThreeBrokers.LANES), poll -> {
+        EventReader reader = await(log.readAll("notification", TopicLane.all(flow, ThreeBrokerClusterExtension.LANES), poll -> {
             poll.events().forEach(notified::add);
             return Future.succeededFuture();
         }));
@@ -124,7 +124,7 @@ class ServicesIT {
      * Simulates an organization's service. It consumes proposed changes and unsigned batches in its own consumer group,
      * and responds to them.
      */
-    private EventLog startMember(ThreeBrokers brokers, OrganizationId self) {
+    private EventLog startMember(ThreeBrokerClusterExtension brokers, OrganizationId self) {
         EventLog log = open(brokers, self, Component.MEMBER);
         Set<Topic> topics = Set.of(Topic.PROPOSALS, Topic.ANSWERS, Topic.BATCHES, Topic.OUTCOMES);
         EventConsumer consumer = await(log.consume(
@@ -138,7 +138,7 @@ class ServicesIT {
         return log;
     }
 
-    private EventLog open(ThreeBrokers brokers, OrganizationId organization, Component component) {
+    private EventLog open(ThreeBrokerClusterExtension brokers, OrganizationId organization, Component component) {
         Principal principal = new Principal(organization.value(), component);
         EventLog log = EventLog.open(brokers.vertx(), brokers.settings(principal), new SimpleMeterRegistry());
         closers.add(log::close);
@@ -146,7 +146,7 @@ class ServicesIT {
     }
 
     private Future<?> respond(EventLog log, OrganizationId self, int lane, Event event) {
-        if (event instanceof ProposalSubmitted submitted && !self.equals(ValidatorMembers.NORTH)) {
+        if (event instanceof ProposalSubmitted submitted && !self.equals(MemberSigningFixture.NORTH)) {
             Event approval = new ApprovalGiven(members.approve(self, submitted.proposal()));
             return log.append(Topic.ANSWERS, lane, self.value(), List.of(approval));
         } else if (event instanceof BatchDrafted drafted) {
@@ -163,7 +163,7 @@ class ServicesIT {
         Proposal opening = members.opening(card, deadline);
         await(log.append(
                 Topic.PROPOSALS,
-                card.lane(ThreeBrokers.LANES),
+                card.lane(ThreeBrokerClusterExtension.LANES),
                 card.value(),
                 List.of(new ProposalSubmitted(opening, Bytes.of(new byte[500]), List.of()))));
         return opening;

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.processes.CommandRunner;
 import health.countersign.processes.ExecutableLocator;
-import health.countersign.processes.ExternalDependency;
+import health.countersign.processes.TestPrerequisiteCheck;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class AlertRulesTest {
-    private static final Path RULES = Chart.DIRECTORY.resolve("alerts.yaml");
+    private static final Path RULES = HelmChartRenderer.DIRECTORY.resolve("alerts.yaml");
     private static final Pattern ROW = Pattern.compile("(?m)^\\| `(Countersign\\w+)` \\| .+ \\| .+ \\|$");
 
     @TempDir
@@ -25,7 +25,7 @@ class AlertRulesTest {
     @Test
     void eachAlertFiresWhenItShouldAndNotBefore() throws Exception {
         Path promtool =
-                ExternalDependency.require(() -> ExecutableLocator.require("promtool", "apt-get install prometheus"));
+                TestPrerequisiteCheck.require(() -> ExecutableLocator.require("promtool", "apt-get install prometheus"));
         Path test = directory.resolve("test.yaml");
         Files.writeString(
                 test,
@@ -37,7 +37,7 @@ class AlertRulesTest {
 
     @Test
     void everyAlertIsDocumented() throws Exception {
-        String page = Files.readString(Chart.DIRECTORY.resolve("../../docs/how-to/operations.md"));
+        String page = Files.readString(HelmChartRenderer.DIRECTORY.resolve("../../docs/how-to/operations.md"));
         List<String> documented = ROW.matcher(page)
                 .results()
                 .map(MatchResult::group)
@@ -45,27 +45,27 @@ class AlertRulesTest {
                 .toList();
 
         assertThat(documented)
-                .containsExactlyInAnyOrderElementsOf(Chart.tree(RULES).findValuesAsText("alert"));
+                .containsExactlyInAnyOrderElementsOf(HelmChartRenderer.tree(RULES).findValuesAsText("alert"));
     }
 
     @Test
     void chartInstallsRulesWhenMonitoringIsEnabled() throws Exception {
-        ObjectNode values = Chart.tree(Chart.values("hospital"));
-        assertThat(Chart.render(Chart.values("hospital")))
+        ObjectNode values = HelmChartRenderer.tree(HelmChartRenderer.values("hospital"));
+        assertThat(HelmChartRenderer.render(HelmChartRenderer.values("hospital")))
                 .extracting(KubernetesObject::kind)
                 .doesNotContain("PrometheusRule", "PodMonitor");
 
         values.putObject("monitoring").put("enabled", true).putObject("labels").put("release", "prometheus");
-        List<KubernetesObject> objects = Chart.render(values, directory.resolve("values.yaml"));
+        List<KubernetesObject> objects = HelmChartRenderer.render(values, directory.resolve("values.yaml"));
 
         JsonNode rules = only(objects, "PrometheusRule");
-        assertThat(rules.path("spec")).isEqualTo(Chart.tree(RULES));
+        assertThat(rules.path("spec")).isEqualTo(HelmChartRenderer.tree(RULES));
         assertThat(rules.at("/metadata/labels/release").asText()).isEqualTo("prometheus");
         JsonNode pods = only(objects, "PodMonitor");
         assertThat(pods.at("/spec/podMetricsEndpoints/0/port").asText()).isEqualTo("management");
     }
 
     private static JsonNode only(List<KubernetesObject> objects, String kind) {
-        return Chart.ofKind(objects, kind).findFirst().orElseThrow().tree();
+        return HelmChartRenderer.ofKind(objects, kind).findFirst().orElseThrow().tree();
     }
 }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import health.countersign.app.CountersignMain;
-import health.countersign.app.consortium.ConsortiumFiles;
+import health.countersign.app.consortium.ConsortiumDirectoryLayout;
 import health.countersign.consortium.keys.KeyDirectory;
 import health.countersign.domain.OrganizationId;
 import java.io.IOException;
@@ -25,7 +25,7 @@ import picocli.CommandLine;
  * The steps that an organization's operator takes to amend the consortium document, as described in the Helm chart's
  * README.
  */
-record AmendmentSteps(Cluster cluster, ConsortiumFiles files, OrganizationId organization, URI service) {
+record AmendmentSteps(KubernetesTestNamespace cluster, ConsortiumDirectoryLayout files, OrganizationId organization, URI service) {
     private static final Pattern FINGERPRINT = Pattern.compile("Fingerprint of this amendment: (\\w+)");
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
 

@@ -18,7 +18,7 @@ class ChartReadmeTest {
 
     @Test
     void valuesTableMatchesValuesYaml() throws Exception {
-        JsonNode values = Chart.tree(Chart.DIRECTORY.resolve("values.yaml"));
+        JsonNode values = HelmChartRenderer.tree(HelmChartRenderer.DIRECTORY.resolve("values.yaml"));
 
         Map<String, String> documented = rows("## Values");
 
@@ -28,7 +28,7 @@ class ChartReadmeTest {
     @Test
     void organizationTableMatchesSchema() throws Exception {
         JsonNode definitions = JSON.readTree(
-                        Chart.DIRECTORY.resolve("values.schema.json").toFile())
+                        HelmChartRenderer.DIRECTORY.resolve("values.schema.json").toFile())
                 .path("definitions");
         Map<String, String> allowed = new TreeMap<>();
         properties(definitions, "organization").forEach((name, schema) -> allowed.put(name, null));
@@ -52,7 +52,7 @@ class ChartReadmeTest {
 
     /** Returns the table under a heading, as a map from its first column to its second. */
     private static Map<String, String> rows(String heading) throws IOException {
-        String readme = Files.readString(Chart.DIRECTORY.resolve("README.md"));
+        String readme = Files.readString(HelmChartRenderer.DIRECTORY.resolve("README.md"));
         String section = readme.substring(readme.indexOf(heading) + heading.length());
         Map<String, String> rows = new TreeMap<>();
         section.lines()

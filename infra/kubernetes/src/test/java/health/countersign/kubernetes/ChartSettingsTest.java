@@ -12,7 +12,7 @@ import health.countersign.gateway.GatewaySettings;
 import health.countersign.notification.NotificationSettings;
 import health.countersign.platform.settings.Secret;
 import health.countersign.platform.settings.Settings;
-import health.countersign.platform.settings.SettingsKeys;
+import health.countersign.platform.settings.SettingKeyLister;
 import health.countersign.server.MemberSettings;
 import health.countersign.validator.ValidatorSettings;
 import java.lang.reflect.RecordComponent;
@@ -79,13 +79,13 @@ class ChartSettingsTest {
     private Path scratch;
 
     static List<Path> valuesFiles() {
-        return Chart.valuesFiles();
+        return HelmChartRenderer.valuesFiles();
     }
 
     @ParameterizedTest
     @MethodSource("valuesFiles")
     void everyProgramReadsItsSettingsAndFindsTheFilesThatTheyName(Path values) throws Exception {
-        List<KubernetesObject> release = Chart.render(values);
+        List<KubernetesObject> release = HelmChartRenderer.render(values);
 
         for (KubernetesObject program : programs(release)) {
             Path folder = new PodFolder(program, release).writeTo(scratch.resolve(program.name()));
@@ -106,7 +106,7 @@ class ChartSettingsTest {
     @ParameterizedTest
     @MethodSource("valuesFiles")
     void topicsJobReadsItsSettings(Path values) throws Exception {
-        List<KubernetesObject> release = Chart.render(values);
+        List<KubernetesObject> release = HelmChartRenderer.render(values);
 
         for (KubernetesObject job : release) {
             if (job.kind().equals("Job") && job.component().equals("topics")) {
@@ -115,14 +115,14 @@ class ChartSettingsTest {
                         Settings.read(OperatorSettings.class, Optional.of(folder.resolve("settings.yaml")), Map.of());
                 assertThat(settings.consortium()).exists();
                 assertThat(settings.amendments().filter(Files::exists).isPresent())
-                        .isEqualTo(values.equals(Chart.values("everything")));
+                        .isEqualTo(values.equals(HelmChartRenderer.values("everything")));
             }
         }
     }
 
     @Test
     void rotatedKeysAreOptionalAndMountedAtExpectedPaths() {
-        KubernetesObject office = programs(Chart.render(Chart.values("trial"))).stream()
+        KubernetesObject office = programs(HelmChartRenderer.render(HelmChartRenderer.values("trial"))).stream()
                 .filter(program -> program.component().equals("billing"))
                 .findAny()
                 .orElseThrow();
@@ -135,16 +135,16 @@ class ChartSettingsTest {
 
     @Test
     void audienceIsPerOrganizationUnlessConfigured() throws Exception {
-        ObjectNode common = Chart.tree(Chart.values("trial"));
+        ObjectNode common = HelmChartRenderer.tree(HelmChartRenderer.values("trial"));
         common.withObject("auth").put("audience", "countersign");
 
-        assertThat(audiences(Chart.render(Chart.values("trial")), "own"))
+        assertThat(audiences(HelmChartRenderer.render(HelmChartRenderer.values("trial")), "own"))
                 .containsOnly(
                         entry("demo-hospital", "hospital"),
                         entry("demo-office", "office"),
                         entry("demo-insurer", "insurer"),
                         entry("demo-insurer-notification", "insurer"));
-        assertThat(audiences(Chart.render(common, scratch.resolve("common.yaml")), "common"))
+        assertThat(audiences(HelmChartRenderer.render(common, scratch.resolve("common.yaml")), "common"))
                 .hasSize(4)
                 .allSatisfy((program, audience) -> assertThat(audience).isEqualTo("countersign"));
     }
@@ -155,7 +155,7 @@ class ChartSettingsTest {
         for (KubernetesObject program : programs(release)) {
             Path folder = new PodFolder(program, release)
                     .writeTo(scratch.resolve(name).resolve(program.name()));
-            JsonNode settings = Chart.tree(folder.resolve("settings.yaml"));
+            JsonNode settings = HelmChartRenderer.tree(folder.resolve("settings.yaml"));
             if (settings.has("auth")) {
                 audiences.put(program.name(), settings.at("/auth/audience").asText());
             }
@@ -165,19 +165,19 @@ class ChartSettingsTest {
 
     @Test
     void everySettingHasAValueOrIsLeftAtItsDefault() throws Exception {
-        List<KubernetesObject> release = Chart.render(Chart.values("everything"));
+        List<KubernetesObject> release = HelmChartRenderer.render(HelmChartRenderer.values("everything"));
         Map<Class<?>, Set<String>> given = new HashMap<>();
 
         for (KubernetesObject program : programs(release)) {
             Path folder = new PodFolder(program, release).writeTo(scratch.resolve(program.name()));
             Class<?> type = PROGRAMS.get(program.component());
             given.computeIfAbsent(type, first -> new TreeSet<>())
-                    .addAll(SettingsKeys.in(Chart.tree(folder.resolve("settings.yaml")), type));
+                    .addAll(SettingKeyLister.in(HelmChartRenderer.tree(folder.resolve("settings.yaml")), type));
         }
 
         Set<String> left = new TreeSet<>();
         given.forEach((type, keys) -> {
-            Set<String> missing = SettingsKeys.of(type);
+            Set<String> missing = SettingKeyLister.of(type);
             missing.removeAll(keys);
             // Ignore the outbound authentication settings of the notification service, which calls no other
             // organization's service.
@@ -190,7 +190,7 @@ class ChartSettingsTest {
 
     private static List<KubernetesObject> programs(List<KubernetesObject> release) {
         List<KubernetesObject> programs =
-                Chart.ofKind(release, "Deployment", "StatefulSet").toList();
+                HelmChartRenderer.ofKind(release, "Deployment", "StatefulSet").toList();
         assertThat(programs).isNotEmpty();
         return programs;
     }

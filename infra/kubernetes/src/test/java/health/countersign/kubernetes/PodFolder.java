@@ -39,7 +39,7 @@ record PodFolder(KubernetesObject program, List<KubernetesObject> release) {
     }
 
     private Iterable<Map.Entry<String, JsonNode>> data(String configMap) {
-        return Chart.ofKind(release, "ConfigMap")
+        return HelmChartRenderer.ofKind(release, "ConfigMap")
                 .filter(object -> object.name().equals(configMap))
                 .findAny()
                 .orElseThrow()

@@ -1,6 +1,6 @@
 package health.countersign.kubernetes;
 
-import health.countersign.processes.FreePorts;
+import health.countersign.processes.FreePortAllocator;
 import health.countersign.processes.ManagedProcess;
 import health.countersign.processes.ProcessSpec;
 import java.io.IOException;
@@ -24,13 +24,13 @@ record PortForwarder(ManagedProcess forward, Map<String, Integer> ports) impleme
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     /** Opens a local port for each {@code service:port}. */
-    static PortForwarder open(Cluster cluster, List<String> services, Path directory) {
+    static PortForwarder open(KubernetesTestNamespace cluster, List<String> services, Path directory) {
         String targets = IntStream.range(0, services.size())
                 .mapToObj(i -> "%d=%s".formatted(FIRST_PORT + i, services.get(i)))
                 .collect(Collectors.joining(" "));
         cluster.kubectl("set", "env", "deployment/gate", "TARGETS=" + targets);
         cluster.kubectl("rollout", "status", "deployment/gate", "--timeout=3m");
-        List<Integer> free = FreePorts.take(services.size());
+        List<Integer> free = FreePortAllocator.take(services.size());
         Map<String, Integer> ports = new LinkedHashMap<>();
         StringBuilder pairs = new StringBuilder();
         for (int i = 0; i < services.size(); i++) {

@@ -14,7 +14,7 @@ class ReleasedValuesTest {
 
     ReleasedValuesTest() throws IOException {
         schema = new ObjectMapper()
-                .readTree(Chart.DIRECTORY.resolve("values.schema.json").toFile());
+                .readTree(HelmChartRenderer.DIRECTORY.resolve("values.schema.json").toFile());
     }
 
     @Test

@@ -1,8 +1,8 @@
 package health.countersign.lab;
 
 import health.countersign.app.command.CommandResult;
-import health.countersign.app.console.LogFile;
-import health.countersign.app.consortium.ConsortiumFiles;
+import health.countersign.app.console.LogConfigurator;
+import health.countersign.app.consortium.ConsortiumDirectoryLayout;
 import health.countersign.lab.attack.ConsortiumClients;
 import health.countersign.lab.demo.DemoSession;
 import health.countersign.lab.local.LocalConsortium;
@@ -17,20 +17,20 @@ final class CliFixture implements AutoCloseable {
 
     private CliFixture(Path data) throws IOException {
         this.data = data;
-        ConsortiumFiles files = new ConsortiumFiles(data);
+        ConsortiumDirectoryLayout files = new ConsortiumDirectoryLayout(data);
         this.consortium = ConsortiumFixtures.startLocal(files);
         this.demoSession = new DemoSession(files);
     }
 
     /** Starts a new consortium with the default organizations. */
     static CliFixture start(Path directory) throws IOException {
-        LogFile.quiet(false);
+        LogConfigurator.quiet(false);
         return new CliFixture(directory.resolve("data"));
     }
 
     /** Runs a CLI command against this consortium. */
     CommandResult run(String... arguments) {
-        return CommandResult.runIn(new ConsortiumFiles(data), arguments);
+        return CommandResult.runIn(new ConsortiumDirectoryLayout(data), arguments);
     }
 
     ConsortiumClients clients() {

@@ -2,7 +2,7 @@ package health.countersign.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import health.countersign.app.consortium.ConsortiumFiles;
+import health.countersign.app.consortium.ConsortiumDirectoryLayout;
 import health.countersign.client.Change;
 import health.countersign.client.Response;
 import health.countersign.consortium.keys.Agreement;
@@ -29,11 +29,11 @@ public final class ConsortiumFixtures {
     private ConsortiumFixtures() {}
 
     /** Starts the five default organizations in this JVM. */
-    public static LocalConsortium startLocal(ConsortiumFiles files) {
+    public static LocalConsortium startLocal(ConsortiumDirectoryLayout files) {
         return startLocal(files, Agreement.localExample());
     }
 
-    public static LocalConsortium startLocal(ConsortiumFiles files, Agreement agreement) {
+    public static LocalConsortium startLocal(ConsortiumDirectoryLayout files, Agreement agreement) {
         return LocalConsortium.start(
                 new LocalConsortiumSettings(files, LocalPorts.free(), agreement), (part, milliseconds) -> {});
     }

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.app.command.CommandResult;
 import health.countersign.app.console.ExitCode;
-import health.countersign.app.consortium.ConsortiumFiles;
-import health.countersign.app.consortium.ConsortiumFolder;
+import health.countersign.app.consortium.ConsortiumDirectoryLayout;
+import health.countersign.app.consortium.ConsortiumSettingsWriter;
 import health.countersign.consortium.keys.Agreement;
 import health.countersign.embedded.broker.BrokerSettings;
 import health.countersign.embedded.broker.EmbeddedBroker;
@@ -28,7 +28,7 @@ class CreateTopicsIT {
     @BeforeEach
     void start() throws Exception {
         broker = EmbeddedBroker.start(BrokerSettings.in(directory.resolve("kafka")));
-        ConsortiumFolder.openOrCreate(new ConsortiumFiles(directory), Agreement.localExample());
+        ConsortiumSettingsWriter.openOrCreate(new ConsortiumDirectoryLayout(directory), Agreement.localExample());
     }
 
     @Test

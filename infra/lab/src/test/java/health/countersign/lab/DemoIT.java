@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import health.countersign.app.command.CommandResult;
-import health.countersign.app.consortium.ConsortiumFiles;
-import health.countersign.app.consortium.LocalScopes;
-import health.countersign.app.consortium.LocalTokens;
+import health.countersign.app.consortium.ConsortiumDirectoryLayout;
+import health.countersign.app.consortium.LocalTokenScopes;
+import health.countersign.app.consortium.DirectoryTokenIssuer;
 import health.countersign.app.verify.LedgerVerification;
 import health.countersign.client.Response;
 import health.countersign.domain.OrganizationId;
@@ -15,8 +15,8 @@ import health.countersign.lab.attack.ConsortiumClients;
 import health.countersign.lab.demo.DemoSession;
 import health.countersign.lab.leak.CanaryBundle;
 import health.countersign.lab.leak.CanaryScanner;
-import health.countersign.lab.leak.PublicData;
-import health.countersign.lab.leak.ReadRights;
+import health.countersign.lab.leak.SharedDataScanner;
+import health.countersign.lab.leak.SectionVisibilityCheck;
 import health.countersign.lab.local.LocalConsortium;
 import health.countersign.ledger.Ed25519;
 import health.countersign.processes.LongRunning;
@@ -50,7 +50,7 @@ class DemoIT {
     @Test
     void demoCommitsPatientAndLeaksNoPlaintext() throws Exception {
         CanaryBundle bundle = CanaryBundle.of("patient-1");
-        ConsortiumFiles files = new ConsortiumFiles(directory.resolve("data"));
+        ConsortiumDirectoryLayout files = new ConsortiumDirectoryLayout(directory.resolve("data"));
         CanaryScanner scanner = new CanaryScanner(bundle.canaries());
 
         String output = demo(bundle, files);
@@ -70,11 +70,11 @@ class DemoIT {
                 DemoSession session = new DemoSession(files)) {
             before = cards(session.clients());
             assertThat(before).isNotEmpty();
-            ReadRights rights = new ReadRights(session.clients().consortium().document(), bundle);
+            SectionVisibilityCheck rights = new SectionVisibilityCheck(session.clients().consortium().document(), bundle);
             rights.assertFiles(files);
             rights.assertResponses(session.clients());
-            assertThat(PublicData.inTopics(scanner, local.addresses().kafka())).isEmpty();
-            assertThat(PublicData.onLedger(scanner, session.clients().ledger())).isEmpty();
+            assertThat(SharedDataScanner.inTopics(scanner, local.addresses().kafka())).isEmpty();
+            assertThat(SharedDataScanner.onLedger(scanner, session.clients().ledger())).isEmpty();
         }
         PathUtils.deleteDirectory(files.view(HOSPITAL));
         try (LocalConsortium local = ConsortiumFixtures.startLocal(files);
@@ -88,7 +88,7 @@ class DemoIT {
         }
     }
 
-    private String demo(CanaryBundle bundle, ConsortiumFiles files) throws Exception {
+    private String demo(CanaryBundle bundle, ConsortiumDirectoryLayout files) throws Exception {
         Path input = Files.createDirectory(directory.resolve("input"));
         Files.write(input.resolve("patient.json"), bundle.json());
         return CommandResult.run(
@@ -114,7 +114,7 @@ class DemoIT {
     private Set<String> foundByBrowser(ConsortiumClients clients) throws Exception {
         List<String> arguments = new ArrayList<>(List.of(
                 clients.addresses().services().get(HOSPITAL).toString(),
-                LocalTokens.of(clients.files()).token(HOSPITAL, "browser", LocalScopes.ALL)));
+                DirectoryTokenIssuer.of(clients.files()).token(HOSPITAL, "browser", LocalTokenScopes.ALL)));
         get(clients, "/v1/cards?limit=999").getJsonArray("cards").forEach(card -> arguments.add((String) card));
         return BrowserModules.withVerifier(Files.createDirectory(directory.resolve("modules")), "lanes.mjs")
                 .run("lanes.mjs", arguments)

@@ -2,7 +2,7 @@ package health.countersign.lab;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import health.countersign.processes.Samples;
+import health.countersign.processes.SampleDataLocator;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -117,8 +117,8 @@ record ImportScenario(String title, List<Line> lines) {
     private static Path sample(String name) {
         int folder = name.indexOf('/');
         return folder < 0
-                ? Samples.folder("records").resolve(name + ".json")
-                : Samples.folder(name.substring(0, folder)).resolve(name.substring(folder + 1));
+                ? SampleDataLocator.folder("records").resolve(name + ".json")
+                : SampleDataLocator.folder(name.substring(0, folder)).resolve(name.substring(folder + 1));
     }
 
     /**

@@ -3,9 +3,9 @@ package health.countersign.lab;
 import static health.countersign.processes.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import health.countersign.app.consortium.ConsortiumFiles;
-import health.countersign.app.consortium.LocalScopes;
-import health.countersign.app.consortium.LocalTokens;
+import health.countersign.app.consortium.ConsortiumDirectoryLayout;
+import health.countersign.app.consortium.LocalTokenScopes;
+import health.countersign.app.consortium.DirectoryTokenIssuer;
 import health.countersign.app.verify.LedgerReport;
 import health.countersign.app.verify.LedgerVerification;
 import health.countersign.client.Change;
@@ -19,7 +19,7 @@ import health.countersign.lab.attack.FhirSamples;
 import health.countersign.lab.client.AcceptedChange;
 import health.countersign.lab.demo.DemoSession;
 import health.countersign.ledger.Ed25519;
-import health.countersign.processes.ChildProgram;
+import health.countersign.processes.ChildJvmProcess;
 import health.countersign.processes.LongRunning;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
@@ -53,12 +53,12 @@ class KilledProgramIT {
 
     @Test
     void nothingAcknowledgedIsLostAndNothingIsCommittedTwice() throws Exception {
-        ConsortiumFiles files = new ConsortiumFiles(directory.resolve("data"));
+        ConsortiumDirectoryLayout files = new ConsortiumDirectoryLayout(directory.resolve("data"));
 
         StreamedEvents before = new StreamedEvents();
         String killedCard;
         String cardBefore;
-        try (ChildProgram program = up(files);
+        try (ChildJvmProcess program = up(files);
                 DemoSession demoSession = new DemoSession(files)) {
             requireAmended(demoSession);
             EventStream stream = follow(files, demoSession, "start", before);
@@ -75,7 +75,7 @@ class KilledProgramIT {
 
         Map<String, String> accepted = new HashMap<>(acknowledged);
         StreamedEvents after = new StreamedEvents();
-        try (ChildProgram program = up(files);
+        try (ChildJvmProcess program = up(files);
                 DemoSession demoSession = new DemoSession(files)) {
             EventStream stream = follow(files, demoSession, before.cursor(), after);
             assertThat(program.process().isAlive()).isTrue();
@@ -94,8 +94,8 @@ class KilledProgramIT {
         }
     }
 
-    private ChildProgram up(ConsortiumFiles files) {
-        ChildProgram program = ChildProgram.start(
+    private ChildJvmProcess up(ConsortiumDirectoryLayout files) {
+        ChildJvmProcess program = ChildJvmProcess.start(
                 directory,
                 LabMain.class,
                 "up",
@@ -107,13 +107,13 @@ class KilledProgramIT {
     }
 
     private static EventStream follow(
-            ConsortiumFiles files, DemoSession demoSession, String from, StreamedEvents streamedEvents) {
-        LocalTokens issuer = LocalTokens.of(files);
+            ConsortiumDirectoryLayout files, DemoSession demoSession, String from, StreamedEvents streamedEvents) {
+        DirectoryTokenIssuer issuer = DirectoryTokenIssuer.of(files);
         return EventStream.follow(
                         demoSession.clients().vertx(),
                         new Subscription(
                                 List.of(demoSession.clients().addresses().notification()), new JsonObject(), from),
-                        () -> Future.succeededFuture(issuer.token(AUTHOR, "test", LocalScopes.ALL)),
+                        () -> Future.succeededFuture(issuer.token(AUTHOR, "test", LocalTokenScopes.ALL)),
                         streamedEvents)
                 .await();
     }

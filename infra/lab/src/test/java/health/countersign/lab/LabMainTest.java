@@ -6,7 +6,7 @@ import health.countersign.app.CountersignMain;
 import health.countersign.app.command.CommandResult;
 import health.countersign.app.command.HelpTextTest;
 import health.countersign.app.console.ExitCode;
-import health.countersign.app.console.LogFile;
+import health.countersign.app.console.LogConfigurator;
 import health.countersign.embedded.DirectoryLock;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -59,7 +59,7 @@ class LabMainTest extends HelpTextTest {
                     .hasLineCount(1);
         } finally {
             other.close();
-            LogFile.quiet(false);
+            LogConfigurator.quiet(false);
         }
     }
 }

@@ -5,14 +5,14 @@ import static health.countersign.processes.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.app.command.CommandResult;
-import health.countersign.app.console.LogFile;
-import health.countersign.app.consortium.ConsortiumFiles;
+import health.countersign.app.console.LogConfigurator;
+import health.countersign.app.consortium.ConsortiumDirectoryLayout;
 import health.countersign.app.proof.IndependentVerifier;
 import health.countersign.consortium.keys.Agreement;
 import health.countersign.domain.OrganizationId;
 import health.countersign.lab.attack.ConsortiumClients;
 import health.countersign.lab.demo.DemoSession;
-import health.countersign.lab.local.FirstAmendment;
+import health.countersign.lab.local.FirstAmendmentSubmitter;
 import health.countersign.lab.local.LocalConsortium;
 import health.countersign.processes.LongRunning;
 import java.nio.file.Path;
@@ -36,8 +36,8 @@ class ManyOrganizationsIT {
 
     @Test
     void onlyPartiesSeeAChangeAmongSeventyOrganizations() throws Exception {
-        LogFile.quiet(false);
-        ConsortiumFiles files = new ConsortiumFiles(directory.resolve("data"));
+        LogConfigurator.quiet(false);
+        ConsortiumDirectoryLayout files = new ConsortiumDirectoryLayout(directory.resolve("data"));
         Agreement agreement = Agreement.withDefaults("many", Agreement.trial(70).founders(), "embedded")
                 .withLanes(1);
         Path pack = directory.resolve("card.zip");
@@ -50,7 +50,7 @@ class ManyOrganizationsIT {
                     .card();
             // Apply an amendment (an update of the consortium document) as a barrier: a service that has seen it has
             // also processed all earlier changes on the lane.
-            FirstAmendment.apply(files);
+            FirstAmendmentSubmitter.apply(files);
 
             eventually(() -> assertThat(local.addresses().services().keySet())
                     .filteredOn(member ->

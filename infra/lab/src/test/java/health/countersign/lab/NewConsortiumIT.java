@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.app.command.CommandResult;
 import health.countersign.app.console.ExitCode;
-import health.countersign.app.consortium.Addresses;
-import health.countersign.app.consortium.ConsortiumFiles;
-import health.countersign.app.consortium.LocalScopes;
-import health.countersign.app.consortium.LocalTokens;
+import health.countersign.app.consortium.ProgramAddresses;
+import health.countersign.app.consortium.ConsortiumDirectoryLayout;
+import health.countersign.app.consortium.LocalTokenScopes;
+import health.countersign.app.consortium.DirectoryTokenIssuer;
 import health.countersign.app.proof.CliPackVerifier;
 import health.countersign.app.proof.IndependentVerifier;
 import health.countersign.app.proof.IndependentVerifier.VerifierOutput;
@@ -44,12 +44,12 @@ class NewConsortiumIT {
 
     @Test
     void tokenForOneOrganizationIsRejectedByAnother() throws Exception {
-        Addresses addresses = cli.clients().addresses();
+        ProgramAddresses addresses = cli.clients().addresses();
         URI hospital = addresses.services().get(HOSPITAL);
         URI insurer = addresses.services().get(INSURER);
-        LocalTokens issuer = LocalTokens.of(cli.clients().files());
-        String own = issuer.token(HOSPITAL, "somebody", LocalScopes.ALL);
-        String forInsurer = issuer.tokenAt(INSURER, HOSPITAL, "somebody", LocalScopes.ALL);
+        DirectoryTokenIssuer issuer = DirectoryTokenIssuer.of(cli.clients().files());
+        String own = issuer.token(HOSPITAL, "somebody", LocalTokenScopes.ALL);
+        String forInsurer = issuer.tokenAt(INSURER, HOSPITAL, "somebody", LocalTokenScopes.ALL);
 
         assertThat(status(hospital, "/fhir/.well-known/smart-configuration", "none"))
                 .as("where tokens are is told to anybody")
@@ -67,7 +67,7 @@ class NewConsortiumIT {
 
     @Test
     void committedChangesAreVerifiedFromThePackAlone() throws Exception {
-        ConsortiumFiles files = cli.clients().files();
+        ConsortiumDirectoryLayout files = cli.clients().files();
         Path pack = directory.resolve("own.zip");
         Path insurerPack = directory.resolve("insurer.zip");
         String card = createCard(cli.clients());
@@ -92,7 +92,7 @@ class NewConsortiumIT {
 
     @Test
     void exportReportsUnreadableOrMalformedInput() throws Exception {
-        ConsortiumFiles files = new ConsortiumFiles(directory.resolve("none"));
+        ConsortiumDirectoryLayout files = new ConsortiumDirectoryLayout(directory.resolve("none"));
 
         CommandResult unread = CommandResult.runIn(files, "export");
         CommandResult malformed = CommandResult.runIn(files, "export", "--card", "x");

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.app.command.CommandResult;
 import health.countersign.app.console.ExitCode;
-import health.countersign.app.console.LogFile;
+import health.countersign.app.console.LogConfigurator;
 import health.countersign.app.proof.CliPackVerifier;
 import health.countersign.app.proof.IndependentVerifier;
 import health.countersign.app.proof.IndependentVerifier.VerifierOutput;
@@ -18,8 +18,8 @@ import health.countersign.domain.Consortium;
 import health.countersign.ledger.BigchainDbLedger;
 import health.countersign.ledger.BigchainDbSettings;
 import health.countersign.ledger.Transaction;
-import health.countersign.ledger.tendermint.TendermintNode;
-import health.countersign.processes.ExternalDependency;
+import health.countersign.ledger.tendermint.TendermintRpcClient;
+import health.countersign.processes.TestPrerequisiteCheck;
 import health.countersign.processes.LongRunning;
 import io.vertx.core.Vertx;
 import java.nio.file.Files;
@@ -54,11 +54,11 @@ class ProvenPackIT {
 
     @Test
     void packStaysVerifiableWithoutItsValidators() throws Exception {
-        ExternalDependency.require(NodePrograms.missing());
-        LogFile.quiet(false);
+        TestPrerequisiteCheck.require(NodePrograms.missing());
+        LogConfigurator.quiet(false);
         BigchainDbNetwork network = BigchainDbNetwork.start(
                 NetworkSettings.of(directory.resolve("ledger"), 4), NodePrograms.install(line -> {}), line -> {});
-        Consortium consortium = fixture.members.onChain(TendermintNode.chain(network.genesis()));
+        Consortium consortium = fixture.members.onChain(TendermintRpcClient.chain(network.genesis()));
         Path file = Files.write(directory.resolve("consortium.json"), CanonicalJson.bytes(consortium.tree()));
         commit(network);
         Path pack = directory.resolve("proven.zip");

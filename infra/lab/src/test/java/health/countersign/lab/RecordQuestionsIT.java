@@ -7,7 +7,7 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
 import health.countersign.app.command.CommandResult;
-import health.countersign.app.consortium.ConsortiumFiles;
+import health.countersign.app.consortium.ConsortiumDirectoryLayout;
 import health.countersign.client.RestClient;
 import health.countersign.domain.OrganizationId;
 import health.countersign.lab.demo.DemoSession;
@@ -54,7 +54,7 @@ class RecordQuestionsIT {
         try (InputStream patient = LabMain.class.getResourceAsStream("/patients/patient-6.json.gz")) {
             Files.copy(patient, input.resolve("patient.json.gz"));
         }
-        ConsortiumFiles files = new ConsortiumFiles(directory.resolve("data"));
+        ConsortiumDirectoryLayout files = new ConsortiumDirectoryLayout(directory.resolve("data"));
         CommandResult.run(
                         LabMain.commandLine(),
                         "demo",

@@ -1,26 +1,26 @@
 package health.countersign.lab;
 
-import static health.countersign.platform.http.JsonText.arrayAt;
-import static health.countersign.platform.http.JsonText.json;
-import static health.countersign.platform.http.JsonText.objects;
-import static health.countersign.platform.http.JsonText.textAt;
-import static health.countersign.platform.http.JsonText.texts;
+import static health.countersign.platform.http.JsonTemplates.arrayAt;
+import static health.countersign.platform.http.JsonTemplates.json;
+import static health.countersign.platform.http.JsonTemplates.objects;
+import static health.countersign.platform.http.JsonTemplates.textAt;
+import static health.countersign.platform.http.JsonTemplates.texts;
 import static health.countersign.processes.Eventually.eventually;
 import static health.countersign.processes.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.app.command.CommandResult;
 import health.countersign.app.command.option.CallerOptions;
-import health.countersign.app.consortium.ConsortiumFiles;
-import health.countersign.app.consortium.LocalScopes;
-import health.countersign.app.consortium.LocalTokens;
+import health.countersign.app.consortium.ConsortiumDirectoryLayout;
+import health.countersign.app.consortium.LocalTokenScopes;
+import health.countersign.app.consortium.DirectoryTokenIssuer;
 import health.countersign.app.proof.IndependentVerifier;
 import health.countersign.client.Response;
 import health.countersign.client.RestClient;
 import health.countersign.domain.Digest;
 import health.countersign.domain.OrganizationId;
 import health.countersign.lab.attack.ConsortiumClients;
-import health.countersign.lab.local.Gateways;
+import health.countersign.lab.local.LocalGatewayRunner;
 import io.vertx.core.json.JsonObject;
 import java.net.URI;
 import java.nio.file.Path;
@@ -29,7 +29,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Checks each item in the data that release 9781805c stored, through the public interfaces of a running consortium. */
-record Release9781805cAssertions(ConsortiumFiles files, ConsortiumClients clients) {
+record Release9781805cAssertions(ConsortiumDirectoryLayout files, ConsortiumClients clients) {
     private static final OrganizationId HOSPITAL = new OrganizationId("hospital-a");
     private static final OrganizationId CLINIC = new OrganizationId("clinic");
     private static final OrganizationId BILLING_OFFICE = new OrganizationId("billing-office");
@@ -116,7 +116,7 @@ record Release9781805cAssertions(ConsortiumFiles files, ConsortiumClients client
 
     void gatewayJournalsAreReadable() {
         assertThat(text(HOSPITAL, "/v1/cards/" + LABORATORY_CARD)).contains("5.40");
-        try (Gateways gateways = new Gateways(files, false, Optional.empty())) {
+        try (LocalGatewayRunner gateways = new LocalGatewayRunner(files, false, Optional.empty())) {
             gateways.start(List.of(HOSPITAL.value(), BILLING_OFFICE.value()));
             RestClient hospital = client(gateways.api(HOSPITAL), token(HOSPITAL));
             RestClient office = client(gateways.api(BILLING_OFFICE), token(BILLING_OFFICE));
@@ -131,7 +131,7 @@ record Release9781805cAssertions(ConsortiumFiles files, ConsortiumClients client
     }
 
     void webhookKeepsItsFilterAndDeliveryLog() {
-        String token = LocalTokens.of(files).notificationToken(HOSPITAL, "test", LocalScopes.ALL);
+        String token = DirectoryTokenIssuer.of(files).notificationToken(HOSPITAL, "test", LocalTokenScopes.ALL);
         RestClient notification = client(clients.addresses().notification(), token);
         JsonObject webhook = until(() -> notification.get(WEBHOOK).await(), Response::isSuccess)
                 .json();
@@ -187,7 +187,7 @@ record Release9781805cAssertions(ConsortiumFiles files, ConsortiumClients client
     }
 
     private String token(OrganizationId organization) {
-        return LocalTokens.of(files).tokenAt(organization, organization, "test", LocalScopes.ALL);
+        return DirectoryTokenIssuer.of(files).tokenAt(organization, organization, "test", LocalTokenScopes.ALL);
     }
 
     private RestClient client(URI service, String token) {

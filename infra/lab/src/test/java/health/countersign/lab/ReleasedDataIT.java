@@ -1,13 +1,13 @@
 package health.countersign.lab;
 
-import static health.countersign.platform.http.JsonText.objects;
+import static health.countersign.platform.http.JsonTemplates.objects;
 import static health.countersign.processes.Eventually.eventually;
 import static health.countersign.processes.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.app.command.CommandResult;
-import health.countersign.app.console.LogFile;
-import health.countersign.app.consortium.ConsortiumFiles;
+import health.countersign.app.console.LogConfigurator;
+import health.countersign.app.consortium.ConsortiumDirectoryLayout;
 import health.countersign.app.proof.IndependentVerifier;
 import health.countersign.client.Change;
 import health.countersign.client.Response;
@@ -18,7 +18,7 @@ import health.countersign.lab.client.OutcomeCollector.Outcome;
 import health.countersign.lab.demo.DemoSession;
 import health.countersign.lab.local.LocalConsortium;
 import health.countersign.processes.CommandRunner;
-import health.countersign.processes.Samples;
+import health.countersign.processes.SampleDataLocator;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,12 +44,12 @@ class ReleasedDataIT {
 
     @BeforeEach
     void quietLogging() {
-        LogFile.quiet(false);
+        LogConfigurator.quiet(false);
     }
 
     @Test
     void readsCorrectsVerifiesAndRotatesKeysOnReleasedData() throws Exception {
-        ConsortiumFiles files = unpack("data-e559c07.tgz");
+        ConsortiumDirectoryLayout files = unpack("data-e559c07.tgz");
         byte[] agreed = Files.readAllBytes(files.consortium());
         Path pack = directory.resolve("card.zip");
 
@@ -86,7 +86,7 @@ class ReleasedDataIT {
 
     @Test
     void skipsEntriesImportedByEarlierVersionAndAmends() throws Exception {
-        ConsortiumFiles files = unpack("data-5511a7d0.tgz");
+        ConsortiumDirectoryLayout files = unpack("data-5511a7d0.tgz");
         Path export = Files.writeString(directory.resolve("export.ndjson"), """
             {"resourceType":"Patient","id":"r1","identifier":[{"system":"urn:x","value":"rel-3"}],\
             "name":[{"family":"Dritte","given":["Max"]}],"birthDate":"1950-01-02"}
@@ -115,7 +115,7 @@ class ReleasedDataIT {
 
     @Test
     void everythingThatRelease9781805cStoredIsReadable() throws Exception {
-        ConsortiumFiles files = unpack("data-9781805c.tgz");
+        ConsortiumDirectoryLayout files = unpack("data-9781805c.tgz");
         markAttachmentUnreadable(files.organization(new OrganizationId("hospital-b")));
 
         try (LocalConsortium local = ConsortiumFixtures.startLocal(files);
@@ -149,7 +149,7 @@ class ReleasedDataIT {
     }
 
     private static void rotateKeysAndCorrectAgain(
-            LocalConsortium local, ConsortiumFiles files, ConsortiumClients clients, String earlier) {
+            LocalConsortium local, ConsortiumDirectoryLayout files, ConsortiumClients clients, String earlier) {
         String address = local.addresses().services().get(HOSPITAL).toString();
         amend(local, files);
         amend(local, files, "--new-keys", "--address", address);
@@ -163,7 +163,7 @@ class ReleasedDataIT {
      * Amends the consortium document: the hospital proposes the new version and the required members sign it. Then
      * waits until it takes effect on every lane.
      */
-    private static void amend(LocalConsortium local, ConsortiumFiles files, String... options) {
+    private static void amend(LocalConsortium local, ConsortiumDirectoryLayout files, String... options) {
         long next = versions(files).get(0) + 1;
         String[] amend = Stream.concat(Stream.of("consortium", "amend"), Stream.of(options))
                 .toArray(String[]::new);
@@ -178,17 +178,17 @@ class ReleasedDataIT {
     }
 
     /** Returns the version of the consortium document in force on each lane, as the hospital reports it. */
-    private static List<Long> versions(ConsortiumFiles files) {
+    private static List<Long> versions(ConsortiumDirectoryLayout files) {
         return new JsonObject(String.join("", run(files, "status", "--json")))
                 .getJsonArray("lanes").stream()
                         .map(lane -> ((JsonObject) lane).getLong("version"))
                         .toList();
     }
 
-    private ConsortiumFiles unpack(String name) {
+    private ConsortiumDirectoryLayout unpack(String name) {
         CommandRunner.run(
-                directory, "tar", "-xzf", Samples.sharedPath("releases/" + name).toString());
-        return new ConsortiumFiles(directory.resolve("data"));
+                directory, "tar", "-xzf", SampleDataLocator.sharedPath("releases/" + name).toString());
+        return new ConsortiumDirectoryLayout(directory.resolve("data"));
     }
 
     /** Returns the card's blood pressure entry as this organization has it. */
@@ -256,13 +256,13 @@ class ReleasedDataIT {
         return AcceptedChange.of(reply).change();
     }
 
-    private static List<String> verifyPack(ConsortiumFiles files, Path pack) {
+    private static List<String> verifyPack(ConsortiumDirectoryLayout files, Path pack) {
         String consortium = files.consortium().toString();
         return run(files, "verify", "--pack", pack.toString(), "--consortium", consortium);
     }
 
     /** Runs a command that must succeed, and returns its output lines. */
-    private static List<String> run(ConsortiumFiles files, String... arguments) {
+    private static List<String> run(ConsortiumDirectoryLayout files, String... arguments) {
         return CommandResult.runIn(files, arguments).ok().lines();
     }
 }

@@ -8,7 +8,7 @@ import health.countersign.lab.run.BrokerProgramSettings;
 import health.countersign.lab.run.LedgerProgramSettings;
 import health.countersign.notification.NotificationSettings;
 import health.countersign.platform.ReleasedApiBaseline;
-import health.countersign.platform.settings.SettingsKeys;
+import health.countersign.platform.settings.SettingKeyLister;
 import health.countersign.server.MemberSettings;
 import health.countersign.validator.ValidatorSettings;
 import java.io.IOException;
@@ -35,7 +35,7 @@ class ReleasedSettingsTest {
 
     @BeforeEach
     void read() {
-        PROGRAMS.forEach((program, type) -> SettingsKeys.descriptions(type)
+        PROGRAMS.forEach((program, type) -> SettingKeyLister.descriptions(type)
                 .forEach((key, description) -> current.put(program + " " + key, description)));
     }
 
@@ -80,7 +80,7 @@ class ReleasedSettingsTest {
         if (now == null || description.startsWith("=")) {
             return description.equals(now);
         }
-        return description.startsWith(SettingsKeys.REQUIRED) || !now.startsWith(SettingsKeys.REQUIRED);
+        return description.startsWith(SettingKeyLister.REQUIRED) || !now.startsWith(SettingKeyLister.REQUIRED);
     }
 
     /**
@@ -90,8 +90,8 @@ class ReleasedSettingsTest {
     private boolean isNewlyRequired(String key, Set<String> released) {
         String now = current.get(key);
         String program = key.substring(0, key.indexOf(' ') + 1);
-        String group = program + now.replaceFirst(SettingsKeys.REQUIRED + "( in )?", "");
-        return now.startsWith(SettingsKeys.REQUIRED)
+        String group = program + now.replaceFirst(SettingKeyLister.REQUIRED + "( in )?", "");
+        return now.startsWith(SettingKeyLister.REQUIRED)
                 && !released.contains(key)
                 && released.stream().anyMatch(known -> known.startsWith(group));
     }

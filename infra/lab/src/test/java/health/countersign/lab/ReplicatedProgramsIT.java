@@ -2,9 +2,9 @@ package health.countersign.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import health.countersign.app.console.LogFile;
+import health.countersign.app.console.LogConfigurator;
 import health.countersign.lab.attack.FhirSamples;
-import health.countersign.processes.ChildProgram;
+import health.countersign.processes.ChildJvmProcess;
 import health.countersign.processes.LongRunning;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -40,8 +40,8 @@ class ReplicatedProgramsIT {
 
     @Test
     void survivesLossOfReplicasAndStopsAllProcessesOnExit() throws Exception {
-        LogFile.quiet(false);
-        ChildProgram command = up();
+        LogConfigurator.quiet(false);
+        ChildJvmProcess command = up();
         try {
             Map<String, Program> programs = programs(command);
             assertThat(submit(programs.get("ward"))).isZero();
@@ -58,10 +58,10 @@ class ReplicatedProgramsIT {
         }
     }
 
-    private ChildProgram up() throws IOException {
+    private ChildJvmProcess up() throws IOException {
         String agreement = Files.writeString(directory.resolve("agreement.json"), AGREEMENT)
                 .toString();
-        return ChildProgram.start(
+        return ChildJvmProcess.start(
                 directory,
                 LabMain.class,
                 "up",
@@ -74,7 +74,7 @@ class ReplicatedProgramsIT {
                 data());
     }
 
-    private Map<String, Program> programs(ChildProgram command) {
+    private Map<String, Program> programs(ChildJvmProcess command) {
         command.awaitOutput("Look at records");
         Map<String, Program> programs = new TreeMap<>();
         for (Matcher line = PROGRAM.matcher(command.output()); line.find(); ) {

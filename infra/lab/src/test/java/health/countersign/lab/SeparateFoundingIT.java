@@ -4,14 +4,14 @@ import static health.countersign.processes.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.app.command.CommandResult;
-import health.countersign.app.console.LogFile;
+import health.countersign.app.console.LogConfigurator;
 import health.countersign.domain.OrganizationId;
 import health.countersign.lab.cluster.ProgramProcess;
 import health.countersign.lab.cluster.ProgramProcess.Program;
-import health.countersign.lab.run.AnyProgram;
-import health.countersign.platform.auth.LocalIssuer;
+import health.countersign.lab.run.LabProgramKind;
+import health.countersign.platform.auth.LocalTokenIssuer;
 import health.countersign.platform.operations.WallClock;
-import health.countersign.processes.FreePorts;
+import health.countersign.processes.FreePortAllocator;
 import health.countersign.processes.LongRunning;
 import java.io.IOException;
 import java.net.URI;
@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 @LongRunning
 class SeparateFoundingIT {
 
-    private final List<Integer> free = FreePorts.take(5);
+    private final List<Integer> free = FreePortAllocator.take(5);
     private final Map<String, Integer> ports = Map.of("lab", free.get(0), "ward", free.get(1));
     private final String ledger = "http://127.0.0.1:" + free.get(2);
     private final String endpointOptions = "--kafka 127.0.0.1:%d --ledger %s --ledger-stream ws://127.0.0.1:%d"
@@ -47,7 +47,7 @@ class SeparateFoundingIT {
 
     @Test
     void foundersCountersignAndAuthenticateEachOther() throws Exception {
-        LogFile.quiet(false);
+        LogConfigurator.quiet(false);
         foundConsortium();
         startEverything();
         String patient = UUID.randomUUID().toString();
@@ -81,19 +81,19 @@ class SeparateFoundingIT {
     }
 
     private void startEverything() {
-        start(AnyProgram.BROKER, "ward/broker.yaml");
-        start(AnyProgram.LEDGER, "ward/ledger.yaml");
+        start(LabProgramKind.BROKER, "ward/broker.yaml");
+        start(LabProgramKind.LEDGER, "ward/ledger.yaml");
         programs.forEach(ProgramProcess::awaitReady);
         succeed("consortium open @lab " + endpointOptions);
-        start(AnyProgram.MEDICAL, "ward/organizations/ward/medical.yaml");
-        start(AnyProgram.MEDICAL, "lab/organizations/lab/medical.yaml");
-        start(AnyProgram.VALIDATOR, "lab/organizations/lab/validator.yaml");
+        start(LabProgramKind.MEDICAL, "ward/organizations/ward/medical.yaml");
+        start(LabProgramKind.MEDICAL, "lab/organizations/lab/medical.yaml");
+        start(LabProgramKind.VALIDATOR, "lab/organizations/lab/validator.yaml");
         programs.forEach(ProgramProcess::awaitReady);
     }
 
     /** Starts a program on a free management port, because the port in its settings may be in use. */
-    private void start(AnyProgram program, String settings) {
-        int management = FreePorts.take(1).get(0);
+    private void start(LabProgramKind program, String settings) {
+        int management = FreePortAllocator.take(1).get(0);
         Map<String, String> overlay = Map.of("COUNTERSIGN_MANAGEMENT_PORT", String.valueOf(management));
         String name = program + "-" + programs.size();
         programs.add(ProgramProcess.start(
@@ -105,7 +105,7 @@ class SeparateFoundingIT {
      * from the laboratory's service, using the address and token keys that the members exchanged at founding.
      */
     private String labAccessLog(String patient, String card) throws IOException, InterruptedException {
-        String token = LocalIssuer.loadOrCreate(
+        String token = LocalTokenIssuer.loadOrCreate(
                         root.resolve("ward/issuer/issuer.key"), "countersign-laptop", WallClock.system())
                 .issueToPatient("ward", new OrganizationId("ward"), patient);
         URI reads = URI.create("http://127.0.0.1:%d/v1/cards/%s/reads/lab".formatted(ports.get("ward"), card));

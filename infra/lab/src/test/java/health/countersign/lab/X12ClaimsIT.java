@@ -1,24 +1,24 @@
 package health.countersign.lab;
 
-import static health.countersign.platform.http.JsonText.objects;
-import static health.countersign.platform.http.JsonText.textAt;
+import static health.countersign.platform.http.JsonTemplates.objects;
+import static health.countersign.platform.http.JsonTemplates.textAt;
 import static health.countersign.processes.Eventually.eventually;
 import static health.countersign.processes.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import health.countersign.app.command.CommandResult;
-import health.countersign.app.consortium.Addresses;
-import health.countersign.app.consortium.ConsortiumFiles;
-import health.countersign.app.consortium.LocalScopes;
-import health.countersign.app.consortium.LocalTokens;
+import health.countersign.app.consortium.ProgramAddresses;
+import health.countersign.app.consortium.ConsortiumDirectoryLayout;
+import health.countersign.app.consortium.LocalTokenScopes;
+import health.countersign.app.consortium.DirectoryTokenIssuer;
 import health.countersign.client.Response;
 import health.countersign.client.RestClient;
 import health.countersign.domain.OrganizationId;
 import health.countersign.gateway.GatewaySettings;
 import health.countersign.gateway.GatewayVerticle;
-import health.countersign.platform.ServiceContext;
-import health.countersign.platform.operations.Health;
+import health.countersign.platform.VerticleDependencies;
+import health.countersign.platform.operations.HealthCheckRegistry;
 import health.countersign.platform.operations.WallClock;
 import health.countersign.platform.settings.Settings;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -64,17 +64,17 @@ class X12ClaimsIT {
 
     private static CliFixture cli;
     private static Vertx vertx;
-    private static ConsortiumFiles files;
+    private static ConsortiumDirectoryLayout files;
     private static URI gateway;
 
     @BeforeAll
     static void start() throws IOException {
         cli = CliFixture.start(directory);
-        files = new ConsortiumFiles(directory.resolve("data"));
+        files = new ConsortiumDirectoryLayout(directory.resolve("data"));
         vertx = Vertx.vertx();
         SimpleMeterRegistry metrics = new SimpleMeterRegistry();
         GatewayVerticle verticle =
-                new GatewayVerticle(settings(), new ServiceContext(WallClock.system(), metrics, new Health(metrics)));
+                new GatewayVerticle(settings(), new VerticleDependencies(WallClock.system(), metrics, new HealthCheckRegistry(metrics)));
         vertx.deployVerticle(verticle).await();
         gateway = URI.create("http://127.0.0.1:" + verticle.port());
     }
@@ -443,15 +443,15 @@ class X12ClaimsIT {
     }
 
     private static RestClient client(URI address, String audience, String caller) {
-        LocalTokens tokens = LocalTokens.of(files);
+        DirectoryTokenIssuer tokens = DirectoryTokenIssuer.of(files);
         return RestClient.of(
                 vertx,
                 address,
                 () -> Future.succeededFuture(tokens.tokenAt(
-                        new OrganizationId(audience), new OrganizationId(caller), "test", LocalScopes.ALL)));
+                        new OrganizationId(audience), new OrganizationId(caller), "test", LocalTokenScopes.ALL)));
     }
 
     private static URI address(String organization) {
-        return Uncheck.get(() -> Addresses.read(files.addresses())).services().get(new OrganizationId(organization));
+        return Uncheck.get(() -> ProgramAddresses.read(files.addresses())).services().get(new OrganizationId(organization));
     }
 }

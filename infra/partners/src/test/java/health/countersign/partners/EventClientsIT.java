@@ -12,8 +12,8 @@ class EventClientsIT {
     private static final String ORGANIZATION = "clinic";
 
     @Test
-    void librariesFromNpmAcceptEventsAndTheirDocuments(Organizations organizations) {
-        ClientKit kit = ClientKit.javascript("events");
+    void librariesFromNpmAcceptEventsAndTheirDocuments(ProxiedConsortiumFixture organizations) {
+        ThirdPartyScriptRunner kit = ThirdPartyScriptRunner.javascript("events");
         RunningService notification = organizations.startNotification();
         try {
             kit.run(

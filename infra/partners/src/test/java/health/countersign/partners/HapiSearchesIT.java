@@ -25,13 +25,13 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class HapiSearchesIT {
     private static final int OBSERVATIONS = 40;
 
-    private final Organizations organizations;
+    private final ProxiedConsortiumFixture organizations;
     private final IGenericClient hospital;
     private String patient;
 
-    HapiSearchesIT(Organizations organizations) {
+    HapiSearchesIT(ProxiedConsortiumFixture organizations) {
         this.organizations = organizations;
-        this.hospital = Hapi.client(organizations, "hospital-a");
+        this.hospital = HapiClientFactory.client(organizations, "hospital-a");
     }
 
     @BeforeAll
@@ -48,19 +48,19 @@ class HapiSearchesIT {
 
     @Test
     void pagesBehindProxyHaveUniqueMatchesAndTheirIncludes() {
-        List<Bundle> pages = Hapi.pages(hospital, search("&_count=7&_include=Observation:encounter"));
+        List<Bundle> pages = HapiClientFactory.pages(hospital, search("&_count=7&_include=Observation:encounter"));
 
         assertThat(pages).hasSize(6).allSatisfy(page -> {
             assertThat(page.getLink())
                     .allSatisfy(link -> assertThat(link.getUrl()).startsWith(organizations.url("hospital-a") + "/"));
-            List<String> visits = ids(Hapi.resources(Encounter.class, page));
-            assertThat(Hapi.resources(Observation.class, page))
+            List<String> visits = ids(HapiClientFactory.resources(Encounter.class, page));
+            assertThat(HapiClientFactory.resources(Observation.class, page))
                     .isNotEmpty()
                     .allSatisfy(match -> assertThat(visits)
                             .contains(match.getEncounter().getReferenceElement().getIdPart()));
             assertThat(visits).doesNotHaveDuplicates();
         });
-        assertThat(ids(Hapi.resources(Observation.class, pages.toArray(Bundle[]::new))))
+        assertThat(ids(HapiClientFactory.resources(Observation.class, pages.toArray(Bundle[]::new))))
                 .hasSize(OBSERVATIONS)
                 .doesNotHaveDuplicates();
     }
@@ -81,7 +81,7 @@ class HapiSearchesIT {
 
         Bundle found = search("&code=" + codes + "&_sort=date");
 
-        assertThat(Hapi.resources(Observation.class, found).stream()
+        assertThat(HapiClientFactory.resources(Observation.class, found).stream()
                         .map(each -> each.getEffectiveDateTimeType().getValueAsString()))
                 .hasSize(OBSERVATIONS - 4)
                 .isSorted();
@@ -91,7 +91,7 @@ class HapiSearchesIT {
     void revincludedProvenanceListsSigners() {
         Bundle found = search("&_count=1&_revinclude=Provenance:target");
 
-        List<Provenance> signed = Hapi.resources(Provenance.class, found);
+        List<Provenance> signed = HapiClientFactory.resources(Provenance.class, found);
         assertThat(signed).hasSize(1);
         assertThat(signers(signed.get(0), "author")).containsExactly("hospital-a");
         assertThat(signers(signed.get(0), "verifier")).containsAnyOf("hospital-b", "clinic");

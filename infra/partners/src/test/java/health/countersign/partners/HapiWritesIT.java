@@ -35,12 +35,12 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class HapiWritesIT {
     private static final int CONCURRENCY = 20;
 
-    private final Organizations organizations;
+    private final ProxiedConsortiumFixture organizations;
     private final IGenericClient hospital;
 
-    HapiWritesIT(Organizations organizations) {
+    HapiWritesIT(ProxiedConsortiumFixture organizations) {
         this.organizations = organizations;
-        this.hospital = Hapi.client(organizations, "hospital-a");
+        this.hospital = HapiClientFactory.client(organizations, "hospital-a");
     }
 
     private Patient create(String family) {
@@ -103,7 +103,7 @@ class HapiWritesIT {
                 .where(Observation.PATIENT.hasId(id))
                 .returnBundle(Bundle.class)
                 .execute();
-        assertThat(Hapi.resources(Observation.class, found))
+        assertThat(HapiClientFactory.resources(Observation.class, found))
                 .extracting(observation -> observation.getSubject().getReference())
                 .containsExactly("Patient/" + id, "Patient/" + id);
     }
@@ -115,7 +115,7 @@ class HapiWritesIT {
                 .newJsonParser()
                 .parseResource(Encounter.class, text(FhirSamples.encounter("any", patient)));
         String encounter = hospital.create().resource(visit).execute().getId().getIdPart();
-        IGenericClient office = Hapi.client(organizations, "billing-office");
+        IGenericClient office = HapiClientFactory.client(organizations, "billing-office");
         String claim = text(FhirSamples.claim("any", patient, encounter));
 
         organizations.stop("insurer");
@@ -135,7 +135,7 @@ class HapiWritesIT {
                 .where(Claim.PATIENT.hasId(patient))
                 .returnBundle(Bundle.class)
                 .execute();
-        assertThat(Hapi.resources(Claim.class, claims)).hasSize(1);
+        assertThat(HapiClientFactory.resources(Claim.class, claims)).hasSize(1);
     }
 
     private static String text(byte[] resource) {
@@ -175,7 +175,7 @@ class HapiWritesIT {
 
     @Test
     void acceptsCompressedBody() {
-        IGenericClient compressing = Hapi.client(organizations, "hospital-a");
+        IGenericClient compressing = HapiClientFactory.client(organizations, "hospital-a");
         compressing.registerInterceptor(new GZipContentInterceptor());
 
         Patient person = new Patient();

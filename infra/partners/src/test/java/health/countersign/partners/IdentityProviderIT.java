@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ca.uhn.fhir.rest.server.exceptions.AuthenticationException;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import health.countersign.processes.FreePorts;
+import health.countersign.processes.FreePortAllocator;
 import health.countersign.processes.ManagedProcess;
 import health.countersign.processes.ProcessSpec;
 import java.io.IOException;
@@ -29,18 +29,18 @@ class IdentityProviderIT {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final String ORGANIZATION = "clinic";
 
-    private final Organizations organizations;
+    private final ProxiedConsortiumFixture organizations;
 
     @TempDir
     private Path directory;
 
-    IdentityProviderIT(Organizations organizations) {
+    IdentityProviderIT(ProxiedConsortiumFixture organizations) {
         this.organizations = organizations;
     }
 
     @Test
     void acceptsTokensOnceIssuerIsConfigured() throws Exception {
-        int port = FreePorts.take(1).get(0);
+        int port = FreePortAllocator.take(1).get(0);
         String issuer = "http://localhost:" + port;
         ManagedProcess provider = startProvider(port);
         try {
@@ -63,7 +63,7 @@ class IdentityProviderIT {
     }
 
     private static boolean create(String url, String token) {
-        return Hapi.client(url, token)
+        return HapiClientFactory.client(url, token)
                 .create()
                 .resource(new Patient().addName(GrowthChartFixture.name("Login")))
                 .execute()
@@ -71,7 +71,7 @@ class IdentityProviderIT {
     }
 
     private ManagedProcess startProvider(int port) {
-        ClientKit kit = ClientKit.javascript();
+        ThirdPartyScriptRunner kit = ThirdPartyScriptRunner.javascript();
         List<String> command = List.of(
                 kit.interpreter().toString(),
                 kit.packages()

@@ -10,7 +10,7 @@ import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
 import health.countersign.domain.OrganizationId;
 import health.countersign.platform.auth.OutboundSettings;
-import health.countersign.platform.auth.OutboundTokens;
+import health.countersign.platform.auth.OutboundTokenProvider;
 import health.countersign.platform.http.Chromium;
 import health.countersign.platform.settings.Settings;
 import health.countersign.processes.LongRunning;
@@ -56,10 +56,10 @@ class KeycloakIT {
     private static String service;
 
     @BeforeAll
-    static void start(Organizations organizations) throws IOException {
+    static void start(ProxiedConsortiumFixture organizations) throws IOException {
         keycloak = new KeycloakServer(directory);
         vertx = Vertx.vertx();
-        Hapi.client(organizations.url(HOSPITAL), organizations.token(HOSPITAL))
+        HapiClientFactory.client(organizations.url(HOSPITAL), organizations.token(HOSPITAL))
                 .create()
                 .resource(new Patient().addName(GrowthChartFixture.name(FAMILY)))
                 .execute();
@@ -80,7 +80,7 @@ class KeycloakIT {
      * Keycloak.
      */
     @AfterAll
-    static void removeIssuer(Organizations organizations) throws IOException {
+    static void removeIssuer(ProxiedConsortiumFixture organizations) throws IOException {
         organizations.stop(HOSPITAL);
         organizations.start(
                 HOSPITAL, settings -> settings.withObject("/auth/issuers").remove("keycloak"));
@@ -157,7 +157,7 @@ class KeycloakIT {
                 "token-uri", endpoint, "client-id", client, "client-secret", KeycloakRealm.SECRET, "scope", scope);
         OutboundSettings settings = Settings.of(OutboundSettings.class, Map.of("oauth", oauth, "timeout", "1m"));
         OrganizationId hospital = new OrganizationId(HOSPITAL);
-        return new OutboundTokens(vertx, settings, hospital, InstantSource.system(), "cards:read")
+        return new OutboundTokenProvider(vertx, settings, hospital, InstantSource.system(), "cards:read")
                 .tokenFor(hospital)
                 .await();
     }

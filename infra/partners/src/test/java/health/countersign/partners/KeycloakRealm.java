@@ -1,6 +1,6 @@
 package health.countersign.partners;
 
-import static health.countersign.platform.http.JsonText.json;
+import static health.countersign.platform.http.JsonTemplates.json;
 
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

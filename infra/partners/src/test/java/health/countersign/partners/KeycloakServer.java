@@ -2,8 +2,8 @@ package health.countersign.partners;
 
 import health.countersign.processes.CommandRunner;
 import health.countersign.processes.ExecutableLocator;
-import health.countersign.processes.ExternalDependency;
-import health.countersign.processes.FreePorts;
+import health.countersign.processes.TestPrerequisiteCheck;
+import health.countersign.processes.FreePortAllocator;
 import health.countersign.processes.ManagedProcess;
 import health.countersign.processes.ProcessSpec;
 import io.vertx.core.json.Json;
@@ -29,7 +29,7 @@ final class KeycloakServer implements AutoCloseable {
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
     private final String adminPassword = UUID.randomUUID().toString();
-    private final int port = FreePorts.take(1).get(0);
+    private final int port = FreePortAllocator.take(1).get(0);
     private final ManagedProcess process;
 
     /** Installs Keycloak in an empty directory and starts it. Call {@link #awaitReady} before any request. */
@@ -53,7 +53,7 @@ final class KeycloakServer implements AutoCloseable {
     }
 
     private static Path install(Path directory) {
-        Path maven = ExternalDependency.require(() -> ExecutableLocator.require("mvn", "apt-get install maven"));
+        Path maven = TestPrerequisiteCheck.require(() -> ExecutableLocator.require("mvn", "apt-get install maven"));
         // Run Maven in the project's directory, so that it uses the plugin version that the build pins.
         CommandRunner.run(
                 Path.of("").toAbsolutePath(),

@@ -2,7 +2,7 @@ package health.countersign.partners;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import health.countersign.app.console.LogFile;
+import health.countersign.app.console.LogConfigurator;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,22 +16,22 @@ import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 
 /**
- * Injects the {@link Organizations}, which are started once for all test classes. It fails a test class if any response
+ * Injects the {@link ProxiedConsortiumFixture}, which are started once for all test classes. It fails a test class if any response
  * was not valid FHIR.
  */
 final class OrganizationsExtension implements ParameterResolver, AfterAllCallback {
     private static final Namespace NAMESPACE = Namespace.create(OrganizationsExtension.class);
 
     /** The resources that all test classes share. */
-    private record SharedState(Vertx vertx, Path directory, ResponseRecorder responses, Organizations organizations)
+    private record SharedState(Vertx vertx, Path directory, ResponseRecorder responses, ProxiedConsortiumFixture organizations)
             implements AutoCloseable {
         static SharedState start() throws IOException {
-            LogFile.quiet(false);
+            LogConfigurator.quiet(false);
             Vertx vertx = Vertx.vertx();
             Path directory = Files.createTempDirectory("partners");
             ResponseRecorder responses = new ResponseRecorder(vertx);
             ReverseProxy proxy = ReverseProxy.start(vertx, responses);
-            return new SharedState(vertx, directory, responses, Organizations.start(vertx, proxy, directory));
+            return new SharedState(vertx, directory, responses, ProxiedConsortiumFixture.start(vertx, proxy, directory));
         }
 
         @Override
@@ -50,7 +50,7 @@ final class OrganizationsExtension implements ParameterResolver, AfterAllCallbac
 
     @Override
     public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
-        return parameter.getParameter().getType() == Organizations.class;
+        return parameter.getParameter().getType() == ProxiedConsortiumFixture.class;
     }
 
     @Override

@@ -8,7 +8,7 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 
 /** A client based on the JDK's HTTP client, for responses that are compared byte for byte. */
-record RawFhirClient(Organizations organizations, String organization) {
+record RawFhirClient(ProxiedConsortiumFixture organizations, String organization) {
     private static final HttpClient CLIENT = HttpClient.newHttpClient();
 
     /**

@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.processes.LongRunning;
-import health.countersign.processes.Samples;
+import health.countersign.processes.SampleDataLocator;
 import health.countersign.rules.resource.FhirJson;
 import java.io.IOException;
 import java.io.InputStream;
@@ -36,10 +36,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 @TestInstance(Lifecycle.PER_CLASS)
 class SampleRecordsIT {
 
-    private final Organizations organizations;
+    private final ProxiedConsortiumFixture organizations;
     private final Set<String> recorded = new HashSet<>();
 
-    SampleRecordsIT(Organizations organizations) {
+    SampleRecordsIT(ProxiedConsortiumFixture organizations) {
         this.organizations = organizations;
     }
 
@@ -68,7 +68,7 @@ class SampleRecordsIT {
     @ParameterizedTest
     @ValueSource(ints = {2, 5})
     void longerRecordsRoundTrip(int number) throws IOException {
-        Path file = Samples.folder("synthea").resolve("patient-%d.json.gz".formatted(number));
+        Path file = SampleDataLocator.folder("synthea").resolve("patient-%d.json.gz".formatted(number));
 
         Map<String, String> sent = sendOnce(batch(Files.newInputStream(file)));
 
@@ -86,7 +86,7 @@ class SampleRecordsIT {
         assertThat(responses)
                 .hasSize(3)
                 .allSatisfy(
-                        response -> assertThat(UsCore.validatePatient(response)).isEmpty());
+                        response -> assertThat(UsCorePatientValidator.validatePatient(response)).isEmpty());
     }
 
     @Test
@@ -94,13 +94,13 @@ class SampleRecordsIT {
         JsonNode nameless = patients(first(sendOnce(bundled(1)), "Patient")).get(0);
         ((ObjectNode) nameless).remove("name");
 
-        assertThat(UsCore.validatePatient(nameless))
+        assertThat(UsCorePatientValidator.validatePatient(nameless))
                 .anySatisfy(error -> assertThat(error).contains("Patient.name: minimum required = 1"));
     }
 
     /** Sends a patient's records unless they were already sent, and returns their resources. */
     private Map<String, String> sendOnce(byte[] batch) {
-        Map<String, String> sent = BundleBytes.normalizedResources(batch);
+        Map<String, String> sent = BundleResourceExtractor.normalizedResources(batch);
         String patient = first(sent, "Patient");
         if (recorded.add(patient)) {
             send("hospital-a", batch);
@@ -168,7 +168,7 @@ class SampleRecordsIT {
         while (!next.isEmpty()) {
             byte[] page = hospital.get(next).body();
             assertThat(text(page)).doesNotContainPattern("\"reference\"\\s*:\\s*\"(urn:uuid:|[A-Za-z]+\\?)");
-            all.putAll(BundleBytes.normalizedResources(page));
+            all.putAll(BundleResourceExtractor.normalizedResources(page));
             next = nextLink(FhirJson.read(page));
         }
         return all;

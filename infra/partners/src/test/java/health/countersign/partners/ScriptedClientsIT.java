@@ -15,31 +15,31 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ScriptedClientsIT {
     private static final String ORGANIZATION = "clinic";
 
-    private final Organizations organizations;
+    private final ProxiedConsortiumFixture organizations;
     private String patient;
 
-    ScriptedClientsIT(Organizations organizations) {
+    ScriptedClientsIT(ProxiedConsortiumFixture organizations) {
         this.organizations = organizations;
     }
 
     @BeforeAll
     void createRecords() {
-        patient = GrowthChartFixture.create(Hapi.client(organizations, ORGANIZATION));
+        patient = GrowthChartFixture.create(HapiClientFactory.client(organizations, ORGANIZATION));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"fhir-kit-client.js", "fhirclient.js", "medplum.js"})
     void clientsFromNpmWork(String script) {
-        run(ClientKit.javascript(), script);
+        run(ThirdPartyScriptRunner.javascript(), script);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"smart.py", "beda.py"})
     void clientsFromPyPiWork(String script) {
-        run(ClientKit.python(), script);
+        run(ThirdPartyScriptRunner.python(), script);
     }
 
-    private void run(ClientKit kit, String script) {
+    private void run(ThirdPartyScriptRunner kit, String script) {
 
         kit.run(script, organizations.url(ORGANIZATION), organizations.token(ORGANIZATION), patient);
     }

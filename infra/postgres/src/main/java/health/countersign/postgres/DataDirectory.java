@@ -40,7 +40,7 @@ record DataDirectory(Path directory) {
      * @throws FileAlreadyExistsException if unusable data already exists; it is never overwritten, because it may be
      *     the only copy
      */
-    void create(PostgresPrograms programs, OsUser account) throws IOException {
+    void create(PostgresInstallation programs, PostgresOsAccount account) throws IOException {
         if (Files.exists(link(), LinkOption.NOFOLLOW_LINKS)) {
             throw new FileAlreadyExistsException(
                     link().toString(),
@@ -77,7 +77,7 @@ record DataDirectory(Path directory) {
         return superuserPassword();
     }
 
-    private static void initialize(Path data, PostgresPrograms programs, OsUser account, String secret)
+    private static void initialize(Path data, PostgresInstallation programs, PostgresOsAccount account, String secret)
             throws IOException {
         // Pass the password in a temporary file that the server's account owns. That account can read neither our files
         // nor a pipe from us.
@@ -94,7 +94,7 @@ record DataDirectory(Path directory) {
                     "--encoding=UTF8",
                     "--locale=C");
             CommandRunner.run(
-                    PostgresPrograms.WORKING_DIRECTORY, account.command(command).toArray(String[]::new));
+                    PostgresInstallation.WORKING_DIRECTORY, account.command(command).toArray(String[]::new));
         } finally {
             Files.delete(readable);
         }

@@ -1,7 +1,7 @@
 package health.countersign.postgres;
 
 import health.countersign.processes.CommandRunner;
-import health.countersign.processes.FreePorts;
+import health.countersign.processes.FreePortAllocator;
 import health.countersign.processes.ManagedProcess;
 import health.countersign.processes.ProcessFailedException;
 import health.countersign.processes.ProcessSpec;
@@ -34,12 +34,12 @@ public final class PostgresServer {
     private static final Duration REAP_TIMEOUT = Duration.ofSeconds(5);
 
     private final Path directory;
-    private final PostgresPrograms programs;
+    private final PostgresInstallation programs;
     private final int port;
     private final String superuserPassword;
     private ManagedProcess process;
 
-    private PostgresServer(Path directory, PostgresPrograms programs, int port) throws IOException {
+    private PostgresServer(Path directory, PostgresInstallation programs, int port) throws IOException {
         this.directory = directory;
         this.programs = programs;
         this.port = port;
@@ -59,14 +59,14 @@ public final class PostgresServer {
             return running.get();
         }
         Path absolute = directory.toAbsolutePath().normalize();
-        PostgresPrograms programs = PostgresPrograms.require();
+        PostgresInstallation programs = PostgresInstallation.require();
         try {
             DataDirectory data = new DataDirectory(absolute);
             if (data.findInitialized().isEmpty()) {
-                data.create(programs, OsUser.choose(absolute));
+                data.create(programs, PostgresOsAccount.choose(absolute));
             }
             int chosen =
-                    previousPort(absolute).orElseGet(() -> FreePorts.take(1).get(0));
+                    previousPort(absolute).orElseGet(() -> FreePortAllocator.take(1).get(0));
             Files.writeString(absolute.resolve(PORT_FILE), String.valueOf(chosen));
             PostgresServer server = new PostgresServer(absolute, programs, chosen);
             server.restart();
@@ -81,7 +81,7 @@ public final class PostgresServer {
         Path absolute = directory.toAbsolutePath().normalize();
         return ManagedProcess.find(absolute, NAME).map(process -> {
             int port = previousPort(absolute).orElseThrow();
-            PostgresServer server = Uncheck.get(() -> new PostgresServer(absolute, PostgresPrograms.require(), port));
+            PostgresServer server = Uncheck.get(() -> new PostgresServer(absolute, PostgresInstallation.require(), port));
             server.process = process;
             return server;
         });
@@ -107,7 +107,7 @@ public final class PostgresServer {
                     "unix_socket_directories=",
                     "-c",
                     "max_connections=200");
-            List<String> command = OsUser.choose(directory).command(arguments);
+            List<String> command = PostgresOsAccount.choose(directory).command(arguments);
             process = ManagedProcess.start(new ProcessSpec(NAME, command, Map.of("LC_ALL", "C"), directory));
         } catch (IOException e) {
             throw new ProcessFailedException("cannot start PostgreSQL in %s: %s".formatted(directory, e), e);
@@ -172,7 +172,7 @@ public final class PostgresServer {
                 "--username=postgres",
                 "--dbname=" + database);
         return CommandRunner.run(
-                PostgresPrograms.WORKING_DIRECTORY,
+                PostgresInstallation.WORKING_DIRECTORY,
                 Map.of("PGPASSWORD", superuserPassword, "PGCONNECT_TIMEOUT", "5"),
                 arguments,
                 sql);
@@ -189,8 +189,8 @@ public final class PostgresServer {
             List<String> arguments =
                     List.of(programs.path("pg_ctl"), "stop", "-D", data.toString(), "--mode=fast", "--wait");
             CommandRunner.run(
-                    PostgresPrograms.WORKING_DIRECTORY,
-                    OsUser.choose(directory).command(arguments).toArray(String[]::new));
+                    PostgresInstallation.WORKING_DIRECTORY,
+                    PostgresOsAccount.choose(directory).command(arguments).toArray(String[]::new));
         } catch (IOException e) {
             throw new ProcessFailedException("cannot stop PostgreSQL in " + directory, e);
         } finally {
@@ -246,7 +246,7 @@ public final class PostgresServer {
         List<String> arguments = new ArrayList<>(List.of("kill", signal));
         processes.map(String::valueOf).forEach(arguments::add);
         try {
-            CommandRunner.run(PostgresPrograms.WORKING_DIRECTORY, arguments.toArray(String[]::new));
+            CommandRunner.run(PostgresInstallation.WORKING_DIRECTORY, arguments.toArray(String[]::new));
         } catch (ProcessFailedException alreadyExited) {
             // Ignore the failure: one process had already exited, and kill still signals the others.
             return;

@@ -3,7 +3,7 @@ package health.countersign.postgres;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import health.countersign.processes.ExternalDependency;
+import health.countersign.processes.TestPrerequisiteCheck;
 import health.countersign.processes.ProcessFailedException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,7 +23,7 @@ class PostgresServerIT {
 
     @BeforeAll
     static void start() {
-        server = ExternalDependency.require(() -> PostgresServer.start(directory));
+        server = TestPrerequisiteCheck.require(() -> PostgresServer.start(directory));
     }
 
     @AfterAll

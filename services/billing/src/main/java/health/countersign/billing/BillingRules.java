@@ -2,7 +2,7 @@ package health.countersign.billing;
 
 import health.countersign.rules.RuleSet;
 import health.countersign.rules.RuleSettings;
-import health.countersign.rules.rule.SharedRules;
+import health.countersign.rules.rule.SharedRuleCatalog;
 
 /**
  * The review rules of a billing office. It checks that an insurer's claim responses match its claims. Before submitting
@@ -16,9 +16,9 @@ public final class BillingRules {
     public static RuleSet ruleSet(RuleSettings settings) {
         return RuleSet.of(
                 settings,
-                SharedRules.forEveryEntry(),
-                SharedRules.forClaimResponses(settings),
-                SharedRules.forClaims(settings),
-                SharedRules.forPayments(settings));
+                SharedRuleCatalog.forEveryEntry(),
+                SharedRuleCatalog.forClaimResponses(settings),
+                SharedRuleCatalog.forClaims(settings),
+                SharedRuleCatalog.forPayments(settings));
     }
 }

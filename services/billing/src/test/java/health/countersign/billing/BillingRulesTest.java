@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import health.countersign.domain.Finding;
+import health.countersign.domain.ReviewFinding;
 import health.countersign.domain.Section;
 import health.countersign.rules.CardEntry;
-import health.countersign.rules.InMemoryCardState;
+import health.countersign.rules.InMemoryCardView;
 import health.countersign.rules.ReviewVerdict;
 import health.countersign.rules.RuleSettings;
 import java.util.EnumSet;
@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
  * office sees them.
  */
 class BillingRulesTest {
-    private static final JsonNode BUNDLE = InMemoryCardState.bundle(BillingRulesTest.class, "pharmacy.json");
+    private static final JsonNode BUNDLE = InMemoryCardView.bundle(BillingRulesTest.class, "pharmacy.json");
 
     @Test
     void approvesRealClaimResponse() {
@@ -33,7 +33,7 @@ class BillingRulesTest {
         ObjectNode response = claimResponse();
         ((ObjectNode) response.at("/total/0/amount")).put("value", 1);
 
-        assertThat(review(response).remarks()).containsExactly(new Finding("answer-differs", "/entries/0/total"));
+        assertThat(review(response).remarks()).containsExactly(new ReviewFinding("answer-differs", "/entries/0/total"));
     }
 
     @Test
@@ -42,7 +42,7 @@ class BillingRulesTest {
         ((ObjectNode) response.path("claim")).put("reference", "Claim/never-made");
 
         assertThat(review(response).remarks())
-                .extracting(Finding::code)
+                .extracting(ReviewFinding::code)
                 .containsExactlyInAnyOrder("reference-unresolved", "answer-names-no-claim");
     }
 
@@ -53,13 +53,13 @@ class BillingRulesTest {
     }
 
     private static ReviewVerdict review(ObjectNode response) {
-        InMemoryCardState card = new InMemoryCardState(EnumSet.of(Section.IDENTITY, Section.BILLING, Section.INSURANCE))
-                .with(BUNDLE, resource -> InMemoryCardState.entry(resource).section() != Section.INSURANCE);
+        InMemoryCardView card = new InMemoryCardView(EnumSet.of(Section.IDENTITY, Section.BILLING, Section.INSURANCE))
+                .with(BUNDLE, resource -> InMemoryCardView.entry(resource).section() != Section.INSURANCE);
         CardEntry entry = CardEntry.proposed(response, Section.INSURANCE);
         String claim = response.at("/claim/reference").asText().replace("urn:uuid:", "Claim/");
         return BillingRules.ruleSet(RuleSettings.defaults())
                 .review(
-                        InMemoryCardState.change(
+                        InMemoryCardView.change(
                                 entry,
                                 Map.of(entry.name(), Optional.empty(), "answer|" + claim, Optional.empty()),
                                 List.of()),

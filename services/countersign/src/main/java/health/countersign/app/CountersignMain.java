@@ -1,10 +1,10 @@
 package health.countersign.app;
 
-import health.countersign.app.command.Audience;
-import health.countersign.app.command.Countersign;
+import health.countersign.app.command.HelpCommandCategory;
+import health.countersign.app.command.ProductRootCommand;
 import health.countersign.app.command.RootCommand;
 import health.countersign.app.console.CommandFailure;
-import health.countersign.app.console.LogFile;
+import health.countersign.app.console.LogConfigurator;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.PrintWriter;
@@ -24,7 +24,7 @@ public final class CountersignMain {
 
     /** Executes the command that the arguments select, and exits the process with its exit code. */
     public static void run(Supplier<CommandLine> commands, String... arguments) {
-        LogFile.quiet(Arrays.asList(arguments).contains("--verbose"));
+        LogConfigurator.quiet(Arrays.asList(arguments).contains("--verbose"));
         CommandLine line = commands.get();
         line.setOut(writer(FileDescriptor.out));
         line.setErr(writer(FileDescriptor.err));
@@ -38,7 +38,7 @@ public final class CountersignMain {
 
     /** Returns the picocli command line with the production commands, without the demo and test commands. */
     public static CommandLine commandLine() {
-        return commandLine(new Countersign());
+        return commandLine(new ProductRootCommand());
     }
 
     /**
@@ -51,7 +51,7 @@ public final class CountersignMain {
         line.setCaseInsensitiveEnumValuesAllowed(true);
         line.setUsageHelpAutoWidth(true);
         line.getHelpSectionMap().remove(UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING);
-        line.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, Audience::renderCommands);
+        line.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, HelpCommandCategory::renderCommands);
         return line;
     }
 }

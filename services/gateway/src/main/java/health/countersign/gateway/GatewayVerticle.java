@@ -8,17 +8,17 @@ import health.countersign.gateway.hl7v2.Hl7Format;
 import health.countersign.gateway.hl7v2.MllpServer;
 import health.countersign.gateway.hl7v2.feed.MllpSender;
 import health.countersign.gateway.hl7v2.feed.OutboundFeed;
-import health.countersign.gateway.http.AddressFile;
+import health.countersign.gateway.http.GatewayAddressFile;
 import health.countersign.gateway.http.MessagesApi;
 import health.countersign.gateway.journal.Journal;
-import health.countersign.gateway.x12.ClaimFolder;
+import health.countersign.gateway.x12.ClaimFolderPoller;
 import health.countersign.gateway.x12.ClaimIntake;
 import health.countersign.gateway.x12.ClaimsApi;
 import health.countersign.gateway.x12.X12Format;
-import health.countersign.platform.ServiceContext;
+import health.countersign.platform.VerticleDependencies;
 import health.countersign.platform.auth.Authenticator;
 import health.countersign.platform.http.BearerAuthHandler;
-import health.countersign.platform.http.HttpApi;
+import health.countersign.platform.http.HttpServerFactory;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.http.HttpServer;
@@ -38,7 +38,7 @@ import java.util.function.Supplier;
  */
 public final class GatewayVerticle extends VerticleBase {
     private final GatewaySettings settings;
-    private final ServiceContext platform;
+    private final VerticleDependencies platform;
 
     /** The stop actions of the started components, most recent first. */
     private final Deque<Supplier<Future<?>>> stopActions = new ArrayDeque<>();
@@ -46,7 +46,7 @@ public final class GatewayVerticle extends VerticleBase {
     private final Map<String, Integer> mllpPorts = new ConcurrentHashMap<>();
     private HttpServer server;
 
-    public GatewayVerticle(GatewaySettings settings, ServiceContext platform) {
+    public GatewayVerticle(GatewaySettings settings, VerticleDependencies platform) {
         this.settings = settings;
         this.platform = platform;
     }
@@ -86,7 +86,7 @@ public final class GatewayVerticle extends VerticleBase {
                 .addDisk(vertx, settings.journal().directory())
                 .addInformational("service", service::available)
                 .addInformational("issuers", authenticator::available);
-        Router router = HttpApi.router(vertx, settings.http());
+        Router router = HttpServerFactory.router(vertx, settings.http());
         router.route("/v1/*").handler(new BearerAuthHandler(authenticator));
         new MessagesApi(settings.organization(), journal, receiver, service).mount(router);
         formats.add(new X12Format(settings.x12(), service));
@@ -98,16 +98,16 @@ public final class GatewayVerticle extends VerticleBase {
                 .compose(all -> startClaimIntake(journal, service, router))
                 .compose(watching -> serve(router))
                 .compose(serving ->
-                        new AddressFile(settings.journal().directory()).write(vertx, settings.http(), port()));
+                        new GatewayAddressFile(settings.journal().directory()).write(vertx, settings.http(), port()));
     }
 
     private Future<Void> startClaimIntake(Journal journal, MemberServiceConnection service, Router router) {
         ClaimIntake claimIntake = new ClaimIntake(
                 vertx, settings.organization(), settings.x12(), journal, service.fhir(), platform.clock());
         new ClaimsApi(claimIntake).mount(router);
-        Optional<ClaimFolder> folder = settings.x12().folder().map(path -> new ClaimFolder(claimIntake, path));
+        Optional<ClaimFolderPoller> folder = settings.x12().folder().map(path -> new ClaimFolderPoller(claimIntake, path));
         folder.ifPresent(watched -> stopActions.push(watched::stop));
-        return folder.map(ClaimFolder::start).orElseGet(Future::succeededFuture);
+        return folder.map(ClaimFolderPoller::start).orElseGet(Future::succeededFuture);
     }
 
     private Future<Void> startEndpoints(List<MessageFormat> formats, MessageReceiver receiver) {
@@ -149,9 +149,9 @@ public final class GatewayVerticle extends VerticleBase {
     }
 
     private Future<Void> serve(Router router) {
-        return HttpApi.serve(vertx, router, settings.http()).map(serving -> {
+        return HttpServerFactory.serve(vertx, router, settings.http()).map(serving -> {
             server = serving;
-            stopActions.push(() -> HttpApi.stop(serving));
+            stopActions.push(() -> HttpServerFactory.stop(serving));
             return null;
         });
     }

@@ -2,7 +2,7 @@ package health.countersign.insurance;
 
 import health.countersign.rules.RuleSet;
 import health.countersign.rules.RuleSettings;
-import health.countersign.rules.rule.SharedRules;
+import health.countersign.rules.rule.SharedRuleCatalog;
 
 /**
  * The rules by which an insurer reviews proposed changes. A claim must refer to committed treatments and bill each only
@@ -17,9 +17,9 @@ public final class InsuranceRules {
     public static RuleSet ruleSet(RuleSettings settings) {
         return RuleSet.of(
                 settings,
-                SharedRules.forEveryEntry(),
-                SharedRules.forClaims(settings),
-                SharedRules.forPayments(settings),
-                SharedRules.forClaimResponses(settings));
+                SharedRuleCatalog.forEveryEntry(),
+                SharedRuleCatalog.forClaims(settings),
+                SharedRuleCatalog.forPayments(settings),
+                SharedRuleCatalog.forClaimResponses(settings));
     }
 }

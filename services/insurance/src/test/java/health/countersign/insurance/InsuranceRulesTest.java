@@ -5,15 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.ChangeId;
-import health.countersign.domain.Finding;
+import health.countersign.domain.ReviewFinding;
 import health.countersign.domain.Section;
 import health.countersign.rules.CardEntry;
-import health.countersign.rules.InMemoryCardState;
+import health.countersign.rules.InMemoryCardView;
 import health.countersign.rules.ReviewVerdict;
 import health.countersign.rules.RuleSettings;
 import health.countersign.rules.resource.CitedEntry;
 import health.countersign.rules.resource.EntrySummary;
-import health.countersign.rules.rule.UniquenessKeys;
+import health.countersign.rules.rule.UniquenessKeyBuilder;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
  */
 class InsuranceRulesTest {
     private static final ChangeId CARE = new ChangeId("ab".repeat(32));
-    private static final JsonNode BUNDLE = InMemoryCardState.bundle(InsuranceRulesTest.class, "pharmacy.json");
+    private static final JsonNode BUNDLE = InMemoryCardView.bundle(InsuranceRulesTest.class, "pharmacy.json");
 
     @Test
     void approvesClaimFromCitationsAlone() {
@@ -45,7 +45,7 @@ class InsuranceRulesTest {
         ((ObjectNode) claim.at("/item/0/productOrService/coding/0")).put("code", "1049504");
 
         assertThat(review(claim, citations()).remarks())
-                .containsExactly(new Finding("care-code-differs", "/entries/0/item/0/productOrService"));
+                .containsExactly(new ReviewFinding("care-code-differs", "/entries/0/item/0/productOrService"));
     }
 
     @Test
@@ -65,15 +65,15 @@ class InsuranceRulesTest {
     }
 
     private static ReviewVerdict review(ObjectNode claim, List<CitedEntry> citations) {
-        InMemoryCardState card =
-                new InMemoryCardState(EnumSet.of(Section.IDENTITY, Section.BILLING, Section.INSURANCE));
+        InMemoryCardView card =
+                new InMemoryCardView(EnumSet.of(Section.IDENTITY, Section.BILLING, Section.INSURANCE));
         card.apply(CARE, List.of(CardEntry.proposed(BUNDLE.at("/entry/0/resource"), Section.IDENTITY)));
         CardEntry entry = CardEntry.proposed(claim, Section.BILLING);
         Map<String, Optional<ChangeId>> touches = new HashMap<>();
         touches.put(entry.name(), Optional.empty());
-        UniquenessKeys.of(claim, reference -> Optional.empty()).forEach(fact -> touches.put(fact, Optional.empty()));
+        UniquenessKeyBuilder.of(claim, reference -> Optional.empty()).forEach(fact -> touches.put(fact, Optional.empty()));
         return InsuranceRules.ruleSet(RuleSettings.defaults())
-                .review(InMemoryCardState.change(entry, touches, citations), card);
+                .review(InMemoryCardView.change(entry, touches, citations), card);
     }
 
     /** Returns the citations (fields disclosed to the insurer) of the visit and the prescription. */
@@ -88,6 +88,6 @@ class InsuranceRulesTest {
     }
 
     private static List<String> codes(ReviewVerdict verdict) {
-        return verdict.refusals().stream().map(Finding::code).toList();
+        return verdict.refusals().stream().map(ReviewFinding::code).toList();
     }
 }

@@ -5,7 +5,7 @@ import static health.countersign.rules.RuleSet.RatedRule.remark;
 import health.countersign.rules.RuleSet;
 import health.countersign.rules.RuleSet.RatedRule;
 import health.countersign.rules.RuleSettings;
-import health.countersign.rules.rule.SharedRules;
+import health.countersign.rules.rule.SharedRuleCatalog;
 import java.util.List;
 
 /**
@@ -22,6 +22,6 @@ public final class MedicalRules {
                 remark(VisitRules.endsBeforeStart()),
                 remark(VisitRules.outsideVisit(settings)),
                 remark(VisitRules.farFromVisit(settings)));
-        return RuleSet.of(settings, clinical, SharedRules.all(settings));
+        return RuleSet.of(settings, clinical, SharedRuleCatalog.all(settings));
     }
 }

@@ -3,7 +3,7 @@ package health.countersign.medical;
 import health.countersign.fhir.value.FhirReference;
 import health.countersign.fhir.value.TimeRange;
 import health.countersign.rules.CardEntry;
-import health.countersign.rules.CardState;
+import health.countersign.rules.ReviewerCardView;
 import health.countersign.rules.ProposedChange;
 import health.countersign.rules.ReviewRule;
 import health.countersign.rules.RuleSettings;
@@ -73,7 +73,7 @@ final class VisitRules {
                 .isPresent();
     }
 
-    private static Optional<Duration> distance(CardEntry entry, ProposedChange change, CardState card) {
+    private static Optional<Duration> distance(CardEntry entry, ProposedChange change, ReviewerCardView card) {
         EntrySummary index = EntrySummary.of(entry.resource());
         Optional<TimeRange> began = TimeRange.startOfSummary(index.period());
         Optional<TimeRange> visit = Optional.of(index.encounter())

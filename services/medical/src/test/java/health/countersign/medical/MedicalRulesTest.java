@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import health.countersign.domain.Finding;
+import health.countersign.domain.ReviewFinding;
 import health.countersign.domain.Section;
 import health.countersign.fhir.value.FhirReference;
 import health.countersign.rules.CardEntry;
-import health.countersign.rules.InMemoryCardState;
+import health.countersign.rules.InMemoryCardView;
 import health.countersign.rules.ReviewVerdict;
 import health.countersign.rules.RuleSet;
 import health.countersign.rules.RuleSettings;
@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
  * dates.
  */
 class MedicalRulesTest {
-    private static final JsonNode BUNDLE = InMemoryCardState.bundle(MedicalRulesTest.class, "visits.json");
+    private static final JsonNode BUNDLE = InMemoryCardView.bundle(MedicalRulesTest.class, "visits.json");
     private static final RuleSet RULES = MedicalRules.ruleSet(RuleSettings.defaults());
 
     @Test
@@ -40,7 +40,7 @@ class MedicalRulesTest {
         ReviewVerdict verdict = review(first("DiagnosticReport"));
 
         assertThat(verdict.refusals()).isEmpty();
-        assertThat(verdict.remarks()).containsExactly(new Finding("outside-visit", "/entries/0"));
+        assertThat(verdict.remarks()).containsExactly(new ReviewFinding("outside-visit", "/entries/0"));
     }
 
     @Test
@@ -77,7 +77,7 @@ class MedicalRulesTest {
 
     @Test
     void ongoingVisitAcceptsLaterEntries() {
-        InMemoryCardState card = card("Observation");
+        InMemoryCardView card = card("Observation");
         ObjectNode observation = first("Observation");
         FhirReference visit =
                 FhirReference.of(observation.at("/encounter/reference").asText());
@@ -108,7 +108,7 @@ class MedicalRulesTest {
         ObjectNode late = moved("Observation", "effectiveDateTime", Period.ofDays(21));
 
         assertThat(review(late, card("Observation"), strict).refusals())
-                .containsExactly(new Finding("far-from-visit", "/entries/0"));
+                .containsExactly(new ReviewFinding("far-from-visit", "/entries/0"));
     }
 
     @Test
@@ -122,14 +122,14 @@ class MedicalRulesTest {
         return review(resource, card(resource.path("resourceType").asText()), RULES);
     }
 
-    private static ReviewVerdict review(ObjectNode resource, InMemoryCardState card, RuleSet rules) {
+    private static ReviewVerdict review(ObjectNode resource, InMemoryCardView card, RuleSet rules) {
         CardEntry entry = CardEntry.proposed(resource, Section.MEDICAL);
-        return rules.review(InMemoryCardState.change(entry, Map.of(entry.name(), Optional.empty()), List.of()), card);
+        return rules.review(InMemoryCardView.change(entry, Map.of(entry.name(), Optional.empty()), List.of()), card);
     }
 
     /** Returns the card with all entries except the first one of the given type. */
-    private static InMemoryCardState card(String without) {
-        return new InMemoryCardState(EnumSet.allOf(Section.class)).with(BUNDLE, Predicate.not(first(without)::equals));
+    private static InMemoryCardView card(String without) {
+        return new InMemoryCardView(EnumSet.allOf(Section.class)).with(BUNDLE, Predicate.not(first(without)::equals));
     }
 
     private static ObjectNode moved(String type, String field, TemporalAmount by) {
@@ -153,6 +153,6 @@ class MedicalRulesTest {
      */
     private static List<String> codes(ReviewVerdict verdict) {
         assertThat(verdict.refusals()).isEmpty();
-        return verdict.remarks().stream().map(Finding::code).toList();
+        return verdict.remarks().stream().map(ReviewFinding::code).toList();
     }
 }

@@ -2,8 +2,8 @@ package health.countersign.notification;
 
 import health.countersign.domain.OrganizationId;
 import health.countersign.notification.event.MessageCatalog;
-import health.countersign.notification.log.ConsortiumVersions;
-import health.countersign.notification.log.LastActivity;
+import health.countersign.notification.log.ConsortiumVersionTracker;
+import health.countersign.notification.log.MemberActivityTracker;
 import health.countersign.notification.stream.NotificationAccessPolicy;
 import health.countersign.platform.http.ApiResponse;
 import health.countersign.platform.http.BearerAuthHandler;
@@ -16,10 +16,10 @@ import io.vertx.ext.web.RoutingContext;
  * call it.
  */
 record ConsortiumApi(
-        ConsortiumVersions versions,
+        ConsortiumVersionTracker versions,
         NotificationAccessPolicy accessPolicy,
         MessageCatalog messages,
-        LastActivity activity)
+        MemberActivityTracker activity)
         implements Handler<RoutingContext> {
     @Override
     public void handle(RoutingContext context) {

@@ -7,12 +7,12 @@ import health.countersign.domain.Organization;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Role;
 import health.countersign.domain.Section;
-import health.countersign.domain.SectionTerms;
+import health.countersign.domain.SectionAccessRules;
 import health.countersign.domain.UnsatisfiablePolicyException;
-import health.countersign.ledger.AmendmentStatus;
+import health.countersign.ledger.AmendmentSigningStatus;
 import health.countersign.notification.event.MessageCatalog;
-import health.countersign.notification.log.ConsortiumVersions;
-import health.countersign.notification.log.LastActivity;
+import health.countersign.notification.log.ConsortiumVersionTracker;
+import health.countersign.notification.log.MemberActivityTracker;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** Builds the response of {@code GET /v1/consortium}, which web pages use to show names instead of ids. */
-record ConsortiumView(ConsortiumVersions versions, Epoch epoch, MessageCatalog messages, LastActivity activity) {
+record ConsortiumView(ConsortiumVersionTracker versions, Epoch epoch, MessageCatalog messages, MemberActivityTracker activity) {
 
     Map<String, Object> of(OrganizationId caller) {
         ConsortiumDocument document = epoch.document();
@@ -84,7 +84,7 @@ record ConsortiumView(ConsortiumVersions versions, Epoch epoch, MessageCatalog m
         return former;
     }
 
-    private Map<String, Object> pending(AmendmentStatus status) {
+    private Map<String, Object> pending(AmendmentSigningStatus status) {
         Amendment amendment = status.amendment();
         Map<String, Object> tree = new LinkedHashMap<>();
         tree.put("fingerprint", amendment.fingerprint().hex());
@@ -112,7 +112,7 @@ record ConsortiumView(ConsortiumVersions versions, Epoch epoch, MessageCatalog m
                         .toList();
     }
 
-    private Map<String, Object> section(Section section, SectionTerms terms) {
+    private Map<String, Object> section(Section section, SectionAccessRules terms) {
         Map<String, Object> tree = new LinkedHashMap<>();
         tree.put("id", section.wire());
         tree.put("writers", roles(terms.writers()));

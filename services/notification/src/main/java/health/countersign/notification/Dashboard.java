@@ -1,6 +1,6 @@
 package health.countersign.notification;
 
-import health.countersign.platform.auth.PageSignIn;
+import health.countersign.platform.auth.BrowserSignInConfiguration;
 import health.countersign.platform.http.ApiResponse;
 import health.countersign.platform.http.WebPage;
 import io.vertx.core.json.JsonObject;
@@ -43,15 +43,15 @@ final class Dashboard {
      * @param signIn the sign-in configuration; if empty, users must supply a token
      * @param services the member services that the page may query for data that only an organization's own service has
      */
-    static void mount(Router router, Optional<PageSignIn> signIn, Map<String, URI> services) {
+    static void mount(Router router, Optional<BrowserSignInConfiguration> signIn, Map<String, URI> services) {
         WebPage page = WebPage.read("/dashboard/", FILES);
         for (URI service : services.values()) {
-            page = page.allowOrigin(PageSignIn.origin(service));
+            page = page.allowOrigin(BrowserSignInConfiguration.origin(service));
         }
         WebPage shown =
-                signIn.map(PageSignIn::tokenOrigin).map(page::allowOrigin).orElse(page);
+                signIn.map(BrowserSignInConfiguration::tokenOrigin).map(page::allowOrigin).orElse(page);
         JsonObject settings = new JsonObject()
-                .put("signIn", signIn.map(PageSignIn::toJson).orElseGet(JsonObject::new))
+                .put("signIn", signIn.map(BrowserSignInConfiguration::toJson).orElseGet(JsonObject::new))
                 .put("services", new JsonObject());
         services.forEach(
                 (organization, address) -> settings.getJsonObject("services").put(organization, address.toString()));

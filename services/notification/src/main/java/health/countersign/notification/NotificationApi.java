@@ -2,27 +2,27 @@ package health.countersign.notification;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.notification.webhook.SubscriptionsApi;
-import health.countersign.platform.http.ApiDocument;
-import health.countersign.platform.http.ApiPage;
+import health.countersign.platform.http.OpenApiLoader;
+import health.countersign.platform.http.SwaggerUiHandler;
 import io.vertx.core.Handler;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 
 /** The API endpoints of the notification service, excluding the dashboard. */
 record NotificationApi(
-        StreamApi sockets,
-        EventsApi events,
+        WebSocketEndpoint sockets,
+        SseEndpoint events,
         Handler<RoutingContext> bearer,
         TicketApi tickets,
         ConsortiumApi consortium,
-        ReadsApi reads,
+        AuditLogEndpoint reads,
         TraceApi trace,
         SubscriptionsApi subscriptions) {
-    private static final ApiPage PAGE = new ApiPage(document());
+    private static final SwaggerUiHandler PAGE = new SwaggerUiHandler(document());
 
     /** Returns the OpenAPI document of these endpoints. */
     static ObjectNode document() {
-        return ApiDocument.load(NotificationApi.class, "schemas.yaml", "subscriptions.yaml");
+        return OpenApiLoader.load(NotificationApi.class, "schemas.yaml", "subscriptions.yaml");
     }
 
     /**
@@ -31,7 +31,7 @@ record NotificationApi(
      */
     static void mountPage(Router router) {
         PAGE.mount(router);
-        EventDocuments.mount(router);
+        EventSchemaEndpoints.mount(router);
     }
 
     void mount(Router router) {

@@ -7,24 +7,24 @@ import health.countersign.notification.cursor.CursorCodec;
 import health.countersign.notification.cursor.RestartCheckpoint;
 import health.countersign.notification.event.LifecycleTopics;
 import health.countersign.notification.log.ConsortiumConfig;
-import health.countersign.notification.log.ConsortiumVersions;
+import health.countersign.notification.log.ConsortiumVersionTracker;
 import health.countersign.notification.log.NotificationPipeline;
 import health.countersign.notification.stream.AuditLogFile;
-import health.countersign.notification.stream.CloudEvent;
+import health.countersign.notification.stream.CloudEventBuilder;
 import health.countersign.notification.stream.DeliveryLog;
 import health.countersign.notification.stream.FilterReader;
 import health.countersign.notification.stream.NotificationAccessPolicy;
 import health.countersign.notification.stream.SubscriptionAuditor;
-import health.countersign.notification.stream.SubscriptionContext;
+import health.countersign.notification.stream.SubscriptionDependencies;
 import health.countersign.notification.webhook.Resolver;
 import health.countersign.notification.webhook.SystemResolver;
-import health.countersign.notification.webhook.Webhooks;
-import health.countersign.platform.ServiceContext;
+import health.countersign.notification.webhook.WebhookCoordinator;
+import health.countersign.platform.VerticleDependencies;
 import health.countersign.platform.auth.Authenticator;
-import health.countersign.platform.auth.PageSignIn;
+import health.countersign.platform.auth.BrowserSignInConfiguration;
 import health.countersign.platform.auth.SmartConfiguration;
 import health.countersign.platform.http.BearerAuthHandler;
-import health.countersign.platform.http.HttpApi;
+import health.countersign.platform.http.HttpServerFactory;
 import health.countersign.platform.log.EventLog;
 import health.countersign.platform.log.Topics;
 import io.micrometer.core.instrument.Gauge;
@@ -41,18 +41,18 @@ import java.util.function.IntSupplier;
 /** Wires the notification service: the log, the streams, the webhooks and the dashboard. */
 public final class NotificationVerticle extends VerticleBase {
     private final NotificationSettings settings;
-    private final ServiceContext platform;
+    private final VerticleDependencies platform;
     private final SignatureVerifier verifier = Ed25519.preferred();
     private final Function<Context, Resolver> resolver;
     private EventLog log;
-    private ConsortiumVersions versions;
+    private ConsortiumVersionTracker versions;
     private NotificationPipeline pipeline;
-    private StreamApi sockets;
-    private EventsApi events;
-    private Webhooks webhooks;
+    private WebSocketEndpoint sockets;
+    private SseEndpoint events;
+    private WebhookCoordinator webhooks;
     private HttpServer server;
 
-    public NotificationVerticle(NotificationSettings settings, ServiceContext platform) {
+    public NotificationVerticle(NotificationSettings settings, VerticleDependencies platform) {
         this(settings, platform, SystemResolver::new);
     }
 
@@ -61,7 +61,7 @@ public final class NotificationVerticle extends VerticleBase {
      *
      * @param resolver creates the resolver that looks up the addresses of webhook endpoints
      */
-    NotificationVerticle(NotificationSettings settings, ServiceContext platform, Function<Context, Resolver> resolver) {
+    NotificationVerticle(NotificationSettings settings, VerticleDependencies platform, Function<Context, Resolver> resolver) {
         this.resolver = resolver;
         this.settings = settings;
         this.platform = platform;
@@ -84,7 +84,7 @@ public final class NotificationVerticle extends VerticleBase {
     private Future<CursorCodec> startPipeline(ConsortiumConfig config) {
         int lanes = config.consortium().document().lanes();
         log = platform.log(vertx, settings.kafka());
-        versions = new ConsortiumVersions(config.consortium(), verifier);
+        versions = new ConsortiumVersionTracker(config.consortium(), verifier);
         pipeline = new NotificationPipeline(vertx, log, config, versions, verifier, settings.window());
         platform.health()
                 .addDisk(vertx, settings.reads().toAbsolutePath().getParent())
@@ -119,44 +119,44 @@ public final class NotificationVerticle extends VerticleBase {
         AuditLogFile auditLog = new AuditLogFile(settings.reads());
         SubscriptionAuditor auditor = new SubscriptionAuditor(vertx, auditLog, platform.clock());
         auditor.initialize().onSuccess(platform::reportAuditLogStart);
-        SubscriptionContext streams = streams(config, accessPolicy, cursors, auditor);
-        Webhooks.Access access = new Webhooks.Access(settings.kafka(), settings.cursorKey(), resolver.apply(context));
+        SubscriptionDependencies streams = streams(config, accessPolicy, cursors, auditor);
+        WebhookCoordinator.Access access = new WebhookCoordinator.Access(settings.kafka(), settings.cursorKey(), resolver.apply(context));
         webhooks =
-                new Webhooks(vertx, platform.clock(), settings.webhooks(), access, new WebhookStreams(vertx, streams));
+                new WebhookCoordinator(vertx, platform.clock(), settings.webhooks(), access, new WebhookStreamAdapter(vertx, streams));
         webhooks.start(platform);
-        Tickets tickets =
-                new Tickets(platform.clock(), secret(), settings.stream().session());
+        StreamTicketService tickets =
+                new StreamTicketService(platform.clock(), secret(), settings.stream().session());
         BearerAuthHandler bearer = new BearerAuthHandler(authenticator);
-        sockets = new StreamApi(vertx, streams, authenticator, tickets, settings.stream());
-        events = new EventsApi(vertx, streams, bearer, tickets, settings.stream());
+        sockets = new WebSocketEndpoint(vertx, streams, authenticator, tickets, settings.stream());
+        events = new SseEndpoint(vertx, streams, bearer, tickets, settings.stream());
         registerGauges(Map.of("websocket", sockets::connections, "sse", events::connections));
 
-        Router router = HttpApi.router(vertx, settings.http(), Map.of(), platform.health()::outages);
+        Router router = HttpServerFactory.router(vertx, settings.http(), Map.of(), platform.health()::outages);
         new NotificationApi(
                         sockets,
                         events,
                         bearer,
                         new TicketApi(tickets),
                         new ConsortiumApi(versions, accessPolicy, config.sentences(), pipeline.lastActivity()),
-                        new ReadsApi(vertx, accessPolicy, auditLog, auditor),
+                        new AuditLogEndpoint(vertx, accessPolicy, auditLog, auditor),
                         new TraceApi(streams),
                         webhooks.api())
                 .mount(router);
         NotificationApi.mountPage(router);
-        Dashboard.mount(router, PageSignIn.of(SmartConfiguration.of(settings.auth())), settings.services());
-        return HttpApi.serve(vertx, router, settings.http()).onSuccess(serving -> server = serving);
+        Dashboard.mount(router, BrowserSignInConfiguration.of(SmartConfiguration.of(settings.auth())), settings.services());
+        return HttpServerFactory.serve(vertx, router, settings.http()).onSuccess(serving -> server = serving);
     }
 
-    private SubscriptionContext streams(
+    private SubscriptionDependencies streams(
             ConsortiumConfig config,
             NotificationAccessPolicy accessPolicy,
             CursorCodec cursors,
             SubscriptionAuditor auditor) {
-        return new SubscriptionContext(
+        return new SubscriptionDependencies(
                 pipeline.window(),
                 pipeline.archive(),
                 accessPolicy,
-                new CloudEvent(
+                new CloudEventBuilder(
                         config.consortium().document().version(),
                         settings.services(),
                         settings.stream().publicUrl()),
@@ -183,7 +183,7 @@ public final class NotificationVerticle extends VerticleBase {
             sockets.closeAll();
             events.closeAll();
         }
-        Future<Void> served = server == null ? Future.succeededFuture() : HttpApi.stop(server);
+        Future<Void> served = server == null ? Future.succeededFuture() : HttpServerFactory.stop(server);
         return served.eventually(() -> webhooks == null ? Future.succeededFuture() : webhooks.stop())
                 .eventually(() -> pipeline == null ? Future.succeededFuture() : pipeline.stop())
                 .eventually(() -> log == null ? Future.succeededFuture() : log.close());

@@ -15,13 +15,13 @@ final class SseSink implements Subscription.Sink {
     private static final int RETRY_MILLIS = 2_000;
 
     private final HttpServerResponse response;
-    private final EventIds ids;
+    private final SseEventIdFactory ids;
     private Subscription subscription;
     private boolean started;
     private boolean sentVisibleId;
     private long lastWriteNanos = System.nanoTime();
 
-    SseSink(HttpServerResponse response, EventIds ids) {
+    SseSink(HttpServerResponse response, SseEventIdFactory ids) {
         this.response = response;
         this.ids = ids;
     }

@@ -5,10 +5,10 @@ import health.countersign.domain.OrganizationId;
 import health.countersign.json.JsonLimits;
 import health.countersign.json.StrictJson;
 import health.countersign.notification.cursor.SubscriptionPosition;
-import health.countersign.notification.stream.SubscribeRequests;
+import health.countersign.notification.stream.SubscriptionRequestParser;
 import health.countersign.notification.stream.SubscriberIdentity;
 import health.countersign.notification.stream.Subscription;
-import health.countersign.notification.stream.SubscriptionContext;
+import health.countersign.notification.stream.SubscriptionDependencies;
 import health.countersign.platform.http.Problem;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -28,9 +28,9 @@ final class StreamSocket {
     private static final String SUBSCRIPTION = "subscription";
 
     private final Vertx vertx;
-    private final SubscriptionContext streams;
-    private final SubscribeRequests requests;
-    private final StreamProblems problems;
+    private final SubscriptionDependencies streams;
+    private final SubscriptionRequestParser requests;
+    private final SubscriptionErrorMapper problems;
     private final ServerWebSocket socket;
     private final SubscriberIdentity reader;
     private final OrganizationId subscriber;
@@ -38,11 +38,11 @@ final class StreamSocket {
     private long lastWriteNanos;
     private boolean closing;
 
-    StreamSocket(Vertx vertx, SubscriptionContext streams, ServerWebSocket socket, SubscriberIdentity reader) {
+    StreamSocket(Vertx vertx, SubscriptionDependencies streams, ServerWebSocket socket, SubscriberIdentity reader) {
         this.vertx = vertx;
         this.streams = streams;
-        this.requests = new SubscribeRequests(streams);
-        this.problems = new StreamProblems(streams.cursors());
+        this.requests = new SubscriptionRequestParser(streams);
+        this.problems = new SubscriptionErrorMapper(streams.cursors());
         this.socket = socket;
         this.reader = reader;
         this.subscriber = reader.organization();
@@ -115,7 +115,7 @@ final class StreamSocket {
             id = message.get("id") instanceof String given ? given : "default";
             dispatch(id, message);
         } catch (RuntimeException e) {
-            refuse(id, StreamProblems.of(e));
+            refuse(id, SubscriptionErrorMapper.of(e));
         }
     }
 

@@ -4,13 +4,13 @@ import health.countersign.domain.CardId;
 import health.countersign.domain.OrganizationId;
 import health.countersign.notification.event.Notification;
 import health.countersign.notification.log.NotificationBuffer;
-import health.countersign.notification.stream.CloudEvent;
+import health.countersign.notification.stream.CloudEventBuilder;
 import health.countersign.notification.stream.SubscriberIdentity;
-import health.countersign.notification.stream.SubscriptionContext;
+import health.countersign.notification.stream.SubscriptionDependencies;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.http.ApiResponse;
 import health.countersign.platform.http.BearerAuthHandler;
-import health.countersign.platform.http.PurposeOfUse;
+import health.countersign.platform.http.PurposeOfUseParser;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.json.Json;
@@ -28,15 +28,15 @@ import java.util.stream.Stream;
  * transaction. Each step, such as an approval, lists the organizations that were notified. Only the recent
  * notifications in memory are searched.
  */
-record TraceApi(SubscriptionContext streams) implements Handler<RoutingContext> {
+record TraceApi(SubscriptionDependencies streams) implements Handler<RoutingContext> {
     @Override
     public void handle(RoutingContext context) {
         Caller caller = BearerAuthHandler.caller(context, SubscriberIdentity.SCOPE);
         streams.accessPolicy().requireMember(caller.organization());
         String id = context.pathParam("anything").strip();
         List<Notification> found = find(caller.organization(), id);
-        audit(new SubscriberIdentity(caller, PurposeOfUse.of(context.request())), found)
-                .map(v -> responseBody(found, caller.organization(), CloudEvent.address(context.request())))
+        audit(new SubscriberIdentity(caller, PurposeOfUseParser.of(context.request())), found)
+                .map(v -> responseBody(found, caller.organization(), CloudEventBuilder.address(context.request())))
                 .onSuccess(
                         tree -> ApiResponse.json(200, Json.encodeToBuffer(tree)).send(context))
                 .onFailure(context::fail);

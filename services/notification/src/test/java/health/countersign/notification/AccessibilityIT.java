@@ -7,7 +7,7 @@ import com.microsoft.playwright.Page;
 import health.countersign.domain.Proposal;
 import health.countersign.domain.Section;
 import health.countersign.platform.http.Chromium;
-import health.countersign.platform.http.Keyboard;
+import health.countersign.platform.http.KeyboardNavigationChecker;
 import health.countersign.platform.log.Topic;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -43,13 +43,13 @@ class AccessibilityIT {
         fixture.append(Topic.PROPOSALS, 0, eventFactory.submitted(proposal));
         Page page = open(width, "/#token=" + fixture.token(TestMembers.RIVERSIDE));
         assertVisible(page, "#change-" + proposal.id());
-        assertThat(Keyboard.unreachableElements(page)).isEmpty();
+        assertThat(KeyboardNavigationChecker.unreachableElements(page)).isEmpty();
 
         page.locator("#find").fill(proposal.id().hex());
         page.keyboard().press("Enter");
         assertVisible(page, ".detail .step");
         assertThat(Chromium.a11yViolations(page)).isEmpty();
-        assertThat(Keyboard.unreachableElements(page)).isEmpty();
+        assertThat(KeyboardNavigationChecker.unreachableElements(page)).isEmpty();
 
         page.keyboard().press("Escape");
         page.locator("#members").click();
@@ -64,7 +64,7 @@ class AccessibilityIT {
         Page page = open(width, "/docs");
         assertVisible(page, ".opblock");
         assertThat(Chromium.a11yViolations(page)).isEmpty();
-        assertThat(Keyboard.unreachableElements(page)).isEmpty();
+        assertThat(KeyboardNavigationChecker.unreachableElements(page)).isEmpty();
 
         page.locator(".opblock-summary-control").first().press("Enter");
         page.locator(".try-out__btn").press("Enter");

@@ -103,7 +103,7 @@ class AmendedIT {
         assertThat(pending.getJsonArray("signed")).containsExactly("st-mary");
         assertThat(pending.getJsonArray("required")).containsExactly("hilltop", "riverside");
         assertThat(pending.getBoolean("counts")).isFalse();
-        assertThat(Http.get(fixture, "/v1/consortium", fixture.token(HILLTOP)).statusCode())
+        assertThat(ContractCheckingHttpClient.get(fixture, "/v1/consortium", fixture.token(HILLTOP)).statusCode())
                 .isEqualTo(403);
     }
 
@@ -119,7 +119,7 @@ class AmendedIT {
             assertThat(socket.closed().get(2, TimeUnit.MINUTES)).isEqualTo(CloseCode.WITHDRAWN.number());
             until(() -> source.rejectedStatus() == 403);
         }
-        assertThat(Http.get(fixture, "/v1/trace/any", token).statusCode()).isEqualTo(403);
+        assertThat(ContractCheckingHttpClient.get(fixture, "/v1/trace/any", token).statusCode()).isEqualTo(403);
     }
 
     private void consortiumEndpointReportsChanges() throws Exception {
@@ -175,7 +175,7 @@ class AmendedIT {
     private void oldCursorYieldsSameEventsAfterRestart() throws Exception {
         fixture.restart(1_000, NotificationFixture.DEFAULTS);
 
-        assertThat(Http.get(fixture, "/v1/consortium", fixture.token(TestMembers.LAKESIDE))
+        assertThat(ContractCheckingHttpClient.get(fixture, "/v1/consortium", fixture.token(TestMembers.LAKESIDE))
                         .statusCode())
                 .isEqualTo(403);
         RecordingWebSocket resumed = listen(TestMembers.RIVERSIDE, "?cursor=" + remainingMember.cursorAfter(1));

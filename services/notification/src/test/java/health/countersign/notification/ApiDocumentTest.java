@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.notification.NotificationSettings.StreamSettings;
 import health.countersign.notification.webhook.WebhookSettings;
-import health.countersign.notification.webhook.Webhooks;
+import health.countersign.notification.webhook.WebhookCoordinator;
 import health.countersign.platform.http.ApiRoutes;
 import health.countersign.platform.log.KafkaSettings;
 import health.countersign.platform.settings.Secret;
@@ -23,20 +23,20 @@ class ApiDocumentTest {
     void documentsExactlyTheMountedRoutes(Vertx vertx) {
         Router router = Router.router(vertx);
         StreamSettings limits = Settings.of(StreamSettings.class, Map.of());
-        Webhooks webhooks = new Webhooks(
+        WebhookCoordinator webhooks = new WebhookCoordinator(
                 vertx,
                 null,
                 Settings.of(WebhookSettings.class, Map.of()),
-                new Webhooks.Access(
+                new WebhookCoordinator.Access(
                         KafkaSettings.at("127.0.0.1:9092"), new Secret(NotificationFixture.CURSOR_KEY), null),
                 null);
         new NotificationApi(
-                        new StreamApi(vertx, null, null, null, limits),
-                        new EventsApi(vertx, null, null, null, limits),
+                        new WebSocketEndpoint(vertx, null, null, null, limits),
+                        new SseEndpoint(vertx, null, null, null, limits),
                         RoutingContext::next,
                         new TicketApi(null),
                         new ConsortiumApi(null, null, null, null),
-                        new ReadsApi(null, null, null, null),
+                        new AuditLogEndpoint(null, null, null, null),
                         new TraceApi(null),
                         webhooks.api())
                 .mount(router);

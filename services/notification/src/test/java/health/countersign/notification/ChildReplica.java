@@ -1,7 +1,7 @@
 package health.countersign.notification;
 
-import health.countersign.processes.ChildProgram;
-import health.countersign.processes.FreePorts;
+import health.countersign.processes.ChildJvmProcess;
+import health.countersign.processes.FreePortAllocator;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.Map;
 
 /** An additional replica of a fixture's service. It runs in its own process, so that a test can kill it. */
-record ChildReplica(ChildProgram program, int port) implements AutoCloseable {
+record ChildReplica(ChildJvmProcess program, int port) implements AutoCloseable {
     /**
      * Starts the replica.
      *
@@ -17,7 +17,7 @@ record ChildReplica(ChildProgram program, int port) implements AutoCloseable {
      */
     static ChildReplica start(NotificationFixture fixture, Path directory, Map<String, Object> webhooks)
             throws IOException {
-        int port = FreePorts.take(1).get(0);
+        int port = FreePortAllocator.take(1).get(0);
         Map<String, Object> issuer = Map.of("issuer", "http://issuer.local", "jwks", "jwks.json");
         JsonObject settings = new JsonObject()
                 .put("management", Map.of("port", 0))
@@ -29,7 +29,7 @@ record ChildReplica(ChildProgram program, int port) implements AutoCloseable {
                 .put("stream", Map.of("reads", "reads-of-child.jsonl"))
                 .put("webhooks", webhooks);
         Path file = Files.writeString(directory.resolve("child.json"), settings.encode());
-        return new ChildReplica(ChildProgram.start(directory, NotificationMain.class, file.toString()), port);
+        return new ChildReplica(ChildJvmProcess.start(directory, NotificationMain.class, file.toString()), port);
     }
 
     void awaitLeadership() {

@@ -8,7 +8,7 @@ import com.microsoft.playwright.options.AriaRole;
 import health.countersign.domain.Amendment;
 import health.countersign.domain.CardId;
 import health.countersign.domain.Event;
-import health.countersign.domain.Finding;
+import health.countersign.domain.ReviewFinding;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Proposal;
 import health.countersign.domain.Section;
@@ -99,12 +99,12 @@ class DashboardIT {
     void showsRemarksOnCommittedChange() {
         Page page = open("#token=" + fixture.token(TestMembers.ST_MARY));
         Proposal proposal = eventFactory.propose(eventFactory.card(0), Section.MEDICAL, TestMembers.LAKESIDE);
-        Finding remark = new Finding("encounter-outside", "/entries/0");
+        ReviewFinding remark = new ReviewFinding("encounter-outside", "/entries/0");
         fixture.append(Topic.PROPOSALS, 0, eventFactory.submitted(proposal));
         fixture.append(
                 Topic.ANSWERS,
                 0,
-                eventFactory.approved(proposal, TestMembers.RIVERSIDE, remark, Finding.of("encounter-outside")));
+                eventFactory.approved(proposal, TestMembers.RIVERSIDE, remark, ReviewFinding.of("encounter-outside")));
         fixture.commit(eventFactory, List.of(proposal), TestMembers.ST_MARY, TestMembers.NORTHSTAR);
         Locator row = page.locator("#change-" + proposal.id());
 

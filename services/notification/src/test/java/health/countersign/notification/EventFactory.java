@@ -18,7 +18,7 @@ import health.countersign.domain.Event.ChangeCommitted;
 import health.countersign.domain.Event.ProposalEndorsed;
 import health.countersign.domain.Event.ProposalRejected;
 import health.countersign.domain.Event.ProposalSubmitted;
-import health.countersign.domain.Finding;
+import health.countersign.domain.ReviewFinding;
 import health.countersign.domain.Handover;
 import health.countersign.domain.Header;
 import health.countersign.domain.HeaderExtensions;
@@ -116,11 +116,11 @@ public final class EventFactory {
         return new ProposalSubmitted(proposal, Bytes.of(new byte[16]), List.of());
     }
 
-    Approval approval(Proposal proposal, OrganizationId organization, Finding... remarks) {
+    Approval approval(Proposal proposal, OrganizationId organization, ReviewFinding... remarks) {
         return testMembers.members().approval(proposal, organization, remarks);
     }
 
-    public Event approved(Proposal proposal, OrganizationId organization, Finding... remarks) {
+    public Event approved(Proposal proposal, OrganizationId organization, ReviewFinding... remarks) {
         return new ApprovalGiven(approval(proposal, organization, remarks));
     }
 
@@ -132,7 +132,7 @@ public final class EventFactory {
     }
 
     public Event refused(Proposal proposal, OrganizationId organization, String code, String pointer) {
-        List<Finding> reasons = List.of(new Finding(code, pointer));
+        List<ReviewFinding> reasons = List.of(new ReviewFinding(code, pointer));
         byte[] bytes = Refusal.signedBytes(testMembers.document().version(), proposal.id(), organization, reasons);
         return new ApprovalRefused(new Refusal(
                 proposal.id(),

@@ -85,13 +85,13 @@ final class EventSource implements AutoCloseable {
     }
 
     private void connect() throws InterruptedException {
-        HttpRequest.Builder request = Http.request(fixture, path, null).header("accept", "text/event-stream");
+        HttpRequest.Builder request = ContractCheckingHttpClient.request(fixture, path, null).header("accept", "text/event-stream");
         if (!lastEventId.isEmpty()) {
             request.header("last-event-id", lastEventId);
         }
         try {
             HttpResponse<InputStream> response =
-                    Http.client().send(request.build(), HttpResponse.BodyHandlers.ofInputStream());
+                    ContractCheckingHttpClient.client().send(request.build(), HttpResponse.BodyHandlers.ofInputStream());
             if (response.statusCode() != 200) {
                 rejectedStatus = response.statusCode();
                 return;

@@ -73,7 +73,7 @@ class EventSourceIT {
                     .orElseThrow();
         }
 
-        assertThat(Http.get(fixture, address, null).statusCode()).isEqualTo(401);
+        assertThat(ContractCheckingHttpClient.get(fixture, address, null).statusCode()).isEqualTo(401);
         assertThat(get(address + "&cursor=" + visibleId, "now").statusCode()).isEqualTo(401);
         assertThat(get("/v1/events?ticket=" + fixture.ticket(TestMembers.RIVERSIDE) + "x", visibleId)
                         .statusCode())
@@ -115,9 +115,9 @@ class EventSourceIT {
     }
 
     private static HttpResponse<String> get(String path, String lastEventId) throws Exception {
-        HttpRequest request = Http.request(fixture, path, null)
+        HttpRequest request = ContractCheckingHttpClient.request(fixture, path, null)
                 .header("last-event-id", lastEventId)
                 .build();
-        return Http.client().send(request, HttpResponse.BodyHandlers.ofString());
+        return ContractCheckingHttpClient.client().send(request, HttpResponse.BodyHandlers.ofString());
     }
 }

@@ -1,6 +1,6 @@
 package health.countersign.notification;
 
-import static health.countersign.platform.http.JsonText.objects;
+import static health.countersign.platform.http.JsonTemplates.objects;
 import static health.countersign.processes.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -149,10 +149,10 @@ class EventsIT {
     @Test
     void servesOnlyTheEmptyPageWithoutToken() throws Exception {
         for (String path : List.of("/v1/events", "/v1/consortium")) {
-            assertThat(Http.get(fixture, path, null).statusCode()).isEqualTo(401);
+            assertThat(ContractCheckingHttpClient.get(fixture, path, null).statusCode()).isEqualTo(401);
         }
-        assertThat(Http.post(fixture, "/v1/tickets", "nonsense").statusCode()).isEqualTo(401);
-        HttpResponse<String> page = Http.get(fixture, "/", null);
+        assertThat(ContractCheckingHttpClient.post(fixture, "/v1/tickets", "nonsense").statusCode()).isEqualTo(401);
+        HttpResponse<String> page = ContractCheckingHttpClient.get(fixture, "/", null);
         assertThat(page.statusCode()).isEqualTo(200);
         assertThat(page.headers().firstValue("content-security-policy"))
                 .hasValueSatisfying(policy -> assertThat(policy).contains("default-src 'none'", "script-src 'self';"));
@@ -171,8 +171,8 @@ class EventsIT {
     @Test
     void rejectsUnsatisfiableFilterAndInvalidCursor() throws Exception {
         HttpResponse<String> refused =
-                Http.get(fixture, "/v1/events?sections=dental", fixture.token(TestMembers.RIVERSIDE));
-        HttpResponse<String> forged = Http.get(fixture, "/v1/events?cursor=AAAA", fixture.token(TestMembers.RIVERSIDE));
+                ContractCheckingHttpClient.get(fixture, "/v1/events?sections=dental", fixture.token(TestMembers.RIVERSIDE));
+        HttpResponse<String> forged = ContractCheckingHttpClient.get(fixture, "/v1/events?cursor=AAAA", fixture.token(TestMembers.RIVERSIDE));
 
         assertThat(refused.statusCode()).isEqualTo(400);
         assertThat(refused.body()).contains("filter-unsatisfiable", "/sections/0");
@@ -206,9 +206,9 @@ class EventsIT {
 
     /** Returns the problem code of the response, or an empty string on success. */
     private static String problemCode(String path) throws Exception {
-        HttpRequest request = Http.request(fixture, path, fixture.token(TestMembers.RIVERSIDE))
+        HttpRequest request = ContractCheckingHttpClient.request(fixture, path, fixture.token(TestMembers.RIVERSIDE))
                 .build();
-        HttpResponse<InputStream> response = Http.client().send(request, HttpResponse.BodyHandlers.ofInputStream());
+        HttpResponse<InputStream> response = ContractCheckingHttpClient.client().send(request, HttpResponse.BodyHandlers.ofInputStream());
         try (InputStream body = response.body()) {
             return response.statusCode() == 200
                     ? ""
@@ -233,11 +233,11 @@ class EventsIT {
 
     private static List<String> listen(String path, OrganizationId organization, String lastEventId) {
         List<String> lines = new CopyOnWriteArrayList<>();
-        var request = Http.request(fixture, path, fixture.token(organization));
+        var request = ContractCheckingHttpClient.request(fixture, path, fixture.token(organization));
         if (!lastEventId.isEmpty()) {
             request.header("last-event-id", lastEventId);
         }
-        listening.add(Http.client()
+        listening.add(ContractCheckingHttpClient.client()
                 .sendAsync(request.build(), HttpResponse.BodyHandlers.ofLines())
                 .thenAcceptAsync(open -> open.body().forEach(lines::add)));
         return lines;

@@ -14,15 +14,15 @@ import health.countersign.embedded.broker.EmbeddedBroker;
 import health.countersign.ledger.UnsignedTransaction;
 import health.countersign.notification.NotificationSettings.StreamSettings;
 import health.countersign.notification.webhook.WebhookSettings;
-import health.countersign.platform.ServiceContext;
-import health.countersign.platform.auth.LocalIssuer;
+import health.countersign.platform.VerticleDependencies;
+import health.countersign.platform.auth.LocalTokenIssuer;
 import health.countersign.platform.auth.SingleIssuerSettings;
 import health.countersign.platform.http.HttpSettings;
 import health.countersign.platform.log.EventLog;
 import health.countersign.platform.log.KafkaSettings;
 import health.countersign.platform.log.Position;
 import health.countersign.platform.log.Topic;
-import health.countersign.platform.operations.Health;
+import health.countersign.platform.operations.HealthCheckRegistry;
 import health.countersign.platform.operations.LogSettings;
 import health.countersign.platform.operations.ManagementSettings;
 import health.countersign.platform.operations.WallClock;
@@ -69,7 +69,7 @@ final class NotificationFixture implements AutoCloseable {
     private final TestMembers testMembers = new TestMembers();
     private final Vertx vertx = Vertx.vertx();
     private EmbeddedBroker broker;
-    private final LocalIssuer issuer;
+    private final LocalTokenIssuer issuer;
     private NotificationVerticle service;
     private String deployment;
     private SimpleMeterRegistry metrics;
@@ -79,7 +79,7 @@ final class NotificationFixture implements AutoCloseable {
         this.webhooks = webhooks;
         this.directory = directory;
         this.broker = EmbeddedBroker.start(BrokerSettings.in(directory.resolve("broker")));
-        this.issuer = LocalIssuer.loadOrCreate(directory.resolve("issuer"), "http://issuer.local", clock);
+        this.issuer = LocalTokenIssuer.loadOrCreate(directory.resolve("issuer"), "http://issuer.local", clock);
         issuer.publish(directory.resolve("jwks.json"));
         Files.write(
                 directory.resolve("consortium.json"),
@@ -119,7 +119,7 @@ final class NotificationFixture implements AutoCloseable {
                 webhooks);
         metrics = new SimpleMeterRegistry();
         NotificationVerticle next = new NotificationVerticle(
-                settings, new ServiceContext(clock, metrics, new Health(metrics)), context -> this::resolve);
+                settings, new VerticleDependencies(clock, metrics, new HealthCheckRegistry(metrics)), context -> this::resolve);
         deployment = await(vertx.deployVerticle(next));
         // Assign the field only after deployment, because reconnecting clients may ask for its port at any time.
         service = next;
@@ -242,14 +242,14 @@ final class NotificationFixture implements AutoCloseable {
 
     /** Sends a GET request as the given member and returns the JSON body. Fails unless the status is 200. */
     JsonObject read(OrganizationId organization, String path) throws Exception {
-        HttpResponse<String> response = Http.get(this, path, token(organization));
+        HttpResponse<String> response = ContractCheckingHttpClient.get(this, path, token(organization));
         assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
         return new JsonObject(response.body());
     }
 
     String ticket(OrganizationId organization) throws Exception {
         return new JsonObject(
-                        Http.post(this, "/v1/tickets", token(organization)).body())
+                        ContractCheckingHttpClient.post(this, "/v1/tickets", token(organization)).body())
                 .getString("ticket");
     }
 

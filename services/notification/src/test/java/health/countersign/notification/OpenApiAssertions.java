@@ -2,7 +2,7 @@ package health.countersign.notification;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import health.countersign.platform.http.ApiContract;
+import health.countersign.platform.http.OpenApiContractValidator;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
 import java.net.http.HttpResponse;
@@ -10,7 +10,7 @@ import java.util.Optional;
 
 /** Checks the service's responses against its OpenAPI document. */
 final class OpenApiAssertions {
-    static final ApiContract CONTRACT = new ApiContract(NotificationApi.document());
+    static final OpenApiContractValidator CONTRACT = new OpenApiContractValidator(NotificationApi.document());
     private static final String STREAM = "text/event-stream";
 
     private OpenApiAssertions() {}

@@ -78,7 +78,7 @@ class OutageAndOverloadIT {
         fixture.restart(20_000, SHORT_TIMEOUT);
 
         HttpResponse<String> refused =
-                Http.get(fixture, "/v1/events?cursor=" + old, fixture.token(TestMembers.RIVERSIDE));
+                ContractCheckingHttpClient.get(fixture, "/v1/events?cursor=" + old, fixture.token(TestMembers.RIVERSIDE));
         RecordingWebSocket socket = fixture.listen(TestMembers.RIVERSIDE, "?cursor=" + old);
 
         assertThat(refused.statusCode()).isEqualTo(410);

@@ -58,7 +58,7 @@ final class ReconnectingSubscriber {
                 .header("last-event-id", cursor)
                 .build();
         int wanted = events.size() + count;
-        InputStream body = Http.client()
+        InputStream body = ContractCheckingHttpClient.client()
                 .send(request, HttpResponse.BodyHandlers.ofInputStream())
                 .body();
         try (BufferedReader lines = new BufferedReader(new InputStreamReader(body, UTF_8))) {

@@ -12,6 +12,6 @@ class ReleasedRoutesTest {
 
     @Test
     void everyReleasedEventSchemaIsStillDefined() throws Exception {
-        ReleasedApiBaseline.check("event-schemas.txt", EventDocuments.schemas().findValuesAsText("$anchor"));
+        ReleasedApiBaseline.check("event-schemas.txt", EventSchemaEndpoints.schemas().findValuesAsText("$anchor"));
     }
 }

@@ -1,6 +1,6 @@
 package health.countersign.notification;
 
-import static health.countersign.platform.http.JsonText.objectAt;
+import static health.countersign.platform.http.JsonTemplates.objectAt;
 import static health.countersign.processes.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -193,15 +193,15 @@ class StreamIT {
     void rejectsTokenWithoutReadScope() throws Exception {
         String writing = fixture.token(TestMembers.RIVERSIDE, Set.of("cards:write"));
 
-        assertThat(Http.get(fixture, "/v1/events", writing).statusCode()).isEqualTo(403);
-        assertThat(Http.post(fixture, "/v1/tickets", writing).statusCode()).isEqualTo(403);
+        assertThat(ContractCheckingHttpClient.get(fixture, "/v1/events", writing).statusCode()).isEqualTo(403);
+        assertThat(ContractCheckingHttpClient.post(fixture, "/v1/tickets", writing).statusCode()).isEqualTo(403);
         assertThat(RecordingWebSocket.of(fixture, writing, "").closed().get(120, TimeUnit.SECONDS))
                 .isEqualTo((short) 4403);
     }
 
     @Test
     void aTicketOpensOneStreamOnce() throws Exception {
-        JsonObject ticket = new JsonObject(Http.post(fixture, "/v1/tickets", fixture.token(TestMembers.RIVERSIDE))
+        JsonObject ticket = new JsonObject(ContractCheckingHttpClient.post(fixture, "/v1/tickets", fixture.token(TestMembers.RIVERSIDE))
                 .body());
         String query = "?cursor=now&ticket=" + ticket.getString("ticket");
 

@@ -10,7 +10,7 @@ import health.countersign.domain.OrganizationId;
 import health.countersign.domain.PolicyParser;
 import health.countersign.domain.Role;
 import health.countersign.domain.Section;
-import health.countersign.domain.SectionTerms;
+import health.countersign.domain.SectionAccessRules;
 import health.countersign.domain.SignatureVerifier;
 import health.countersign.ledger.LedgerConsortiumFixture;
 import health.countersign.ledger.LedgerConsortiumFixture.Founder;
@@ -99,18 +99,18 @@ public record TestMembers(TestEpoch members) {
         return members.key(organization, use);
     }
 
-    private static Map<Section, SectionTerms> sections() {
-        Map<Section, SectionTerms> sections =
+    private static Map<Section, SectionAccessRules> sections() {
+        Map<Section, SectionAccessRules> sections =
                 new HashMap<>(LedgerConsortiumFixture.sections(LedgerConsortiumFixture.CLINICAL));
-        SectionTerms identity = sections.get(Section.IDENTITY);
+        SectionAccessRules identity = sections.get(Section.IDENTITY);
         sections.put(Section.CONSENT, identity);
         sections.put(Section.BILLING, terms("billing", identity.readers(), "insurance"));
         sections.put(Section.INSURANCE, terms("insurance", identity.readers(), "billing"));
         return sections;
     }
 
-    private static SectionTerms terms(String writer, Set<Role> readers, String approver) {
+    private static SectionAccessRules terms(String writer, Set<Role> readers, String approver) {
         String policy = "all(role:%s, any(role:medical))".formatted(approver);
-        return new SectionTerms(Set.of(new Role(writer)), readers, PolicyParser.parse(policy));
+        return new SectionAccessRules(Set.of(new Role(writer)), readers, PolicyParser.parse(policy));
     }
 }

@@ -1,6 +1,6 @@
 package health.countersign.notification;
 
-import static health.countersign.platform.http.JsonText.objects;
+import static health.countersign.platform.http.JsonTemplates.objects;
 import static health.countersign.processes.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -73,7 +73,7 @@ class TraceIT {
         until(() -> !trace(TestMembers.LAKESIDE, proposal.id().hex()).isEmpty());
 
         assertThat(trace(TestMembers.NORTHSTAR, proposal.id().hex())).isEmpty();
-        assertThat(Http.get(fixture, "/v1/trace/x", null).statusCode()).isEqualTo(401);
+        assertThat(ContractCheckingHttpClient.get(fixture, "/v1/trace/x", null).statusCode()).isEqualTo(401);
     }
 
     @Test

@@ -1,6 +1,6 @@
 package health.countersign.notification;
 
-import static health.countersign.platform.http.JsonText.objects;
+import static health.countersign.platform.http.JsonTemplates.objects;
 import static health.countersign.processes.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -45,14 +45,14 @@ record WebhookApiClient(NotificationFixture fixture, OrganizationId organization
     /** Sends a request and asserts its status. It retries while the status is 503 or higher. */
     JsonObject send(String method, String path, JsonObject body, int status, String... headers) throws Exception {
         String token = fixture.token(organization, Set.of("cards:read", SubscriptionsApi.SCOPE));
-        HttpRequest.Builder request = Http.request(fixture, path, token)
+        HttpRequest.Builder request = ContractCheckingHttpClient.request(fixture, path, token)
                 .header("content-type", "application/json")
                 .method(method, HttpRequest.BodyPublishers.ofString(body == null ? "" : body.encode()));
         if (headers.length > 0) {
             request.headers(headers);
         }
         HttpResponse<String> response = until(
-                () -> Http.client().send(request.build(), HttpResponse.BodyHandlers.ofString()),
+                () -> ContractCheckingHttpClient.client().send(request.build(), HttpResponse.BodyHandlers.ofString()),
                 received -> received.statusCode() < 503);
         assertThat(response.statusCode()).as(response.body()).isEqualTo(status);
         return status == 204

@@ -1,7 +1,7 @@
 package health.countersign.notification;
 
-import static health.countersign.platform.http.JsonText.json;
-import static health.countersign.platform.http.JsonText.objects;
+import static health.countersign.platform.http.JsonTemplates.json;
+import static health.countersign.platform.http.JsonTemplates.objects;
 import static health.countersign.processes.Eventually.until;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -420,7 +420,7 @@ class WebhooksIT {
         assertThat(hooks.get(WebhookApiClient.ALL).getJsonArray("subscriptions"))
                 .isEmpty();
         hooks.send("DELETE", path, null, 404);
-        assertThat(Http.get(fixture, path, fixture.token(TestMembers.NORTHSTAR)).statusCode())
+        assertThat(ContractCheckingHttpClient.get(fixture, path, fixture.token(TestMembers.NORTHSTAR)).statusCode())
                 .isEqualTo(403);
         insurer.deleteAll();
     }
@@ -482,7 +482,7 @@ class WebhooksIT {
         Proposal proposal = eventFactory.propose(card, Section.IDENTITY, TestMembers.ST_MARY);
         fixture.commit(eventFactory, List.of(proposal), TestMembers.LAKESIDE, TestMembers.MERIDIAN);
         String id = proposal.id().hex() + "/committed";
-        until(() -> Http.get(fixture, "/v1/trace/" + proposal.id().hex(), fixture.token(TestMembers.ST_MARY))
+        until(() -> ContractCheckingHttpClient.get(fixture, "/v1/trace/" + proposal.id().hex(), fixture.token(TestMembers.ST_MARY))
                 .body()
                 .contains(id));
         return id;

@@ -5,7 +5,7 @@ import health.countersign.ledger.BigchainDbLedger;
 import health.countersign.ledger.CachingSignatureVerifier;
 import health.countersign.ledger.ConsortiumFile;
 import health.countersign.ledger.Ed25519;
-import health.countersign.platform.ServiceContext;
+import health.countersign.platform.VerticleDependencies;
 import health.countersign.platform.log.EventLog;
 import health.countersign.platform.log.Topics;
 import health.countersign.validator.stream.LaneMetrics;
@@ -27,14 +27,14 @@ public final class ValidatorVerticle extends VerticleBase {
     private static final int SIGNATURE_CACHE_SIZE = 100_000;
 
     private final ValidatorSettings settings;
-    private final ServiceContext platform;
+    private final VerticleDependencies platform;
     private EventLog log;
     private BigchainDbLedger ledger;
     private LedgerWriter writer;
     private Future<LaneStreams> lanes = Future.failedFuture("waiting for the validator to catch up with the ledger");
     private boolean stopped;
 
-    public ValidatorVerticle(ValidatorSettings settings, ServiceContext platform) {
+    public ValidatorVerticle(ValidatorSettings settings, VerticleDependencies platform) {
         this.settings = settings;
         this.platform = platform;
     }

@@ -6,7 +6,7 @@ import static health.countersign.processes.Eventually.until;
 import health.countersign.domain.Event.BatchDrafted;
 import health.countersign.domain.Event.TransactionAssembled;
 import health.countersign.domain.Proposal;
-import health.countersign.processes.ChildProgram;
+import health.countersign.processes.ChildJvmProcess;
 import health.countersign.processes.LongRunning;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -23,44 +23,44 @@ class KilledValidatorIT {
     private Path directory;
 
     private final List<Proposal> proposals = new ArrayList<>();
-    private final List<ChildProgram> children = new ArrayList<>();
+    private final List<ChildJvmProcess> children = new ArrayList<>();
 
     @AfterEach
     void killAll() {
-        children.forEach(ChildProgram::kill);
+        children.forEach(ChildJvmProcess::kill);
     }
 
     @Test
     void resumesAfterKillAtEveryStep() {
         try (ValidatorFixture fixture = new ValidatorFixture(directory, 1)) {
-            ChildProgram first = child(fixture, "one");
+            ChildJvmProcess first = child(fixture, "one");
             submit(fixture);
             fixture.awaitCommitted(proposals);
 
-            ChildProgram second = afterDrafting(fixture, first);
-            ChildProgram third = afterSeals(fixture, second);
-            ChildProgram fourth = afterWriteAhead(fixture, third);
-            ChildProgram fifth = afterPostBeforeResponse(fixture, fourth);
-            ChildProgram last = afterCommitBeforeTheEvent(fixture, fifth);
+            ChildJvmProcess second = afterDrafting(fixture, first);
+            ChildJvmProcess third = afterSeals(fixture, second);
+            ChildJvmProcess fourth = afterWriteAhead(fixture, third);
+            ChildJvmProcess fifth = afterPostBeforeResponse(fixture, fourth);
+            ChildJvmProcess last = afterCommitBeforeTheEvent(fixture, fifth);
 
             last.kill();
             LedgerAssertions.assertEachOnceOnTheLedger(fixture, proposals);
         }
     }
 
-    private ChildProgram afterDrafting(ValidatorFixture fixture, ChildProgram child) {
+    private ChildJvmProcess afterDrafting(ValidatorFixture fixture, ChildJvmProcess child) {
         fixture.holdSeals();
         int drafts = fixture.events(BatchDrafted.class).size();
         submit(fixture);
         until(() -> fixture.events(BatchDrafted.class).size() > drafts);
         child.kill();
-        ChildProgram next = child(fixture, "one");
+        ChildJvmProcess next = child(fixture, "one");
         await(fixture.seal());
         fixture.awaitCommitted(proposals);
         return next;
     }
 
-    private ChildProgram afterSeals(ValidatorFixture fixture, ChildProgram child) {
+    private ChildJvmProcess afterSeals(ValidatorFixture fixture, ChildJvmProcess child) {
         fixture.holdSeals();
         int drafts = fixture.events(BatchDrafted.class).size();
         submit(fixture);
@@ -69,7 +69,7 @@ class KilledValidatorIT {
         return replace(fixture, child);
     }
 
-    private ChildProgram afterWriteAhead(ValidatorFixture fixture, ChildProgram child) {
+    private ChildJvmProcess afterWriteAhead(ValidatorFixture fixture, ChildJvmProcess child) {
         fixture.ledgerProxy.mode(FaultyLedgerProxy.Mode.SHUT);
         int assembled = fixture.events(TransactionAssembled.class).size();
         submit(fixture);
@@ -77,7 +77,7 @@ class KilledValidatorIT {
         return replace(fixture, child);
     }
 
-    private ChildProgram afterPostBeforeResponse(ValidatorFixture fixture, ChildProgram child) {
+    private ChildJvmProcess afterPostBeforeResponse(ValidatorFixture fixture, ChildJvmProcess child) {
         fixture.ledgerProxy.mode(FaultyLedgerProxy.Mode.MUTE);
         int posted = fixture.ledgerProxy.posted();
         submit(fixture);
@@ -85,7 +85,7 @@ class KilledValidatorIT {
         return replace(fixture, child);
     }
 
-    private ChildProgram afterCommitBeforeTheEvent(ValidatorFixture fixture, ChildProgram child) {
+    private ChildJvmProcess afterCommitBeforeTheEvent(ValidatorFixture fixture, ChildJvmProcess child) {
         fixture.ledgerProxy.mode(FaultyLedgerProxy.Mode.BLIND);
         long height = fixture.node.height();
         submit(fixture);
@@ -96,8 +96,8 @@ class KilledValidatorIT {
     @Test
     void oneOfTwoIsKilledAndTheOtherTakesOver() {
         try (ValidatorFixture fixture = new ValidatorFixture(directory, 2)) {
-            ChildProgram one = child(fixture, "one");
-            ChildProgram two = child(fixture, "two");
+            ChildJvmProcess one = child(fixture, "one");
+            ChildJvmProcess two = child(fixture, "two");
             IntStream.range(0, 4).forEach(i -> submit(fixture, i % 2));
             fixture.awaitCommitted(proposals);
 
@@ -112,8 +112,8 @@ class KilledValidatorIT {
         }
     }
 
-    private ChildProgram child(ValidatorFixture fixture, String name) {
-        ChildProgram child = fixture.child(name);
+    private ChildJvmProcess child(ValidatorFixture fixture, String name) {
+        ChildJvmProcess child = fixture.child(name);
         children.add(child);
         return child;
     }
@@ -123,15 +123,15 @@ class KilledValidatorIT {
     }
 
     private void submit(ValidatorFixture fixture, int lane) {
-        List<Proposal> card = ProposalChains.cardInLane(fixture.members, lane, 3);
+        List<Proposal> card = ProposalChainFactory.cardInLane(fixture.members, lane, 3);
         proposals.addAll(card);
         card.forEach(proposal -> await(fixture.submit(proposal)));
     }
 
-    private ChildProgram replace(ValidatorFixture fixture, ChildProgram child) {
+    private ChildJvmProcess replace(ValidatorFixture fixture, ChildJvmProcess child) {
         child.kill();
         fixture.ledgerProxy.mode(FaultyLedgerProxy.Mode.OPEN);
-        ChildProgram next = child(fixture, "one");
+        ChildJvmProcess next = child(fixture, "one");
         fixture.awaitCommitted(proposals);
         return next;
     }

@@ -15,7 +15,7 @@ final class LedgerAssertions {
 
     /** Asserts that every lane is valid, and that the ledger holds each of these changes exactly once and no others. */
     static void assertEachOnceOnTheLedger(ValidatorFixture fixture, List<Proposal> proposals) {
-        LedgerVerifier verifier = new LedgerVerifier(fixture.members.consortium(), ValidatorMembers.ED25519);
+        LedgerVerifier verifier = new LedgerVerifier(fixture.members.consortium(), MemberSigningFixture.ED25519);
         List<ChangeId> held = new ArrayList<>();
         for (int lane = 0; lane < fixture.members.document().lanes(); lane++) {
             LaneVerdict verdict = verifier.verifyLane(lane, fixture.chain(lane));

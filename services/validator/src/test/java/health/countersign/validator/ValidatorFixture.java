@@ -31,7 +31,7 @@ import health.countersign.platform.log.Topic;
 import health.countersign.platform.log.TopicLane;
 import health.countersign.platform.log.Topics;
 import health.countersign.platform.settings.Settings;
-import health.countersign.processes.ChildProgram;
+import health.countersign.processes.ChildJvmProcess;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -54,7 +54,7 @@ import org.apache.commons.io.function.Uncheck;
 final class ValidatorFixture implements AutoCloseable {
 
     final Vertx vertx = Vertx.vertx();
-    final ValidatorMembers members;
+    final MemberSigningFixture members;
     final FaultyLedgerProxy ledgerProxy;
     final EmbeddedLedgerNode node;
     final BigchainDbLedger ledger;
@@ -71,11 +71,11 @@ final class ValidatorFixture implements AutoCloseable {
 
     ValidatorFixture(Path directory, int lanes) {
         this.directory = directory;
-        members = new ValidatorMembers(lanes);
+        members = new MemberSigningFixture(lanes);
         broker = EmbeddedBroker.start(BrokerSettings.in(directory.resolve("broker")));
         kafka = KafkaSettings.at(broker.bootstrapServers());
         node = await(EmbeddedLedgerNode.start(
-                vertx, LedgerSettings.in(directory.resolve("ledger")), ValidatorMembers.ED25519));
+                vertx, LedgerSettings.in(directory.resolve("ledger")), MemberSigningFixture.ED25519));
         ledgerProxy = await(FaultyLedgerProxy.start(vertx, node.uri()));
         ledger = new BigchainDbLedger(
                 vertx, BigchainDbSettings.of(new BigchainDbSettings.Node(node.uri(), node.eventsUri())));
@@ -99,8 +99,8 @@ final class ValidatorFixture implements AutoCloseable {
     }
 
     /** Starts a validator in a child process and returns immediately. */
-    ChildProgram child(String name) {
-        return ChildProgram.start(directory, ValidatorMain.class, settings(name).toString());
+    ChildJvmProcess child(String name) {
+        return ChildJvmProcess.start(directory, ValidatorMain.class, settings(name).toString());
     }
 
     private Path settings(String name) {
@@ -134,8 +134,8 @@ final class ValidatorFixture implements AutoCloseable {
         List<Event> insurer = new ArrayList<>();
         records.events().forEach(event -> {
             Proposal proposal = ((ProposalSubmitted) event).proposal();
-            south.add(new ApprovalGiven(members.approve(ValidatorMembers.SOUTH, proposal)));
-            insurer.add(new ApprovalGiven(members.approve(ValidatorMembers.INSURER, proposal)));
+            south.add(new ApprovalGiven(members.approve(MemberSigningFixture.SOUTH, proposal)));
+            insurer.add(new ApprovalGiven(members.approve(MemberSigningFixture.INSURER, proposal)));
         });
         return Future.all(
                         log.append(Topic.ANSWERS, records.lane(), "south", south),
@@ -164,7 +164,7 @@ final class ValidatorFixture implements AutoCloseable {
         Future<Void> done = Future.succeededFuture();
         for (BatchDrafted drafted = unsealed.poll(); drafted != null; drafted = unsealed.poll()) {
             int lane = drafted.batch().lane();
-            for (OrganizationId by : ValidatorMembers.ALL) {
+            for (OrganizationId by : MemberSigningFixture.ALL) {
                 Event seal = new BatchSealed(members.seal(by, drafted.batch()));
                 done = done.compose(v ->
                         log.append(Topic.SEALS, lane, by.value(), List.of(seal)).mapEmpty());

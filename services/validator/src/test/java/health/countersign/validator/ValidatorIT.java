@@ -31,7 +31,7 @@ class ValidatorIT {
         try (ValidatorFixture fixture = new ValidatorFixture(directory, 4)) {
             fixture.validator("one");
             List<Proposal> proposals = new ArrayList<>();
-            IntStream.range(0, 20).forEach(i -> proposals.addAll(ProposalChains.card(fixture.members, 10)));
+            IntStream.range(0, 20).forEach(i -> proposals.addAll(ProposalChainFactory.card(fixture.members, 10)));
 
             proposals.forEach(fixture::submit);
             fixture.awaitCommitted(proposals);
@@ -108,9 +108,9 @@ class ValidatorIT {
             fixture.holdSeals();
             int drafts = fixture.events(BatchDrafted.class).size();
             Proposal first =
-                    ProposalChains.followUps(fixture.members, card, card.get(2)).get(1);
+                    ProposalChainFactory.followUps(fixture.members, card, card.get(2)).get(1);
             Proposal second =
-                    ProposalChains.followUps(fixture.members, card, card.get(2)).get(1);
+                    ProposalChainFactory.followUps(fixture.members, card, card.get(2)).get(1);
             await(fixture.submit(first));
             await(fixture.submit(second));
             until(() -> fixture.events(ProposalEndorsed.class).size() == card.size() + 2);
@@ -131,14 +131,14 @@ class ValidatorIT {
     }
 
     private static List<Proposal> commitFollowUps(ValidatorFixture fixture, List<Proposal> card, Proposal version) {
-        List<Proposal> more = ProposalChains.followUps(fixture.members, card, version);
+        List<Proposal> more = ProposalChainFactory.followUps(fixture.members, card, version);
         more.forEach(fixture::submit);
         fixture.awaitCommitted(more);
         return more;
     }
 
     private static List<Proposal> commit(ValidatorFixture fixture, int changes) {
-        List<Proposal> proposals = ProposalChains.card(fixture.members, changes);
+        List<Proposal> proposals = ProposalChainFactory.card(fixture.members, changes);
         proposals.forEach(fixture::submit);
         fixture.awaitCommitted(proposals);
         return proposals;
@@ -149,10 +149,10 @@ class ValidatorIT {
         try (ValidatorFixture fixture = new ValidatorFixture(directory, 1)) {
             RunningService one = fixture.validator("one");
             fixture.holdSeals();
-            List<Proposal> drafted = ProposalChains.card(fixture.members, 1);
+            List<Proposal> drafted = ProposalChainFactory.card(fixture.members, 1);
             drafted.forEach(fixture::submit);
             until(() -> !fixture.events(BatchDrafted.class).isEmpty());
-            Proposal lost = ProposalChains.card(fixture.members, 1).get(0);
+            Proposal lost = ProposalChainFactory.card(fixture.members, 1).get(0);
             fixture.submit(lost);
             until(() -> fixture.events(ProposalEndorsed.class).size() == drafted.size() + 1);
             await(one.stop());
@@ -174,7 +174,7 @@ class ValidatorIT {
             List<Proposal> before = commit(fixture, 1);
 
             fixture.ledgerProxy.mode(FaultyLedgerProxy.Mode.SHUT);
-            List<Proposal> meanwhile = ProposalChains.card(fixture.members, 5);
+            List<Proposal> meanwhile = ProposalChainFactory.card(fixture.members, 5);
             meanwhile.forEach(fixture::submit);
             until(() -> fixture.events(ProposalEndorsed.class).size() == before.size() + meanwhile.size());
             int batches = fixture.events(BatchDrafted.class).size();
@@ -207,7 +207,7 @@ class ValidatorIT {
         try (ValidatorFixture fixture = new ValidatorFixture(directory, 1)) {
             fixture.holdSeals();
             fixture.validator("one");
-            List<Proposal> card = ProposalChains.card(fixture.members, 2);
+            List<Proposal> card = ProposalChainFactory.card(fixture.members, 2);
             card.forEach(fixture::submit);
             until(() -> !fixture.events(BatchDrafted.class).isEmpty());
 

@@ -5,7 +5,7 @@ import health.countersign.consortium.founding.MemberFile;
 import health.countersign.consortium.keys.Agreement;
 import health.countersign.consortium.keys.BatchSignerDefaults;
 import health.countersign.consortium.keys.Founder;
-import health.countersign.consortium.keys.PartnerAssignment;
+import health.countersign.consortium.keys.DefaultCardPartiesAssigner;
 import health.countersign.domain.Amendment;
 import health.countersign.domain.Amendment.Contact;
 import health.countersign.domain.ConsortiumDocument;
@@ -18,7 +18,7 @@ import health.countersign.domain.OrganizationId;
 import health.countersign.domain.ProtocolFeature;
 import health.countersign.domain.Role;
 import health.countersign.domain.Section;
-import health.countersign.domain.SectionTerms;
+import health.countersign.domain.SectionAccessRules;
 import health.countersign.ledger.AmendmentValidator;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -38,7 +38,7 @@ public final class AmendmentBuilder {
     private final Epoch before;
     private final Map<OrganizationId, Organization> members = new TreeMap<>();
     private final Map<OrganizationId, Contact> contacts = new TreeMap<>();
-    private final Map<Section, SectionTerms> sections = new EnumMap<>(Section.class);
+    private final Map<Section, SectionAccessRules> sections = new EnumMap<>(Section.class);
     private final Map<OrganizationId, List<OrganizationId>> partners = new TreeMap<>();
     private boolean withPartners;
     private boolean useDefaultPartners;
@@ -143,15 +143,15 @@ public final class AmendmentBuilder {
             Optional<Set<Role>> writers,
             Optional<Set<Role>> readers,
             Optional<EndorsementPolicy> policy) {
-        Optional<SectionTerms> old = Optional.ofNullable(sections.get(section));
+        Optional<SectionAccessRules> old = Optional.ofNullable(sections.get(section));
         Supplier<FoundingException> missingTerms = () -> new FoundingException(
                 "section %s is not configured yet; specify its writers, readers and policy".formatted(section.wire()));
         sections.put(
                 section,
-                new SectionTerms(
-                        writers.or(() -> old.map(SectionTerms::writers)).orElseThrow(missingTerms),
-                        readers.or(() -> old.map(SectionTerms::readers)).orElseThrow(missingTerms),
-                        policy.or(() -> old.map(SectionTerms::policy)).orElseThrow(missingTerms)));
+                new SectionAccessRules(
+                        writers.or(() -> old.map(SectionAccessRules::writers)).orElseThrow(missingTerms),
+                        readers.or(() -> old.map(SectionAccessRules::readers)).orElseThrow(missingTerms),
+                        policy.or(() -> old.map(SectionAccessRules::policy)).orElseThrow(missingTerms)));
     }
 
     /**
@@ -178,10 +178,10 @@ public final class AmendmentBuilder {
         if (!withPartners) {
             return bare;
         }
-        PartnerAssignment assignment = new PartnerAssignment(bare);
+        DefaultCardPartiesAssigner assignment = new DefaultCardPartiesAssigner(bare);
         Map<OrganizationId, List<OrganizationId>> lists = new TreeMap<>(partners);
         if (useDefaultPartners) {
-            Map<OrganizationId, List<OrganizationId>> defaults = PartnerAssignment.defaults(bare);
+            Map<OrganizationId, List<OrganizationId>> defaults = DefaultCardPartiesAssigner.defaults(bare);
             assignment.blockedOpeners(lists).forEach(member -> lists.put(member, defaults.get(member)));
         }
         try {

@@ -1,7 +1,7 @@
 package health.countersign.consortium.amendment;
 
 import health.countersign.consortium.founding.FoundingException;
-import health.countersign.consortium.founding.PublicFiles;
+import health.countersign.consortium.founding.ConsortiumExchangeFileCodec;
 import health.countersign.domain.Amendment;
 import health.countersign.domain.Amendment.Contact;
 import health.countersign.domain.CanonicalJson;
@@ -11,7 +11,7 @@ import health.countersign.domain.Epoch;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.SignatureVerifier;
 import health.countersign.ledger.AmendmentSignatureCounter;
-import health.countersign.ledger.AmendmentStatus;
+import health.countersign.ledger.AmendmentSigningStatus;
 import health.countersign.ledger.AmendmentValidator;
 import health.countersign.ledger.ConsortiumFile;
 import java.io.IOException;
@@ -31,7 +31,7 @@ import java.util.TreeMap;
  * @param history the consortium's earlier versions, up to the one that the amendment replaces
  * @param introduction the members' service addresses and token keys; present only if an organization joins
  */
-public record AmendmentFile(ConsortiumHistory history, Amendment amendment, Optional<ContactBundle> introduction) {
+public record AmendmentFile(ConsortiumHistory history, Amendment amendment, Optional<SignedMemberContacts> introduction) {
     private static final String KIND = "amendment";
     private static final String INTRODUCTION = "introduction";
 
@@ -59,11 +59,11 @@ public record AmendmentFile(ConsortiumHistory history, Amendment amendment, Opti
     }
 
     private static AmendmentFile read(Path file, SignatureVerifier verifier) {
-        return PublicFiles.read(file, KIND, fields -> {
+        return ConsortiumExchangeFileCodec.read(file, KIND, fields -> {
             Consortium founded = ConsortiumFile.of(CanonicalJson.bytes(fields.raw("consortium")), verifier);
             ConsortiumHistory history = ConsortiumHistory.of(founded, fields.list("earlier", Amendment::of), verifier);
             Amendment amendment = fields.object(KIND, Amendment::of);
-            Optional<ContactBundle> introduction = fields.optionalObject(INTRODUCTION, ContactBundle::of);
+            Optional<SignedMemberContacts> introduction = fields.optionalObject(INTRODUCTION, SignedMemberContacts::of);
             if (!introduction.stream().allMatch(each -> each.verifies(history.latest(), amendment, verifier))) {
                 throw new IllegalArgumentException(
                         "the members' service addresses in the amendment file are not validly signed by" + " a member; ask the sender for a new copy");
@@ -85,7 +85,7 @@ public record AmendmentFile(ConsortiumHistory history, Amendment amendment, Opti
         return new AmendmentFile(history, amendment.plusSignatures(more), introduction);
     }
 
-    public AmendmentStatus status(SignatureVerifier verifier) {
+    public AmendmentSigningStatus status(SignatureVerifier verifier) {
         return AmendmentSignatureCounter.of(before(), amendment, verifier);
     }
 
@@ -118,7 +118,7 @@ public record AmendmentFile(ConsortiumHistory history, Amendment amendment, Opti
         tree.put("earlier", before().amendments().stream().map(Amendment::tree).toList());
         tree.put(KIND, amendment.tree());
         introduction.ifPresent(bundle -> tree.put(INTRODUCTION, bundle.tree()));
-        PublicFiles.write(file, KIND, tree);
+        ConsortiumExchangeFileCodec.write(file, KIND, tree);
     }
 
     /** Fails if the path holds a file that is not an amendment file. */

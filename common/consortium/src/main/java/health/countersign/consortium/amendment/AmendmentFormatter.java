@@ -1,7 +1,7 @@
 package health.countersign.consortium.amendment;
 
 import health.countersign.consortium.founding.AgreementFormatter;
-import health.countersign.consortium.keys.PartnerAssignment;
+import health.countersign.consortium.keys.DefaultCardPartiesAssigner;
 import health.countersign.domain.Amendment.Contact;
 import health.countersign.domain.Consortium.MemberSignature;
 import health.countersign.domain.ConsortiumDocument;
@@ -10,7 +10,7 @@ import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Role;
 import health.countersign.domain.Section;
 import health.countersign.domain.SignatureVerifier;
-import health.countersign.ledger.AmendmentStatus;
+import health.countersign.ledger.AmendmentSigningStatus;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -128,7 +128,7 @@ public final class AmendmentFormatter {
         if (next.partners().isEmpty()) {
             return List.of("All partner lists (which limit who shares a member's new cards) are removed:" + " every member is a party to each new card that does not list its own parties");
         }
-        PartnerAssignment partners = new PartnerAssignment(next);
+        DefaultCardPartiesAssigner partners = new DefaultCardPartiesAssigner(next);
         List<String> lines = new ArrayList<>();
         for (Organization member : next.organizations()) {
             List<OrganizationId> oldPartners = old.partners().getOrDefault(member.id(), List.of());
@@ -177,7 +177,7 @@ public final class AmendmentFormatter {
 
     /** Returns lines that report which members have signed and which signatures are missing. */
     public List<String> signatureStatus(SignatureVerifier verifier) {
-        AmendmentStatus status = file.status(verifier);
+        AmendmentSigningStatus status = file.status(verifier);
         List<OrganizationId> signers = status.amendment().signatures().stream()
                 .map(MemberSignature::organization)
                 .distinct()
@@ -195,7 +195,7 @@ public final class AmendmentFormatter {
         return lines;
     }
 
-    private boolean lacksOldKey(AmendmentStatus status, OrganizationId id, SignatureVerifier verifier) {
+    private boolean lacksOldKey(AmendmentSigningStatus status, OrganizationId id, SignatureVerifier verifier) {
         byte[] bytes = file.amendment().signedBytes();
         return old.organization(id)
                 .filter(member -> status.amendment().signatures().stream()
@@ -203,7 +203,7 @@ public final class AmendmentFormatter {
                 .isPresent();
     }
 
-    private String describeMissing(AmendmentStatus status, List<OrganizationId> signers) {
+    private String describeMissing(AmendmentSigningStatus status, List<OrganizationId> signers) {
         List<OrganizationId> missing =
                 status.missing().stream().filter(id -> !signers.contains(id)).toList();
         List<OrganizationId> required =

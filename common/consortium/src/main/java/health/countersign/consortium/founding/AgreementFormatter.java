@@ -1,12 +1,12 @@
 package health.countersign.consortium.founding;
 
-import health.countersign.consortium.keys.PartnerAssignment;
+import health.countersign.consortium.keys.DefaultCardPartiesAssigner;
 import health.countersign.domain.ConsortiumDocument;
 import health.countersign.domain.LedgerChain;
 import health.countersign.domain.Organization;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Section;
-import health.countersign.domain.SectionTerms;
+import health.countersign.domain.SectionAccessRules;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
@@ -54,7 +54,7 @@ public final class AgreementFormatter {
     }
 
     /** Formats the writers, readers and approval policy of a section. */
-    public static String section(ConsortiumDocument document, Section section, SectionTerms terms) {
+    public static String section(ConsortiumDocument document, Section section, SectionAccessRules terms) {
         return "  %-16s written by %s; read by %s; approved by %s"
                 .formatted(
                         section.wire(),
@@ -77,7 +77,7 @@ public final class AgreementFormatter {
         if (document.partners().isEmpty()) {
             return List.of("Every member is a party to each new card that does not list its own parties");
         }
-        PartnerAssignment partners = new PartnerAssignment(document);
+        DefaultCardPartiesAssigner partners = new DefaultCardPartiesAssigner(document);
         List<String> lines = new ArrayList<>(List.of("Partners with which each member shares new cards"));
         new TreeMap<>(document.partners())
                 .forEach((member, others) ->
@@ -89,7 +89,7 @@ public final class AgreementFormatter {
      * Formats one member's partners (the organizations that share its new cards). Also lists the sections for which
      * this group lacks a writer or enough approvers.
      */
-    public static String partners(PartnerAssignment partners, OrganizationId member, List<OrganizationId> others) {
+    public static String partners(DefaultCardPartiesAssigner partners, OrganizationId member, List<OrganizationId> others) {
         String closed = partners.blockedSections(member, others).stream()
                 .map(Section::wire)
                 .collect(Collectors.joining(", "));

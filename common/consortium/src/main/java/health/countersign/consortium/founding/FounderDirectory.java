@@ -1,10 +1,10 @@
 package health.countersign.consortium.founding;
 
-import health.countersign.consortium.keys.ConsortiumFounding;
-import health.countersign.consortium.keys.ConsortiumFounding.FoundingResult;
+import health.countersign.consortium.keys.LocalConsortiumCreator;
+import health.countersign.consortium.keys.LocalConsortiumCreator.FoundingResult;
 import health.countersign.consortium.keys.Founder;
 import health.countersign.consortium.keys.KeyDirectory;
-import health.countersign.consortium.keys.PrivateFiles;
+import health.countersign.consortium.keys.OwnerOnlyFileWriter;
 import health.countersign.domain.Organization;
 import health.countersign.domain.OrganizationId;
 import health.countersign.ledger.ConsortiumFile;
@@ -78,7 +78,7 @@ public record FounderDirectory(Path directory, Ed25519 ed25519) {
 
     private Organization.Keys generate(KeyDirectory keys, Path offline) throws IOException {
         if (Files.notExists(directory)) {
-            PrivateFiles.createDirectory(directory);
+            OwnerOnlyFileWriter.createDirectory(directory);
         }
         try {
             return keys.generate(offline);
@@ -183,7 +183,7 @@ public record FounderDirectory(Path directory, Ed25519 ed25519) {
                                 .formatted(directory)));
     }
 
-    private ConsortiumFounding layout() {
-        return new ConsortiumFounding(directory, ed25519);
+    private LocalConsortiumCreator layout() {
+        return new LocalConsortiumCreator(directory, ed25519);
     }
 }

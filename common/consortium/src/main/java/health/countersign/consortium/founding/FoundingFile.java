@@ -92,7 +92,7 @@ public record FoundingFile(List<MemberFile> members, ConsortiumDraft draft) {
     }
 
     private static FoundingFile read(Path file, SignatureVerifier verifier) {
-        return PublicFiles.read(
+        return ConsortiumExchangeFileCodec.read(
                 file,
                 KIND,
                 fields -> new FoundingFile(
@@ -148,7 +148,7 @@ public record FoundingFile(List<MemberFile> members, ConsortiumDraft draft) {
         if (Files.exists(file)) {
             read(file, verifier);
         }
-        PublicFiles.write(
+        ConsortiumExchangeFileCodec.write(
                 file,
                 KIND,
                 Map.of("members", members.stream().map(MemberFile::tree).toList(), "draft", draft.tree()));

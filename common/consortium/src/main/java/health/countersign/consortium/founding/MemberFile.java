@@ -8,7 +8,7 @@ import health.countersign.domain.Signature;
 import health.countersign.domain.SignatureVerifier;
 import health.countersign.domain.SigningDomain;
 import health.countersign.domain.StrictObjectReader;
-import health.countersign.ledger.PublicKeys;
+import health.countersign.ledger.PublicKeyValidator;
 import health.countersign.ledger.SigningKey;
 import java.io.IOException;
 import java.net.URI;
@@ -37,7 +37,7 @@ public record MemberFile(Organization organization, URI service, Object tokenKey
 
     /** Reads a file, validates its keys and verifies its signature. */
     public static MemberFile read(Path file, SignatureVerifier verifier) {
-        return PublicFiles.read(file, KIND, fields -> of(fields).verify(verifier));
+        return ConsortiumExchangeFileCodec.read(file, KIND, fields -> of(fields).verify(verifier));
     }
 
     static MemberFile of(StrictObjectReader fields) {
@@ -63,7 +63,7 @@ public record MemberFile(Organization organization, URI service, Object tokenKey
     }
 
     MemberFile verify(SignatureVerifier verifier) {
-        if (!PublicKeys.areValid(organization.keys())) {
+        if (!PublicKeyValidator.areValid(organization.keys())) {
             throw new IllegalArgumentException("a public key of %s is invalid".formatted(organization.id()));
         }
         byte[] signed = SigningDomain.MEMBER.bytes(statement(organization, service, tokenKeys));
@@ -94,7 +94,7 @@ public record MemberFile(Organization organization, URI service, Object tokenKey
     }
 
     void write(Path file) throws IOException {
-        PublicFiles.write(file, KIND, tree());
+        ConsortiumExchangeFileCodec.write(file, KIND, tree());
     }
 
     private static Map<String, Object> statement(Organization organization, URI service, Object tokenKeys) {

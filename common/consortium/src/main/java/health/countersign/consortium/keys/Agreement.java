@@ -8,7 +8,7 @@ import health.countersign.domain.OrganizationId;
 import health.countersign.domain.PolicyParser;
 import health.countersign.domain.Role;
 import health.countersign.domain.Section;
-import health.countersign.domain.SectionTerms;
+import health.countersign.domain.SectionAccessRules;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -30,12 +30,12 @@ import java.util.stream.Stream;
  * @param ledger the name of the ledger's chain
  * @param partners for each member, the other members that become parties of the cards that it creates; an empty map
  *     means all members. If absent, a consortium of more than {@value #MAX_WITHOUT_PARTNERS} founders gets the
- *     {@linkplain PartnerAssignment#defaults default partners}
+ *     {@linkplain DefaultCardPartiesAssigner#defaults default partners}
  */
 public record Agreement(
         String id,
         List<Founder> founders,
-        Map<Section, SectionTerms> sections,
+        Map<Section, SectionAccessRules> sections,
         EndorsementPolicy sealPolicy,
         int lanes,
         String ledger,
@@ -68,7 +68,7 @@ public record Agreement(
     public Agreement(
             String id,
             List<Founder> founders,
-            Map<Section, SectionTerms> sections,
+            Map<Section, SectionAccessRules> sections,
             EndorsementPolicy sealPolicy,
             int lanes,
             String ledger) {
@@ -143,7 +143,7 @@ public record Agreement(
         return new Agreement(id, founders, defaultSections(), BatchSignerDefaults.policyFor(founders), 4, ledger);
     }
 
-    private static Map<Section, SectionTerms> defaultSections() {
+    private static Map<Section, SectionAccessRules> defaultSections() {
         return Map.of(
                 Section.IDENTITY, terms("medical", ALL_ROLES, ANOTHER_CLINICIAN),
                 Section.MEDICAL, terms("medical", "medical", ANOTHER_CLINICIAN),
@@ -182,8 +182,8 @@ public record Agreement(
                 Map.of());
         requireSignerLimit(bare);
         Map<OrganizationId, List<OrganizationId>> lists = partners.orElseGet(
-                () -> organizations.size() > MAX_WITHOUT_PARTNERS ? PartnerAssignment.defaults(bare) : Map.of());
-        return requireAmendable(lists.isEmpty() ? bare : new PartnerAssignment(bare).withPartners(lists));
+                () -> organizations.size() > MAX_WITHOUT_PARTNERS ? DefaultCardPartiesAssigner.defaults(bare) : Map.of());
+        return requireAmendable(lists.isEmpty() ? bare : new DefaultCardPartiesAssigner(bare).withPartners(lists));
     }
 
     private void requireSignerLimit(ConsortiumDocument document) {
@@ -219,8 +219,8 @@ public record Agreement(
         return new Agreement(id, founders, sections, sealPolicy, count, ledger, partners);
     }
 
-    private static SectionTerms terms(String writers, String readers, String policy) {
-        return new SectionTerms(roles(writers), roles(readers), PolicyParser.parse(policy));
+    private static SectionAccessRules terms(String writers, String readers, String policy) {
+        return new SectionAccessRules(roles(writers), roles(readers), PolicyParser.parse(policy));
     }
 
     private static Set<Role> roles(String names) {

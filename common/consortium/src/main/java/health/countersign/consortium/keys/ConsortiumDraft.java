@@ -1,6 +1,6 @@
 package health.countersign.consortium.keys;
 
-import health.countersign.consortium.keys.ConsortiumFounding.FoundingResult;
+import health.countersign.consortium.keys.LocalConsortiumCreator.FoundingResult;
 import health.countersign.domain.Consortium;
 import health.countersign.domain.Consortium.MemberSignature;
 import health.countersign.domain.ConsortiumDocument;
@@ -11,7 +11,7 @@ import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Signature;
 import health.countersign.domain.SignatureVerifier;
 import health.countersign.domain.StrictObjectReader;
-import health.countersign.ledger.LaneTransactions;
+import health.countersign.ledger.LaneTransactionBuilder;
 import health.countersign.ledger.Transaction;
 import java.util.HashMap;
 import java.util.List;
@@ -31,7 +31,7 @@ public final class ConsortiumDraft {
 
     private final ConsortiumDocument document;
     private final Optional<LedgerChain> chain;
-    private final LaneTransactions transactions;
+    private final LaneTransactionBuilder transactions;
     private final Map<OrganizationId, FirstRound> firstRound = new TreeMap<>();
     private final Map<OrganizationId, Signature> secondRound = new TreeMap<>();
 
@@ -54,7 +54,7 @@ public final class ConsortiumDraft {
         }
     }
 
-    private ConsortiumDraft(ConsortiumDocument document, Optional<LedgerChain> chain, LaneTransactions transactions) {
+    private ConsortiumDraft(ConsortiumDocument document, Optional<LedgerChain> chain, LaneTransactionBuilder transactions) {
         this.document = document;
         this.chain = chain;
         this.transactions = transactions;
@@ -66,7 +66,7 @@ public final class ConsortiumDraft {
      * @throws IllegalArgumentException if the seal policy does not fit into the ledger condition that guards a lane
      */
     public static ConsortiumDraft of(ConsortiumDocument document, Optional<LedgerChain> chain) {
-        return new ConsortiumDraft(document, chain, new LaneTransactions(document));
+        return new ConsortiumDraft(document, chain, new LaneTransactionBuilder(document));
     }
 
     public ConsortiumDocument document() {

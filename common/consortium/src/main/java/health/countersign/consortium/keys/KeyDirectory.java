@@ -75,8 +75,8 @@ public record KeyDirectory(Path directory, Ed25519 ed25519) {
                 file(KeyPurpose.SEAL),
                 recovery.file(KeyPurpose.RECOVERY),
                 file(KeyPurpose.WRAPPING));
-        PrivateFiles.createDirectory(directory);
-        PrivateFiles.createDirectory(offline);
+        OwnerOnlyFileWriter.createDirectory(directory);
+        OwnerOnlyFileWriter.createDirectory(offline);
         return new Organization.Keys(
                 generate(KeyPurpose.APPROVAL),
                 generate(KeyPurpose.SEAL),
@@ -100,8 +100,8 @@ public record KeyDirectory(Path directory, Ed25519 ed25519) {
      * empty directories.
      */
     public Organization.Keys rotate(Path offline) throws IOException {
-        PrivateFiles.createDirectory(directory);
-        PrivateFiles.createDirectory(offline);
+        OwnerOnlyFileWriter.createDirectory(directory);
+        OwnerOnlyFileWriter.createDirectory(offline);
         for (KeyPurpose purpose : WORKING) {
             if (Files.notExists(file(purpose))) {
                 generate(purpose);
@@ -226,7 +226,7 @@ public record KeyDirectory(Path directory, Ed25519 ed25519) {
     }
 
     private static <T> T read(Path file, Function<Object, T> reader) throws IOException {
-        PrivateFiles.requirePrivate(file);
+        OwnerOnlyFileWriter.requirePrivate(file);
         try {
             return reader.apply(StrictJson.read(Files.readAllBytes(file), LIMITS));
         } catch (MalformedException | MalformedJsonException e) {
@@ -259,7 +259,7 @@ public record KeyDirectory(Path directory, Ed25519 ed25519) {
         purposes.forEach(purpose -> fresh.put(purpose, Ed25519.newSeed()));
         Path temporary = directory.resolve(ROTATED_KEYS_FILE + SecureFileEraser.TEMP_SUFFIX);
         SecureFileEraser.remove(temporary);
-        PrivateFiles.write(
+        OwnerOnlyFileWriter.write(
                 temporary,
                 bytes(Stream.concat(readRotated().stream(), Stream.of(fresh)).toList()));
         Files.move(
@@ -292,7 +292,7 @@ public record KeyDirectory(Path directory, Ed25519 ed25519) {
 
     private PublicKey generate(KeyPurpose purpose) throws IOException {
         byte[] secret = Ed25519.newSeed();
-        PrivateFiles.write(file(purpose), CanonicalJson.bytes(tree(purpose, secret)));
+        OwnerOnlyFileWriter.write(file(purpose), CanonicalJson.bytes(tree(purpose, secret)));
         return publicKey(purpose, secret);
     }
 

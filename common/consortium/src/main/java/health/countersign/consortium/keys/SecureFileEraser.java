@@ -23,10 +23,10 @@ final class SecureFileEraser {
     static void replace(Path file, byte[] bytes) throws IOException {
         Path real = file.toRealPath();
         Path temporary = real.resolveSibling(real.getFileName() + TEMP_SUFFIX);
-        PrivateFiles.createFile(real);
+        OwnerOnlyFileWriter.createFile(real);
         try (FileChannel old = FileChannel.open(real, StandardOpenOption.WRITE)) {
             remove(temporary);
-            PrivateFiles.write(temporary, bytes);
+            OwnerOnlyFileWriter.write(temporary, bytes);
             // Preserve the file's owner, because root may run this on behalf of a service that runs as another user.
             Files.setOwner(temporary, Files.getOwner(real));
             Files.move(temporary, real, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);

@@ -7,7 +7,7 @@ import health.countersign.consortium.amendment.AmendmentBuilder;
 import health.countersign.consortium.founding.FounderDirectory;
 import health.countersign.consortium.founding.FoundingException;
 import health.countersign.consortium.founding.MemberFile;
-import health.countersign.consortium.keys.ConsortiumFounding.FoundingResult;
+import health.countersign.consortium.keys.LocalConsortiumCreator.FoundingResult;
 import health.countersign.domain.Amendment;
 import health.countersign.domain.Consortium;
 import health.countersign.domain.ConsortiumDocument;
@@ -17,11 +17,11 @@ import health.countersign.domain.OrganizationId;
 import health.countersign.domain.PolicyParser;
 import health.countersign.domain.PublicKey;
 import health.countersign.domain.Section;
-import health.countersign.domain.SectionTerms;
+import health.countersign.domain.SectionAccessRules;
 import health.countersign.ledger.ConsortiumFile;
 import health.countersign.ledger.Ed25519;
 import health.countersign.ledger.LedgerVerifier;
-import health.countersign.platform.auth.LocalIssuer;
+import health.countersign.platform.auth.LocalTokenIssuer;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -48,7 +48,7 @@ class LargeConsortiumTest {
 
     @Test
     void foundsSeventyMembersWithValidLanes() throws Exception {
-        ConsortiumFounding founding = new ConsortiumFounding(directory, ed25519);
+        LocalConsortiumCreator founding = new LocalConsortiumCreator(directory, ed25519);
         FoundingResult result = founding.found(defaultAgreement(70));
 
         Consortium read = ConsortiumFile.read(founding.file(), ed25519);
@@ -79,8 +79,8 @@ class LargeConsortiumTest {
     @Test
     void assignsEnoughPartnersForCustomPolicy() {
         Agreement defaults = defaultAgreement(35);
-        SectionTerms identity = defaults.sections().get(Section.IDENTITY);
-        SectionTerms strict = new SectionTerms(
+        SectionAccessRules identity = defaults.sections().get(Section.IDENTITY);
+        SectionAccessRules strict = new SectionAccessRules(
                 identity.writers(), identity.readers(), PolicyParser.parse("all(insurer-005, 2 of (role:medical))"));
         Agreement custom = new Agreement(
                 "own", defaults.founders(), Map.of(Section.IDENTITY, strict), defaults.sealPolicy(), 1, "embedded");
@@ -170,7 +170,7 @@ class LargeConsortiumTest {
     }
 
     private MemberFile newcomer() throws IOException {
-        Map<String, Object> keySet = LocalIssuer.loadOrCreate(
+        Map<String, Object> keySet = LocalTokenIssuer.loadOrCreate(
                         directory.resolve("tokens.key"), "hospice", InstantSource.system())
                 .keySet();
         Founder founder = Founder.of("a-hospice", "Hospice", "medical");

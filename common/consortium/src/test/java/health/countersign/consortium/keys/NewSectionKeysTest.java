@@ -25,13 +25,13 @@ class NewSectionKeysTest {
 
     private final Ed25519 ed25519 = Ed25519.preferred();
     private final CardId card = CardId.random();
-    private ConsortiumFounding founding;
+    private LocalConsortiumCreator founding;
     private ConsortiumDocument document;
     private NewSectionKeys newKeys;
 
     @BeforeEach
     void generateKeys() throws Exception {
-        founding = new ConsortiumFounding(directory, ed25519);
+        founding = new LocalConsortiumCreator(directory, ed25519);
         document = founding.found(Agreement.localExample()).consortium().document();
         newKeys = NewSectionKeys.generate(
                 Epoch.first(document),

@@ -6,8 +6,8 @@ import health.countersign.domain.Section;
 import health.countersign.fhir.value.FhirReference;
 import health.countersign.fhir.value.FieldPath;
 import health.countersign.fhir.value.FoundReference;
-import health.countersign.rules.resource.SectionTable;
-import health.countersign.store.entry.JoinedCards;
+import health.countersign.rules.resource.ResourceSectionTable;
+import health.countersign.store.entry.LinkedCardFinder;
 import health.countersign.store.entry.ResourceRepository;
 import health.countersign.store.entry.StoredResource;
 import java.util.HashMap;
@@ -31,7 +31,7 @@ final class BillingCardResolver {
     private static final List<String> CLAIM_FIELDS = List.of("claim", "request");
 
     private final ResourceRepository resources;
-    private final JoinedCards joined;
+    private final LinkedCardFinder joined;
     private final Map<CardId, Set<CardId>> linkedCards = new HashMap<>();
     private final Function<FhirReference, Optional<CardId>> find;
 
@@ -42,7 +42,7 @@ final class BillingCardResolver {
      */
     BillingCardResolver(ResourceRepository resources, Function<FhirReference, Optional<CardId>> find) {
         this.resources = resources;
-        this.joined = new JoinedCards(resources);
+        this.joined = new LinkedCardFinder(resources);
         this.find = find;
     }
 
@@ -53,8 +53,8 @@ final class BillingCardResolver {
      */
     CardId card(JsonNode resource, CardId card) {
         String type = resource.path("resourceType").asText();
-        if (!SectionTable.r4().supports(type)
-                || !BILLING_SECTIONS.contains(SectionTable.r4().sectionOf(type))) {
+        if (!ResourceSectionTable.r4().supports(type)
+                || !BILLING_SECTIONS.contains(ResourceSectionTable.r4().sectionOf(type))) {
             return card;
         }
         Set<CardId> cards = linkedCards.computeIfAbsent(card, joined::of);
@@ -76,7 +76,7 @@ final class BillingCardResolver {
         Stream<CardId> byIdentifier = Stream.concat(Stream.of(resource), FieldPath.each(resource.path("detail")))
                 .flatMap(part ->
                         CLAIM_FIELDS.stream().map(field -> part.path(field).path("identifier")))
-                .flatMap(PatientCandidates::identifiers)
+                .flatMap(SubjectPatientFinder::identifiers)
                 .flatMap(identifier -> resources.findByIdentifier(CLAIM, identifier).stream())
                 .map(StoredResource::card);
         return Stream.concat(referencedCards(resource, CLAIM::equals), byIdentifier);
@@ -90,6 +90,6 @@ final class BillingCardResolver {
     }
 
     private static boolean isCare(String type) {
-        return SectionTable.r4().supports(type) && SectionTable.r4().sectionOf(type) == Section.MEDICAL;
+        return ResourceSectionTable.r4().supports(type) && ResourceSectionTable.r4().sectionOf(type) == Section.MEDICAL;
     }
 }

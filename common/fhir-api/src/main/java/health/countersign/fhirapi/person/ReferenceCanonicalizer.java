@@ -5,10 +5,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.CardId;
-import health.countersign.fhir.JsonEdits;
+import health.countersign.fhir.JsonEditor;
 import health.countersign.fhir.value.FhirReference;
 import health.countersign.fhir.value.FoundReference;
-import health.countersign.store.entry.JoinedCards;
+import health.countersign.store.entry.LinkedCardFinder;
 import health.countersign.store.entry.ResourceIndex;
 import health.countersign.store.entry.ResourceRepository;
 import health.countersign.store.entry.StoredResource;
@@ -38,7 +38,7 @@ public record ReferenceCanonicalizer(
      */
     public record Target(CardId card, String type, String id, JsonNode resource) {}
 
-    public void edit(JsonEdits edits, JsonNode entry) {
+    public void edit(JsonEditor edits, JsonNode entry) {
         FoundReference.in(entry).forEach(found -> {
             JsonNode holder = entry.at(JsonPointer.compile(found.pointer()));
             String text = holder.path("reference").asText();
@@ -77,8 +77,8 @@ public record ReferenceCanonicalizer(
         }
         return SubjectCardResolver.isSubjectPointer(found.pointer())
                         && target.type().equals(PATIENT)
-                        && new JoinedCards(resources).of(card).contains(target.card())
-                ? new JoinedCards(resources).patient(card).map(patient -> PATIENT + "/" + patient.id())
+                        && new LinkedCardFinder(resources).of(card).contains(target.card())
+                ? new LinkedCardFinder(resources).patient(card).map(patient -> PATIENT + "/" + patient.id())
                 : Optional.empty();
     }
 

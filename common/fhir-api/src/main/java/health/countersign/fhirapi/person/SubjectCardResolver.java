@@ -8,7 +8,7 @@ import health.countersign.fhir.value.FhirReference;
 import health.countersign.fhir.value.FhirReference.Kind;
 import health.countersign.fhir.value.FieldPath;
 import health.countersign.fhir.value.FoundReference;
-import health.countersign.fhirapi.person.PatientCandidates.Candidate;
+import health.countersign.fhirapi.person.SubjectPatientFinder.Candidate;
 import health.countersign.fhirapi.response.CardReferenceCache;
 import health.countersign.platform.http.ProblemException;
 import health.countersign.rules.rule.ReferenceRules;
@@ -32,7 +32,7 @@ public final class SubjectCardResolver {
 
     private final Function<FhirReference, Optional<CardId>> known;
 
-    private final PatientCandidates patientCandidates;
+    private final SubjectPatientFinder patientCandidates;
     private final BillingCardResolver cardResolver;
 
     /**
@@ -44,7 +44,7 @@ public final class SubjectCardResolver {
      */
     public SubjectCardResolver(ResourceRepository resources, Function<FhirReference, Optional<CardId>> known) {
         this.known = known;
-        this.patientCandidates = new PatientCandidates(resources);
+        this.patientCandidates = new SubjectPatientFinder(resources);
         this.cardResolver = new BillingCardResolver(resources, this::find);
     }
 
@@ -176,7 +176,7 @@ public final class SubjectCardResolver {
         String text = subject.path("reference").asText("");
         String name = subject.path("display").asText("").strip();
         List<String> identifiers = Stream.concat(
-                        PatientCandidates.identifiers(subject.path("identifier")),
+                        SubjectPatientFinder.identifiers(subject.path("identifier")),
                         CardReferenceCache.identifier(text).stream())
                 .toList();
         Optional<CardId> referenced = find(reference);
@@ -222,7 +222,7 @@ public final class SubjectCardResolver {
     private static Stream<String> names(JsonNode patient) {
         return Stream.concat(
                 each(patient.path("name")).limit(1).map(SubjectCardResolver::displayName),
-                PatientCandidates.identifiers(patient.path("identifier")));
+                SubjectPatientFinder.identifiers(patient.path("identifier")));
     }
 
     private static String displayName(JsonNode name) {

@@ -2,12 +2,12 @@ package health.countersign.fhirapi.plan;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.domain.CardId;
-import health.countersign.fhir.identity.PatientIdentity;
+import health.countersign.fhir.identity.PatientIdentityComparator;
 import health.countersign.fhir.value.FhirReference;
 import health.countersign.fhirapi.person.SubjectCardResolver;
-import health.countersign.fhirapi.plan.ResourceWriteReader.ReceivedResource;
+import health.countersign.fhirapi.plan.ResourceToEntryConverter.ReceivedResource;
 import health.countersign.platform.http.ProblemException;
-import health.countersign.store.entry.JoinedCards;
+import health.countersign.store.entry.LinkedCardFinder;
 import health.countersign.store.entry.ResourceRepository;
 import health.countersign.store.entry.StoredResource;
 import java.util.ArrayList;
@@ -100,7 +100,7 @@ public final class BundleCardResolver {
 
     /** Rejects the Bundle entries that are not about the patient of the given card. */
     private void rejectOtherPeople(CardId card) {
-        Set<CardId> joined = new JoinedCards(resources).of(card);
+        Set<CardId> joined = new LinkedCardFinder(resources).of(card);
         cards.forEach((index, found) -> {
             if (!joined.contains(found)) {
                 failures.put(index, SubjectCardResolver.wrongCard(card));
@@ -190,7 +190,7 @@ public final class BundleCardResolver {
     /** Returns the card of another Patient in the Bundle that is the same person. */
     private Optional<CardId> findDuplicate(Item item) {
         return byBirthDate.getOrDefault(birthDate(item), List.of()).stream()
-                .filter(other -> PatientIdentity.compare(
+                .filter(other -> PatientIdentityComparator.compare(
                                 item.sent().tree(), items.get(other).sent().tree())
                         .isSameByIdentifier())
                 .map(cards::get)
@@ -219,7 +219,7 @@ public final class BundleCardResolver {
      * else of an entry that references it.
      */
     private void propagate() {
-        SubjectlessEntryLinker linker = new SubjectlessEntryLinker(items, indexes);
+        BundleReferenceGraph linker = new BundleReferenceGraph(items, indexes);
         linker.walkToSources(List.copyOf(cards.keySet()), this::follow);
         items.forEach((index, item) -> {
             if (isUnassigned(index)) {
@@ -248,7 +248,7 @@ public final class BundleCardResolver {
                         .forEach(index -> cards.put(index, card)));
     }
 
-    private void propagateToTargets(SubjectlessEntryLinker linker, Collection<Integer> from) {
+    private void propagateToTargets(BundleReferenceGraph linker, Collection<Integer> from) {
         Set<Integer> assigned = Set.copyOf(cards.keySet());
         linker.walkToTargets(from, (index, target) -> !assigned.contains(target) && addCopy(index, target));
     }

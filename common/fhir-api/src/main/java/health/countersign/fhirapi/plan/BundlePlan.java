@@ -16,5 +16,5 @@ import java.util.Set;
 public record BundlePlan(
         List<EntryDecision> decisions,
         Map<Integer, ResourceWrite> writes,
-        Map<Integer, ConditionalWrite> conditions,
+        Map<Integer, ConditionalWriteSearch> conditions,
         Set<CardId> disclosedCards) {}

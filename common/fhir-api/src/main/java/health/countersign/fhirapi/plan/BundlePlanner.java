@@ -1,7 +1,7 @@
 package health.countersign.fhirapi.plan;
 
 import health.countersign.fhirapi.plan.BundleRequest.Sender;
-import health.countersign.store.engine.Session;
+import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.ResourceRepository;
 import java.util.List;
 import java.util.Optional;
@@ -16,23 +16,23 @@ public final class BundlePlanner {
     private final ResourceRepository resources;
     private final Sender sender;
     private final EntryMatcher matcher;
-    private final EntryPlans plans;
-    private final EntryIdentification identification;
-    private final WriteDecisions decisions;
+    private final BundlePlanningWorkspace plans;
+    private final EntryIdentityResolver identification;
+    private final EntryWriteDecider decisions;
 
     /**
      * Creates a planner for one Bundle.
      *
      * @param writable tests whether this organization may write a resource type
      */
-    public BundlePlanner(Session session, BundleRequest bundle, Predicate<String> writable) {
+    public BundlePlanner(SqlSession session, BundleRequest bundle, Predicate<String> writable) {
         this.resources = new ResourceRepository(session);
         this.sender = bundle.sender();
         this.matcher = new EntryMatcher(session, sender.caller().organization(), writable);
-        this.plans = new EntryPlans(resources, bundle);
-        ResourceWriteReader reader = new ResourceWriteReader(session, sender);
-        this.identification = new EntryIdentification(session, bundle, plans, reader, matcher);
-        this.decisions = new WriteDecisions(resources, sender, plans, reader, writable);
+        this.plans = new BundlePlanningWorkspace(resources, bundle);
+        ResourceToEntryConverter reader = new ResourceToEntryConverter(session, sender);
+        this.identification = new EntryIdentityResolver(session, bundle, plans, reader, matcher);
+        this.decisions = new EntryWriteDecider(resources, sender, plans, reader, writable);
     }
 
     /**
@@ -41,7 +41,7 @@ public final class BundlePlanner {
      */
     public BundlePlan plan() {
         identification.identifyAll();
-        CardAssignment cards = new CardAssignment(resources, sender, plans, matcher);
+        EntryCardAssigner cards = new EntryCardAssigner(resources, sender, plans, matcher);
         cards.assignAll();
         identification.matchDependentConditions();
         decisions.decideAll(cards);

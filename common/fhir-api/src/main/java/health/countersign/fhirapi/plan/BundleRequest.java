@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.domain.CardId;
 import health.countersign.domain.Digest;
 import health.countersign.domain.MalformedException;
-import health.countersign.member.submit.JsonSlices;
-import health.countersign.member.submit.Registration;
+import health.countersign.member.submit.RawJsonSplitter;
+import health.countersign.member.submit.ErasedDataCheckMode;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.http.Problem;
 import health.countersign.platform.http.ProblemException;
@@ -50,13 +50,13 @@ public record BundleRequest(Sender sender, Kind kind, String fingerprint, List<E
             Optional<CardId> card,
             String reason,
             boolean lenient,
-            Registration registration) {
+            ErasedDataCheckMode registration) {
         /**
          * Returns the builder of response entries. For file imports, it uses consortium-wide ids in locations, because
          * the importer goes on to use them at other organizations.
          */
-        public ResponseEntries responses() {
-            return new ResponseEntries(baseUrl, lenient);
+        public BundleResponseEntryBuilder responses() {
+            return new BundleResponseEntryBuilder(baseUrl, lenient);
         }
     }
 
@@ -194,7 +194,7 @@ public record BundleRequest(Sender sender, Kind kind, String fingerprint, List<E
                 throw Problems.malformed("A Bundle can have at most " + MAX_ENTRIES + " entries.");
             }
             List<byte[]> bytes = entries.isArray()
-                    ? JsonSlices.elements(JsonSlices.fields(body).get(ENTRY))
+                    ? RawJsonSplitter.elements(RawJsonSplitter.fields(body).get(ENTRY))
                     : List.of();
             String fingerprint = "Bundle " + Digest.of(body).hex();
             return new BundleRequest(
@@ -224,7 +224,7 @@ public record BundleRequest(Sender sender, Kind kind, String fingerprint, List<E
                 relative.startsWith("/") ? relative.substring(1) : relative,
                 Optional.ofNullable(request.path("ifNoneExist").textValue()),
                 Optional.ofNullable(request.path("ifMatch").textValue()),
-                Optional.ofNullable(JsonSlices.fields(bytes).get("resource")),
+                Optional.ofNullable(RawJsonSplitter.fields(bytes).get("resource")),
                 Optional.empty());
     }
 

@@ -4,7 +4,7 @@ import health.countersign.domain.CardId;
 import health.countersign.domain.Section;
 import health.countersign.fhir.value.FhirReference;
 import health.countersign.fhir.value.FoundReference;
-import health.countersign.rules.resource.SectionTable;
+import health.countersign.rules.resource.ResourceSectionTable;
 import health.countersign.store.content.Content;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -64,7 +64,7 @@ public final class ChangePartitioner {
     private PartitionKey part(int index) {
         ResourceWrite write = writes.get(index);
         return new PartitionKey(
-                write.card(), SectionTable.r4().sectionOf(write.entry().type()));
+                write.card(), ResourceSectionTable.r4().sectionOf(write.entry().type()));
     }
 
     private List<List<Integer>> split(List<Integer> part) {

@@ -6,7 +6,7 @@ import health.countersign.domain.OrganizationId;
 import health.countersign.fhirapi.plan.BundleRequest.Entry;
 import health.countersign.rules.resource.EntryVersionMatcher;
 import health.countersign.rules.resource.FhirJson;
-import health.countersign.store.engine.Session;
+import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.EntryTable;
 import health.countersign.store.entry.ResourceRepository;
 import health.countersign.store.entry.StoredResource;
@@ -39,7 +39,7 @@ final class EntryMatcher {
      *
      * @param writable tests whether this organization may write a resource type
      */
-    EntryMatcher(Session session, OrganizationId self, Predicate<String> writable) {
+    EntryMatcher(SqlSession session, OrganizationId self, Predicate<String> writable) {
         this.resources = new ResourceRepository(session);
         this.entries = new EntryTable(session);
         this.self = self;
@@ -146,7 +146,7 @@ final class EntryMatcher {
     private boolean isSame(SourceId source, JsonNode sent, StoredResource stored) {
         JsonNode known = resources.tree(stored);
         return (isSame(source, sent, known) && (!writable.test(stored.type()) || isOurs(stored)))
-                || EntryContent.withoutReferences(sent).equals(EntryContent.withoutReferences(known));
+                || ResourceNormalizer.withoutReferences(sent).equals(ResourceNormalizer.withoutReferences(known));
     }
 
     private boolean isOurs(StoredResource stored) {

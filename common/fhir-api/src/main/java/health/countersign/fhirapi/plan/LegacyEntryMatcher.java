@@ -2,7 +2,7 @@ package health.countersign.fhirapi.plan;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.domain.CardId;
-import health.countersign.fhirapi.person.PatientCandidates;
+import health.countersign.fhirapi.person.SubjectPatientFinder;
 import health.countersign.rules.resource.EntryVersionMatcher;
 import health.countersign.store.entry.ResourceRepository;
 import health.countersign.store.entry.StoredResource;
@@ -29,7 +29,7 @@ final class LegacyEntryMatcher {
             Candidate named = new Candidate(stored, tree);
             byId.put(stored.id(), named);
             byContent
-                    .computeIfAbsent(EntryContent.withoutReferences(tree), key -> new ArrayList<>())
+                    .computeIfAbsent(ResourceNormalizer.withoutReferences(tree), key -> new ArrayList<>())
                     .add(stored);
             identifiers(tree)
                     .forEach(identifier -> byIdentifier
@@ -39,7 +39,7 @@ final class LegacyEntryMatcher {
     }
 
     private static Stream<String> identifiers(JsonNode entry) {
-        return PatientCandidates.identifiers(entry.path("identifier"))
+        return SubjectPatientFinder.identifiers(entry.path("identifier"))
                 .filter(identifier -> !identifier.startsWith("|"));
     }
 
@@ -48,7 +48,7 @@ final class LegacyEntryMatcher {
      * or with the same id and date.
      */
     Stream<StoredResource> candidates(SourceId source, JsonNode entry) {
-        Stream<StoredResource> same = byContent.getOrDefault(EntryContent.withoutReferences(entry), List.of()).stream();
+        Stream<StoredResource> same = byContent.getOrDefault(ResourceNormalizer.withoutReferences(entry), List.of()).stream();
         Stream<StoredResource> numbered = identifiers(entry)
                 .flatMap(identifier -> byIdentifier.getOrDefault(identifier, List.of()).stream())
                 .filter(stored -> EntryVersionMatcher.sameCode(entry, stored.tree()))

@@ -3,20 +3,20 @@ package health.countersign.fhirapi.plan;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.OrganizationId;
-import health.countersign.fhir.Patch;
+import health.countersign.fhir.ResourcePatcher;
 import health.countersign.fhir.PatchException;
 import health.countersign.fhirapi.plan.BundleRequest.Entry;
-import health.countersign.fhirapi.response.FhirResponse;
+import health.countersign.fhirapi.response.FhirResponseBuilder;
 import health.countersign.fhirapi.response.RenderedResource;
-import health.countersign.fhirapi.response.Renderer;
-import health.countersign.fhirapi.response.UnsupportedInteractions;
-import health.countersign.fhirapi.search.ReadAccess;
-import health.countersign.platform.auth.FhirAccess;
+import health.countersign.fhirapi.response.FhirResourceRenderer;
+import health.countersign.fhirapi.response.UnsupportedInteractionCheck;
+import health.countersign.fhirapi.search.ResourceAccessPolicy;
+import health.countersign.platform.auth.FhirAccessLevel;
 import health.countersign.platform.auth.Permission;
 import health.countersign.platform.http.Problem;
 import health.countersign.platform.http.ProblemException;
 import health.countersign.platform.http.Problems;
-import health.countersign.store.engine.Session;
+import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.ResourceRepository;
 import health.countersign.store.entry.StoredResource;
 import java.nio.charset.StandardCharsets;
@@ -33,10 +33,10 @@ import java.util.function.UnaryOperator;
  * read.
  */
 public final class PatchToUpdateConverter {
-    private final Session session;
+    private final SqlSession session;
     private final ResourceRepository resources;
     private final BundleRequest bundle;
-    private final ReadAccess access;
+    private final ResourceAccessPolicy access;
     private final Set<String> updated = new HashSet<>();
     private final List<PatchRead> reads = new ArrayList<>();
 
@@ -46,11 +46,11 @@ public final class PatchToUpdateConverter {
     /** The request with its patches replaced by updates, and the reads to audit. */
     public record Conversion(BundleRequest bundle, List<PatchRead> reads) {}
 
-    public PatchToUpdateConverter(Session session, BundleRequest bundle) {
+    public PatchToUpdateConverter(SqlSession session, BundleRequest bundle) {
         this.session = session;
         this.resources = new ResourceRepository(session);
         this.bundle = bundle;
-        this.access = ReadAccess.of(resources, bundle.sender().caller(), Permission.READ);
+        this.access = ResourceAccessPolicy.of(resources, bundle.sender().caller(), Permission.READ);
         bundle.entries().stream().filter(Entry::isUpdate).forEach(entry -> updated.add(entry.url()));
     }
 
@@ -74,9 +74,9 @@ public final class PatchToUpdateConverter {
     }
 
     private Entry update(Entry entry, Optional<EntryDecision> decided) {
-        UnsupportedInteractions.requireSupported(entry.type());
+        UnsupportedInteractionCheck.requireSupported(entry.type());
         if (!access.allows(entry.type())
-                || access.caller().access(Permission.UPDATE, entry.type()) == FhirAccess.NONE) {
+                || access.caller().access(Permission.UPDATE, entry.type()) == FhirAccessLevel.NONE) {
             throw Problems.forbidden("A patch requires scopes to both read and update this resource type.");
         }
         Optional<ChangeId> base = decided.flatMap(EntryDecision::base);
@@ -88,7 +88,7 @@ public final class PatchToUpdateConverter {
             OrganizationId self = bundle.sender().caller().organization();
             new UpdateClassifier(resources, resource, self).base(self, entry.ifMatch());
         }
-        RenderedResource before = new Renderer(resources)
+        RenderedResource before = new FhirResourceRenderer(resources)
                 .render(
                         resource,
                         versions.stream()
@@ -106,7 +106,7 @@ public final class PatchToUpdateConverter {
                 "PUT",
                 before.path(),
                 Optional.empty(),
-                Optional.of(FhirResponse.etag(before.version())),
+                Optional.of(FhirResponseBuilder.etag(before.version())),
                 Optional.of(applyPatch(entry.body(), before)),
                 Optional.empty());
     }
@@ -122,7 +122,7 @@ public final class PatchToUpdateConverter {
         Optional<StoredResource> found = Optional.empty();
         try {
             found = (conditional
-                            ? new ConditionalWrite(type, entry.url(), bundle.sender(), UnaryOperator.identity())
+                            ? new ConditionalWriteSearch(type, entry.url(), bundle.sender(), UnaryOperator.identity())
                                     .find(session)
                             : resources.find(type, known.orElseGet(entry::urlId)))
                     .filter(access::allows);
@@ -137,7 +137,7 @@ public final class PatchToUpdateConverter {
 
     private static byte[] applyPatch(byte[] patch, RenderedResource before) {
         try {
-            return Patch.apply(patch, before.json().getBytes(StandardCharsets.UTF_8));
+            return ResourcePatcher.apply(patch, before.json().getBytes(StandardCharsets.UTF_8));
         } catch (PatchException failed) {
             throw (failed.isMalformed()
                             ? Problems.malformed(failed.getMessage()).problem()

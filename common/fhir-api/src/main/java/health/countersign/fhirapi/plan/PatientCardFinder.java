@@ -5,14 +5,14 @@ import health.countersign.domain.CardId;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Section;
 import health.countersign.fhir.identity.IdentityGrade;
-import health.countersign.fhir.identity.PatientIdentity;
-import health.countersign.fhir.identity.PatientUpdates;
-import health.countersign.fhirapi.person.PatientCandidates;
+import health.countersign.fhir.identity.PatientIdentityComparator;
+import health.countersign.fhir.identity.PatientUpdatePolicy;
+import health.countersign.fhirapi.person.SubjectPatientFinder;
 import health.countersign.fhirapi.plan.BundleRequest.Entry;
-import health.countersign.member.reviewer.ExpiryClassifier;
+import health.countersign.member.reviewer.ProposalFailureClassifier;
 import health.countersign.platform.http.ProblemException;
 import health.countersign.rules.resource.FhirJson;
-import health.countersign.store.engine.Session;
+import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.EntryTable;
 import health.countersign.store.entry.EntryTable.EntryVersion;
 import health.countersign.store.entry.PatientIndex;
@@ -36,13 +36,13 @@ public final class PatientCardFinder {
     private static final String PATIENT = "Patient";
     private static final int MAX_CARDS = 100;
 
-    private final Session session;
+    private final SqlSession session;
     private final ResourceRepository resources;
     private final PatientIndex index;
     private final EntryTable entries;
     private final OrganizationId self;
 
-    public PatientCardFinder(Session session, OrganizationId self) {
+    public PatientCardFinder(SqlSession session, OrganizationId self) {
         this.session = session;
         this.resources = new ResourceRepository(session);
         this.index = new PatientIndex(session);
@@ -78,7 +78,7 @@ public final class PatientCardFinder {
                         .filter(candidate ->
                                 resources.ofCard(candidate, PATIENT).isEmpty())
                         .filter(candidate -> patients(candidate)
-                                .anyMatch(known -> PatientIdentity.compare(known.tree(), patient)
+                                .anyMatch(known -> PatientIdentityComparator.compare(known.tree(), patient)
                                         .isSameByIdentifier()))
                         .findFirst());
         if (card.isEmpty()) {
@@ -98,8 +98,8 @@ public final class PatientCardFinder {
     }
 
     private static Set<String> identifiers(JsonNode patient) {
-        return PatientCandidates.identifiers(patient.path("identifier"))
-                .filter(identifier -> !identifier.startsWith("|") && !PatientCandidates.isPlaceholder(identifier))
+        return SubjectPatientFinder.identifiers(patient.path("identifier"))
+                .filter(identifier -> !identifier.startsWith("|") && !SubjectPatientFinder.isPlaceholder(identifier))
                 .collect(Collectors.toSet());
     }
 
@@ -127,12 +127,12 @@ public final class PatientCardFinder {
                 .contains(known.id());
         boolean byAddress = named
                 && source.isGlobal()
-                && (PatientUpdates.isNextVersion(stored, patient)
-                        || PatientIdentity.compare(stored, patient).grade() != IdentityGrade.DIFFERENT);
+                && (PatientUpdatePolicy.isNextVersion(stored, patient)
+                        || PatientIdentityComparator.compare(stored, patient).grade() != IdentityGrade.DIFFERENT);
         return byAddress
-                || (named && PatientUpdates.isSameExportedPatient(stored, patient))
-                || PatientIdentity.compare(stored, patient).isSame()
-                || EntryContent.of(stored).equals(EntryContent.of(patient));
+                || (named && PatientUpdatePolicy.isSameExportedPatient(stored, patient))
+                || PatientIdentityComparator.compare(stored, patient).isSame()
+                || ResourceNormalizer.of(stored).equals(ResourceNormalizer.of(patient));
     }
 
     /**
@@ -146,11 +146,11 @@ public final class PatientCardFinder {
                 .distinct()
                 .filter(change -> new ProposalTable(session)
                         .find(change)
-                        .filter(proposal -> ExpiryClassifier.awaitsResubmission(session, proposal))
+                        .filter(proposal -> ProposalFailureClassifier.awaitsResubmission(session, proposal))
                         .isPresent())
                 .flatMap(change -> patients(entries.of(change)))
                 .anyMatch(known -> isSamePerson(source, patient, known)
-                        || PatientIdentity.compare(known.tree(), patient).isSameByIdentifier());
+                        || PatientIdentityComparator.compare(known.tree(), patient).isSameByIdentifier());
         if (pending) {
             throw new ProblemException(
                             503,

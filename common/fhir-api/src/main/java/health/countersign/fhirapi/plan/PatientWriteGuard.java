@@ -3,14 +3,14 @@ package health.countersign.fhirapi.plan;
 import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.domain.CardId;
 import health.countersign.fhir.value.FhirReference;
-import health.countersign.fhirapi.person.PatientCandidates;
+import health.countersign.fhirapi.person.SubjectPatientFinder;
 import health.countersign.fhirapi.plan.BundleRequest.Entry;
 import health.countersign.fhirapi.plan.BundleRequest.Sender;
 import health.countersign.fhirapi.response.CardReferenceCache;
-import health.countersign.fhirapi.response.Renderer;
-import health.countersign.fhirapi.search.ReadAccess;
+import health.countersign.fhirapi.response.FhirResourceRenderer;
+import health.countersign.fhirapi.search.ResourceAccessPolicy;
 import health.countersign.platform.auth.Caller;
-import health.countersign.platform.auth.FhirAccess;
+import health.countersign.platform.auth.FhirAccessLevel;
 import health.countersign.platform.auth.Permission;
 import health.countersign.platform.http.Problems;
 import health.countersign.rules.resource.FhirJson;
@@ -48,7 +48,7 @@ final class PatientWriteGuard {
         this.resources = resources;
         this.sender = sender;
         this.ownCards =
-                ReadAccess.of(resources, sender.caller(), Permission.UPDATE).patient();
+                ResourceAccessPolicy.of(resources, sender.caller(), Permission.UPDATE).patient();
     }
 
     /**
@@ -58,7 +58,7 @@ final class PatientWriteGuard {
      *     the target is not certain to be the patient's own
      */
     void checkTarget(Entry entry) {
-        if (access(entry).allMatch(FhirAccess.NONE::equals)) {
+        if (access(entry).allMatch(FhirAccessLevel.NONE::equals)) {
             throw Problems.forbidden("The token has no scope to write this resource type.");
         }
         if (!applies(entry)) {
@@ -98,7 +98,7 @@ final class PatientWriteGuard {
         Set<String> ownIdentifiers = ownCards.stream()
                 .flatMap(card -> resources.ofCard(card, PATIENT).stream())
                 .flatMap(patient ->
-                        PatientCandidates.identifiers(resources.tree(patient).path(IDENTIFIER)))
+                        SubjectPatientFinder.identifiers(resources.tree(patient).path(IDENTIFIER)))
                 .collect(Collectors.toSet());
         Predicate<String> isOwnTarget = text -> acceptedTargets.contains(text)
                 || isOwn(resolver.apply(FhirReference.of(text)))
@@ -114,10 +114,10 @@ final class PatientWriteGuard {
     }
 
     private boolean applies(Entry entry) {
-        return sender.caller().patient().isPresent() && access(entry).noneMatch(FhirAccess.ALL::equals);
+        return sender.caller().patient().isPresent() && access(entry).noneMatch(FhirAccessLevel.ALL::equals);
     }
 
-    private Stream<FhirAccess> access(Entry entry) {
+    private Stream<FhirAccessLevel> access(Entry entry) {
         Caller caller = sender.caller();
         return Stream.of(Permission.CREATE, Permission.UPDATE)
                 .map(permission -> caller.access(permission, entry.type()));
@@ -132,7 +132,7 @@ final class PatientWriteGuard {
      * either one.
      */
     private Stream<JsonNode> representations(StoredResource resource) {
-        String rendered = new Renderer(resources).render(resource).json();
+        String rendered = new FhirResourceRenderer(resources).render(resource).json();
         return Stream.of(resources.tree(resource), FhirJson.read(rendered.getBytes(StandardCharsets.UTF_8)));
     }
 
@@ -165,7 +165,7 @@ final class PatientWriteGuard {
     private static boolean namesOwn(JsonNode reference, Predicate<String> isOwnTarget, Set<String> ownIdentifiers) {
         String text = reference.path(REFERENCE).asText();
         List<String> identifiers =
-                PatientCandidates.identifiers(reference.path(IDENTIFIER)).toList();
+                SubjectPatientFinder.identifiers(reference.path(IDENTIFIER)).toList();
         return ownIdentifiers.containsAll(identifiers)
                 && (text.isEmpty() ? !identifiers.isEmpty() : isOwnTarget.test(text));
     }

@@ -5,7 +5,7 @@ import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Parties;
 import health.countersign.member.submit.Submission;
-import health.countersign.rules.resource.SectionTable;
+import health.countersign.rules.resource.ResourceSectionTable;
 import health.countersign.store.content.Content;
 import java.time.Duration;
 import java.util.List;
@@ -38,7 +38,7 @@ public record ResourceWrite(
         return new Submission(
                 first.card(),
                 writes.stream().anyMatch(ResourceWrite::opens) ? Optional.of(Parties.ALL) : Optional.empty(),
-                SectionTable.r4().sectionOf(first.entry().type()),
+                ResourceSectionTable.r4().sectionOf(first.entry().type()),
                 reason,
                 writes.stream().map(ResourceWrite::entry).toList(),
                 writes.stream().map(ResourceWrite::resource).toList(),

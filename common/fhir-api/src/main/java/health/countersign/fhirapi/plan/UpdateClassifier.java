@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.OrganizationId;
-import health.countersign.fhirapi.response.FhirResponse;
+import health.countersign.fhirapi.response.FhirResponseBuilder;
 import health.countersign.platform.http.Problem;
 import health.countersign.platform.http.ProblemException;
 import health.countersign.rules.resource.FhirJson;
@@ -61,8 +61,8 @@ final class UpdateClassifier {
      * @param sourced whether to keep {@code meta.source}, which earlier releases added to some entries
      */
     private JsonNode content(JsonNode entry, boolean sourced) {
-        ObjectNode content = EntryContent.onCard(card, entry);
-        return sourced ? content : EntryContent.withoutSource(content);
+        ObjectNode content = ResourceNormalizer.onCard(card, entry);
+        return sourced ? content : ResourceNormalizer.withoutSource(content);
     }
 
     /**
@@ -154,7 +154,7 @@ final class UpdateClassifier {
     }
 
     private static ProblemException conflict(Content current, Problem problem) {
-        return FhirResponse.withHeader(problem, "etag", FhirResponse.etag(current.change()))
+        return FhirResponseBuilder.withHeader(problem, "etag", FhirResponseBuilder.etag(current.change()))
                 .exception();
     }
 }

@@ -55,7 +55,7 @@ public final class BundleWriter {
                 .put("url", first ? resource.type() : resource.path());
         entry.putObject("response")
                 .put("status", first ? "201" : "200")
-                .put("etag", FhirResponse.etag(resource.version()))
+                .put("etag", FhirResponseBuilder.etag(resource.version()))
                 .put("lastModified", Instant.ofEpochMilli(resource.changed()).toString());
     }
 

@@ -15,7 +15,7 @@ public final class OperationOutcomeFormatter implements ProblemFormatter {
 
     @Override
     public String contentType() {
-        return FhirResponse.CONTENT_TYPE;
+        return FhirResponseBuilder.CONTENT_TYPE;
     }
 
     @Override
@@ -32,7 +32,7 @@ public final class OperationOutcomeFormatter implements ProblemFormatter {
 
     public static ObjectNode outcome(Problem problem) {
         ObjectNode outcome = empty();
-        for (Issue each : Issue.of(problem)) {
+        for (OperationOutcomeIssue each : OperationOutcomeIssue.of(problem)) {
             ObjectNode issue = add(outcome, "error", each.type(), each.code(), problem.title())
                     .put("diagnostics", each.text());
             each.expression().ifPresent(path -> issue.putArray("expression").add(path));
@@ -41,7 +41,7 @@ public final class OperationOutcomeFormatter implements ProblemFormatter {
     }
 
     /** Returns an OperationOutcome that warns that a response may be incomplete. */
-    public static ObjectNode warnings(List<Issue> gaps) {
+    public static ObjectNode warnings(List<OperationOutcomeIssue> gaps) {
         ObjectNode outcome = empty();
         gaps.forEach(gap ->
                 add(outcome, "warning", gap.type(), gap.code(), gap.text()).put("diagnostics", gap.text()));

@@ -18,7 +18,7 @@ public record WrittenVersion(String entry, RenderedResource resource, boolean cr
         int index = versions.stream().map(Content::change).toList().indexOf(change);
         return new WrittenVersion(
                 resource.type() + "/" + resource.id(),
-                new Renderer(resources).render(resource, versions.get(index)),
+                new FhirResourceRenderer(resources).render(resource, versions.get(index)),
                 index == versions.size() - 1);
     }
 }

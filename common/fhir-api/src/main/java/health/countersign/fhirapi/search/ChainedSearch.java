@@ -3,11 +3,11 @@ package health.countersign.fhirapi.search;
 import health.countersign.domain.CardId;
 import health.countersign.fhir.search.ChainedParameter;
 import health.countersign.fhir.search.Criterion;
-import health.countersign.fhir.search.GlobalIndexKeys;
+import health.countersign.fhir.search.GlobalIndexKeyBuilder;
 import health.countersign.fhir.search.SearchFilter;
 import health.countersign.fhir.search.SearchParameter;
 import health.countersign.fhirapi.response.CardReferenceCache;
-import health.countersign.store.entry.JoinedCards;
+import health.countersign.store.entry.LinkedCardFinder;
 import health.countersign.store.entry.ResourceRepository;
 import health.countersign.store.entry.StoredResource;
 import java.util.ArrayList;
@@ -37,9 +37,9 @@ final class ChainedSearch {
     private static final String PATIENT = "Patient";
 
     private final ResourceRepository resources;
-    private final ReadAccess access;
+    private final ResourceAccessPolicy access;
     private final SearchVisibility visibility;
-    private final SearchPredicates conditions;
+    private final SearchPredicateFactory conditions;
     private final Map<CardId, CardReferenceCache> links = new HashMap<>();
     private final Map<CardId, Set<CardId>> joined = new HashMap<>();
     private final Set<CardId> evaluated = new HashSet<>();
@@ -48,7 +48,7 @@ final class ChainedSearch {
     private int examined;
 
     ChainedSearch(
-            ResourceRepository resources, ReadAccess access, SearchVisibility visibility, SearchPredicates conditions) {
+            ResourceRepository resources, ResourceAccessPolicy access, SearchVisibility visibility, SearchPredicateFactory conditions) {
         this.resources = resources;
         this.access = access;
         this.visibility = visibility;
@@ -180,7 +180,7 @@ final class ChainedSearch {
                 condition.predicate(),
                 () -> condition
                         .cards()
-                        .or(() -> GlobalIndexKeys.of(type, criterion)
+                        .or(() -> GlobalIndexKeyBuilder.of(type, criterion)
                                 .map(ranges -> resources.findInRanges(ranges, MAX_LISTED))
                                 .filter(listed -> listed.size() < MAX_LISTED)
                                 .map(listed -> listed.stream()
@@ -253,7 +253,7 @@ final class ChainedSearch {
     }
 
     private static boolean isAbout(SearchParameter reference, String target) {
-        return target.equals(PATIENT) && SearchPredicates.isPatientParameter(reference);
+        return target.equals(PATIENT) && SearchPredicateFactory.isPatientParameter(reference);
     }
 
     private Stream<StoredResource> targets(StoredResource source, SearchParameter reference) {
@@ -263,7 +263,7 @@ final class ChainedSearch {
     }
 
     private Set<CardId> linkedCards(CardId card) {
-        return joined.computeIfAbsent(card, new JoinedCards(resources)::of);
+        return joined.computeIfAbsent(card, new LinkedCardFinder(resources)::of);
     }
 
     private void countExamined() {

@@ -5,17 +5,17 @@ import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.fhir.ResourceSubsetter;
 import health.countersign.fhirapi.response.BundleWriter;
-import health.countersign.fhirapi.response.Issue;
+import health.countersign.fhirapi.response.OperationOutcomeIssue;
 import health.countersign.fhirapi.response.RenderedResource;
-import health.countersign.fhirapi.response.Renderer;
+import health.countersign.fhirapi.response.FhirResourceRenderer;
 import health.countersign.fhirapi.response.WrittenVersion;
 import health.countersign.fhirapi.search.ResourceSearch.Match;
 import health.countersign.fhirapi.search.ResourceSearch.SearchResult;
 import health.countersign.platform.http.Problem;
 import health.countersign.platform.http.ProblemException;
 import health.countersign.platform.http.Problems;
-import health.countersign.store.engine.Session;
-import health.countersign.store.entry.JoinedCards;
+import health.countersign.store.engine.SqlSession;
+import health.countersign.store.entry.LinkedCardFinder;
 import health.countersign.store.entry.ResourceRepository;
 import health.countersign.store.entry.ResourceRepository.Content;
 import health.countersign.store.entry.StoredResource;
@@ -35,18 +35,18 @@ public final class FhirReader {
     private static final long MAX_PAGE_LENGTH = 16_000_000;
 
     private final ResourceRepository resources;
-    private final ReadAccess access;
-    private final Renderer renderer;
-    private final Provenances provenances;
+    private final ResourceAccessPolicy access;
+    private final FhirResourceRenderer renderer;
+    private final ProvenanceRenderer provenances;
     private final SearchVisibility searchVisibility;
     private final SearchWarningFinder warningFinder;
     private final String baseUrl;
 
-    public FhirReader(Session session, ReadAccess access, SearchVisibility searchVisibility, String baseUrl) {
+    public FhirReader(SqlSession session, ResourceAccessPolicy access, SearchVisibility searchVisibility, String baseUrl) {
         this.resources = new ResourceRepository(session);
         this.access = access;
-        this.renderer = new Renderer(resources);
-        this.provenances = new Provenances(session, access, searchVisibility);
+        this.renderer = new FhirResourceRenderer(resources);
+        this.provenances = new ProvenanceRenderer(session, access, searchVisibility);
         this.searchVisibility = searchVisibility;
         this.warningFinder = new SearchWarningFinder(session, searchVisibility);
         this.baseUrl = baseUrl;
@@ -76,10 +76,10 @@ public final class FhirReader {
     private ProblemException notFound(String type, String name) {
         Problem problem = Problems.notFound().problem();
         List<SearchWarning> warnings = access.allowedCards(type).isPresent() ? List.of() : warningFinder.of(type, name);
-        Issue first = new Issue(Issue.type(problem.status()), problem.code(), problem.detail(), Optional.empty());
+        OperationOutcomeIssue first = new OperationOutcomeIssue(OperationOutcomeIssue.type(problem.status()), problem.code(), problem.detail(), Optional.empty());
         return (warnings.isEmpty()
                         ? problem
-                        : Issue.problem(
+                        : OperationOutcomeIssue.problem(
                                 problem,
                                 Stream.concat(
                                                 Stream.of(first),
@@ -201,7 +201,7 @@ public final class FhirReader {
 
     /** Runs {@code $everything}: returns a page of all resources of a patient that the caller may read. */
     public Page everything(String patient, Set<String> types, long since, PageRequest page, String query) {
-        Set<CardId> cards = new JoinedCards(resources)
+        Set<CardId> cards = new LinkedCardFinder(resources)
                 .of(requireResource("Patient", patient).card());
         if (!types.isEmpty() && types.stream().noneMatch(searchVisibility::reads)) {
             types.forEach(searchVisibility::require);
@@ -213,7 +213,7 @@ public final class FhirReader {
     }
 
     /** A request as the client wrote it, together with its description for the access audit log. */
-    private record Query(String path, String text, List<Include> includes, String recorded) {
+    private record Query(String path, String text, List<IncludeParameter> includes, String recorded) {
         private String from(Cursor after) {
             return path + (text.isEmpty() ? "" : text + "&") + SearchQuery.CURSOR + "=" + after;
         }
@@ -240,11 +240,11 @@ public final class FhirReader {
         if (page.size() < searchResult.matches().size()) {
             next = Optional.of(searchResult.matches().get(page.size() - 1).place());
         }
-        new Includes(resources, access, renderer).of(page, query.includes()).forEach(resource -> {
+        new IncludedResourceFinder(resources, access, renderer).of(page, query.includes()).forEach(resource -> {
             cards.add(resource.card());
             bundle.addSearchResult(renderer.render(resource).subset(included), "include");
         });
-        if (query.includes().stream().anyMatch(Provenances::isRequested)) {
+        if (query.includes().stream().anyMatch(ProvenanceRenderer::isRequested)) {
             provenances.of(page).forEach(provenance -> bundle.addSearchResult(provenance.subset(included), "include"));
         }
         bundle.link("self", query.self());

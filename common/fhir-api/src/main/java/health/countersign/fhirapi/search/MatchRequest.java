@@ -1,7 +1,7 @@
 package health.countersign.fhirapi.search;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import health.countersign.fhir.identity.MatchProfile;
+import health.countersign.fhir.identity.NormalizedPatientProfile;
 import health.countersign.platform.http.ProblemException;
 import health.countersign.platform.http.Problems;
 import java.util.List;
@@ -13,7 +13,7 @@ import java.util.Map;
  * @param count the maximum number of people to return
  * @param onlyCertainMatches whether to return a person only if that person is the only certain match
  */
-public record MatchRequest(MatchProfile wanted, int count, boolean onlyCertainMatches) {
+public record MatchRequest(NormalizedPatientProfile wanted, int count, boolean onlyCertainMatches) {
     private static final int DEFAULT_COUNT = 10;
     private static final int MAX_COUNT = 100;
 
@@ -37,7 +37,7 @@ public record MatchRequest(MatchProfile wanted, int count, boolean onlyCertainMa
                 default -> requireWithoutEffect(option.getKey());
             }
         }
-        MatchProfile wanted = MatchProfile.of(patient);
+        NormalizedPatientProfile wanted = NormalizedPatientProfile.of(patient);
         if (!wanted.isSufficient()) {
             throw new ProblemException(
                     422,

@@ -5,10 +5,10 @@ import health.countersign.domain.CardId;
 import health.countersign.fhir.identity.MatchGrade;
 import health.countersign.fhir.identity.PatientMatch;
 import health.countersign.fhirapi.response.BundleWriter;
-import health.countersign.fhirapi.response.Renderer;
-import health.countersign.store.engine.Session;
-import health.countersign.store.entry.PersonMatches;
-import health.countersign.store.entry.PersonMatches.Person;
+import health.countersign.fhirapi.response.FhirResourceRenderer;
+import health.countersign.store.engine.SqlSession;
+import health.countersign.store.entry.PersonMatchFinder;
+import health.countersign.store.entry.PersonMatchFinder.Person;
 import health.countersign.store.entry.ResourceRepository;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Runs {@code Patient/$match} for a caller who may search all Patients. */
-public record MatchSearch(Session session, SearchVisibility visibility, String baseUrl) {
+public record MatchSearch(SqlSession session, SearchVisibility visibility, String baseUrl) {
     private static final String PATIENT = "Patient";
     private static final String MATCH_GRADE = "http://hl7.org/fhir/StructureDefinition/match-grade";
     private static final String MATCH_REASON = "https://countersign.health/match-reason";
@@ -31,7 +31,7 @@ public record MatchSearch(Session session, SearchVisibility visibility, String b
         // Get the warnings that apply to all Patients, such as a lagging database, by asking for an id that no Patient
         // has.
         List<SearchWarning> warnings = new ArrayList<>(new SearchWarningFinder(session, visibility).of(PATIENT, ""));
-        List<Person> people = new PersonMatches(session)
+        List<Person> people = new PersonMatchFinder(session)
                 .find(request.wanted()).stream()
                         .filter(person ->
                                 !request.onlyCertainMatches() || person.match().grade() == MatchGrade.CERTAIN)
@@ -45,7 +45,7 @@ public record MatchSearch(Session session, SearchVisibility visibility, String b
 
     private FhirReader.Page page(List<Person> people, int count, List<SearchWarning> warnings) {
         List<Person> shown = people.stream().limit(count).toList();
-        Renderer renderer = new Renderer(new ResourceRepository(session));
+        FhirResourceRenderer renderer = new FhirResourceRenderer(new ResourceRepository(session));
         BundleWriter bundle = new BundleWriter(baseUrl, "searchset");
         bundle.link("self", "Patient/$match");
         bundle.total(people.size());

@@ -2,7 +2,7 @@ package health.countersign.fhirapi.search;
 
 import health.countersign.domain.CardId;
 import health.countersign.fhir.search.Criterion;
-import health.countersign.fhir.search.GlobalIndexKeys;
+import health.countersign.fhir.search.GlobalIndexKeyBuilder;
 import health.countersign.platform.http.ProblemException;
 import health.countersign.platform.http.Problems;
 import health.countersign.store.entry.ResourceRepository;
@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
  * the search index if possible. As a last resort, it scans all resources of the type in the order of their changes.
  */
 public record ResourceSearch(
-        ResourceRepository resources, ReadAccess access, SearchVisibility visibility, String baseUrl) {
+        ResourceRepository resources, ResourceAccessPolicy access, SearchVisibility visibility, String baseUrl) {
     /** The maximum number of resources that are sorted, or examined for one page. */
     private static final int MAX_RESOURCES = 10_000;
 
@@ -91,7 +91,7 @@ public record ResourceSearch(
                     .stream()
                     .flatMap(card -> filter(search.candidates(card, query.criteria()), filters).stream())
                     .toList();
-            return sorted(query, new LatestObservations(resources).select(all, max));
+            return sorted(query, new LastNObservationSelector(resources).select(all, max));
         });
     }
 
@@ -103,7 +103,7 @@ public record ResourceSearch(
     private SearchResult find(
             SearchQuery query, BiFunction<Optional<Set<CardId>>, List<SearchPredicate>, SearchResult> finder) {
         String type = query.type().orElseThrow();
-        SearchPredicates conditions = new SearchPredicates(resources, baseUrl, access.allowedCards(type));
+        SearchPredicateFactory conditions = new SearchPredicateFactory(resources, baseUrl, access.allowedCards(type));
         List<SearchPredicate> filters = new ArrayList<>();
         access.allowedCards(type).ifPresent(cards -> filters.add(SearchPredicate.on(cards)));
         query.criteria().forEach(criterion -> filters.add(conditions.of(type, criterion)));
@@ -183,7 +183,7 @@ public record ResourceSearch(
 
     private Optional<List<StoredResource>> findByIndex(String type, List<Criterion> criteria) {
         return criteria.stream()
-                .flatMap(criterion -> GlobalIndexKeys.of(type, criterion).stream())
+                .flatMap(criterion -> GlobalIndexKeyBuilder.of(type, criterion).stream())
                 .findFirst()
                 .map(ranges -> requireWithinLimit(resources.findInRanges(ranges, MAX_RESOURCES + 1)));
     }
@@ -269,7 +269,7 @@ public record ResourceSearch(
      * match than fits on the page, or at the limit of examined resources.
      */
     private SearchResult scanInChangeOrder(SearchQuery query, List<SearchPredicate> filters) {
-        ChangeScan scan = new ChangeScan(resources, query);
+        ChangeOrderResourceScanner scan = new ChangeOrderResourceScanner(resources, query);
         int count = query.page().count();
         List<Match> matches = new ArrayList<>();
         boolean more = true;
@@ -277,7 +277,7 @@ public record ResourceSearch(
                 more && examined < MAX_RESOURCES && matches.size() <= count;
                 examined += SCAN_BATCH_SIZE) {
             List<StoredResource> batch = scan.next(SCAN_BATCH_SIZE);
-            filter(batch, filters).forEach(found -> matches.add(new Match(found, ChangeScan.cursor(found))));
+            filter(batch, filters).forEach(found -> matches.add(new Match(found, ChangeOrderResourceScanner.cursor(found))));
             more = batch.size() == SCAN_BATCH_SIZE;
         }
         if (matches.size() > count) {

@@ -7,7 +7,7 @@ import health.countersign.fhir.search.ChainedParameter;
 import health.countersign.fhir.search.Criterion;
 import health.countersign.fhir.search.SearchException;
 import health.countersign.fhir.search.SearchFilter;
-import health.countersign.fhir.search.SearchTable;
+import health.countersign.fhir.search.SearchParameterRegistry;
 import health.countersign.platform.http.ProblemException;
 import health.countersign.platform.http.Problems;
 import java.net.URLEncoder;
@@ -33,7 +33,7 @@ public record SearchQuery(
         List<ChainedParameter> chains,
         SortOrder order,
         PageRequest page,
-        List<Include> includes,
+        List<IncludeParameter> includes,
         List<Map.Entry<String, String>> applied) {
     /** The parameter that gives the start of the next page. */
     static final String CURSOR = "_cursor";
@@ -53,7 +53,7 @@ public record SearchQuery(
         private final boolean lenient;
         private final List<Criterion> criteria = new ArrayList<>();
         private final List<ChainedParameter> chains = new ArrayList<>();
-        private final List<Include> includes = new ArrayList<>();
+        private final List<IncludeParameter> includes = new ArrayList<>();
         private final List<Map.Entry<String, String>> applied = new ArrayList<>();
         private final PageRequest.Parser page = new PageRequest.Parser();
         private SortOrder order = SortOrder.none();
@@ -90,7 +90,7 @@ public record SearchQuery(
             }
             String plain = name.split(":", 2)[0];
             if (plain.equals(FORWARD) || plain.equals(REVERSE)) {
-                includes.add(Include.of(type, value, plain.equals(REVERSE)));
+                includes.add(IncludeParameter.of(type, value, plain.equals(REVERSE)));
                 return true;
             }
             if (name.equals("_sort")) {
@@ -111,7 +111,7 @@ public record SearchQuery(
         }
 
         private ProblemException unknown(String name) {
-            String known = SearchTable.r4().of(type).keySet().stream().sorted().collect(Collectors.joining(", "));
+            String known = SearchParameterRegistry.r4().of(type).keySet().stream().sorted().collect(Collectors.joining(", "));
             String detail = name.contains(".") || name.startsWith("_has")
                     ? "Unsupported chained parameter. A chain must consist of reference parameters"
                             + " followed by a search parameter, as in patient.name or"

@@ -5,7 +5,7 @@ import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Section;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.platform.http.Problems;
-import health.countersign.rules.resource.SectionTable;
+import health.countersign.rules.resource.ResourceSectionTable;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
@@ -42,13 +42,13 @@ public record SearchVisibility(Predicate<Section> reads, boolean behind, boolean
         if (!reads(type)) {
             throw Problems.forbidden(
                     "This organization does not have read access to the %s section, which contains %s resources."
-                            .formatted(SectionTable.r4().sectionOf(type), type));
+                            .formatted(ResourceSectionTable.r4().sectionOf(type), type));
         }
     }
 
     boolean reads(String type) {
         return type.equals(PROVENANCE)
-                || !SectionTable.r4().supports(type)
-                || reads.test(SectionTable.r4().sectionOf(type));
+                || !ResourceSectionTable.r4().supports(type)
+                || reads.test(ResourceSectionTable.r4().sectionOf(type));
     }
 }

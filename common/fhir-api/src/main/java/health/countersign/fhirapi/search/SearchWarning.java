@@ -2,9 +2,9 @@ package health.countersign.fhirapi.search;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.Section;
-import health.countersign.fhirapi.response.Issue;
+import health.countersign.fhirapi.response.OperationOutcomeIssue;
 import health.countersign.fhirapi.response.OperationOutcomeFormatter;
-import health.countersign.store.ledger.PartialCards.Cause;
+import health.countersign.store.ledger.PartialCardTable.Cause;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -47,8 +47,8 @@ public record SearchWarning(String type, String code, String text) {
                         + sections.stream().map(Section::wire).collect(Collectors.joining(", ")) + ".");
     }
 
-    Issue issue() {
-        return new Issue(type, code, text, Optional.empty());
+    OperationOutcomeIssue issue() {
+        return new OperationOutcomeIssue(type, code, text, Optional.empty());
     }
 
     /** Returns the warnings as the OperationOutcome that accompanies the search results. */

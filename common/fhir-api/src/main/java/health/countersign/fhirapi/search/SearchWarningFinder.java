@@ -6,18 +6,18 @@ import health.countersign.fhir.search.SearchParamType;
 import health.countersign.fhir.value.FhirReference;
 import health.countersign.fhirapi.search.ResourceSearch.Match;
 import health.countersign.fhirapi.search.ResourceSearch.SearchResult;
-import health.countersign.member.link.IdentityWarnings;
-import health.countersign.member.reviewer.ExpiryClassifier;
-import health.countersign.rules.resource.SectionTable;
-import health.countersign.store.Erasures;
-import health.countersign.store.engine.Session;
+import health.countersign.member.link.IdentityWarningFinder;
+import health.countersign.member.reviewer.ProposalFailureClassifier;
+import health.countersign.rules.resource.ResourceSectionTable;
+import health.countersign.store.ErasureTable;
+import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.PendingEntryTable;
 import health.countersign.store.entry.PendingEntryTable.PendingEntry;
 import health.countersign.store.entry.StoredResource;
 import health.countersign.store.ledger.HistoryGrantTable;
-import health.countersign.store.ledger.MissingContents;
-import health.countersign.store.ledger.PartialCards;
-import health.countersign.store.ledger.PartialCards.Cause;
+import health.countersign.store.ledger.MissingContentTable;
+import health.countersign.store.ledger.PartialCardTable;
+import health.countersign.store.ledger.PartialCardTable.Cause;
 import health.countersign.store.proposal.ProposalTable;
 import java.util.Collection;
 import java.util.EnumSet;
@@ -32,7 +32,7 @@ import java.util.stream.Stream;
  * Finds the reasons why a response may be incomplete: changes that are still pending, unreadable content, and sections
  * that this organization may not read.
  */
-record SearchWarningFinder(Session session, SearchVisibility visibility) {
+record SearchWarningFinder(SqlSession session, SearchVisibility visibility) {
     private static final String PATIENT = "Patient";
     /** The maximum number of changes that are examined when a search names no patient. */
     private static final int MAX_EXAMINED = 200;
@@ -58,7 +58,7 @@ record SearchWarningFinder(Session session, SearchVisibility visibility) {
         query.includes().stream()
                 .flatMap(include -> includedTypes(include, page))
                 .distinct()
-                .filter(SectionTable.r4()::supports)
+                .filter(ResourceSectionTable.r4()::supports)
                 .forEach(includedType -> collectForCards(collector, shown, includedType));
         Set<CardId> people = new HashSet<>(searchResult.scope().cards());
         people.addAll(searchResult.scope().chainResult().evaluatedCards());
@@ -75,9 +75,9 @@ record SearchWarningFinder(Session session, SearchVisibility visibility) {
      */
     private void collectIdentity(SearchWarningCollector collector, Set<CardId> cards) {
         collector.addUnreadable(cards.stream()
-                .flatMap(card -> new MissingContents(session).of(card).stream())
+                .flatMap(card -> new MissingContentTable(session).of(card).stream())
                 .filter(missing -> missing.section() == Section.IDENTITY));
-        collector.addIdentityWarnings(new IdentityWarnings(session).of(cards));
+        collector.addIdentityWarnings(new IdentityWarningFinder(session).of(cards));
     }
 
     /**
@@ -97,7 +97,7 @@ record SearchWarningFinder(Session session, SearchVisibility visibility) {
     }
 
     /** Returns the resource types that an include would add to these resources. */
-    private static Stream<String> includedTypes(Include include, List<StoredResource> page) {
+    private static Stream<String> includedTypes(IncludeParameter include, List<StoredResource> page) {
         if (include.reverse()) {
             return Stream.of(include.source());
         }
@@ -111,7 +111,7 @@ record SearchWarningFinder(Session session, SearchVisibility visibility) {
     /** Returns the warnings to send with a 404, which explain why the resource may exist although it was not found. */
     List<SearchWarning> of(String type, String name) {
         SearchWarningCollector collector = new SearchWarningCollector();
-        if (SectionTable.r4().supports(type)) {
+        if (ResourceSectionTable.r4().supports(type)) {
             collectForAllCards(collector, type, entry -> entry.id().equals(name));
         }
         return collector.toWarnings(visibility);
@@ -119,10 +119,10 @@ record SearchWarningFinder(Session session, SearchVisibility visibility) {
 
     /** Returns the warnings for a read of one resource or its history. */
     List<SearchWarning> of(StoredResource resource) {
-        Section section = SectionTable.r4().sectionOf(resource.type());
+        Section section = ResourceSectionTable.r4().sectionOf(resource.type());
         SearchWarningCollector collector = new SearchWarningCollector();
         collector.addUnreadable(
-                new MissingContents(session).of(resource.card()).stream().filter(each -> each.section() == section));
+                new MissingContentTable(session).of(resource.card()).stream().filter(each -> each.section() == section));
         collectPartial(collector, resource.card(), section);
         collector.addUndecided(undecided(resource.card(), section)
                 .filter(change -> change.entry()
@@ -141,14 +141,14 @@ record SearchWarningFinder(Session session, SearchVisibility visibility) {
         if (types.isEmpty()) {
             EnumSet.allOf(Section.class).forEach(section -> collectForCards(collector, cards, section, change -> true));
         } else {
-            types.stream().filter(SectionTable.r4()::supports).forEach(type -> collectForCards(collector, cards, type));
+            types.stream().filter(ResourceSectionTable.r4()::supports).forEach(type -> collectForCards(collector, cards, type));
         }
         collectIdentity(collector, cards);
         return collector.toWarnings(visibility);
     }
 
     private void collectForCards(SearchWarningCollector collector, Collection<CardId> cards, String type) {
-        collectForCards(collector, cards, SectionTable.r4().sectionOf(type), change -> change.mayHaveType(type));
+        collectForCards(collector, cards, ResourceSectionTable.r4().sectionOf(type), change -> change.mayHaveType(type));
     }
 
     private void collectForCards(
@@ -162,21 +162,21 @@ record SearchWarningFinder(Session session, SearchVisibility visibility) {
         }
         for (CardId card : cards) {
             collector.addUnreadable(
-                    new MissingContents(session).of(card).stream().filter(each -> each.section() == section));
+                    new MissingContentTable(session).of(card).stream().filter(each -> each.section() == section));
             collector.addUndecided(undecided(card, section).filter(filter));
             collectPartial(collector, card, section);
         }
     }
 
     private void collectPartial(SearchWarningCollector collector, CardId card, Section section) {
-        new PartialCards(session)
+        new PartialCardTable(session)
                 .of(card).stream()
                         .filter(cause -> cause != Cause.READER_ONLY
                                 && (cause != Cause.HISTORY_NOT_SHARED || !HistoryGrantTable.isAlwaysShared(section)))
                         .forEach(collector::addPartial);
-        new Erasures(session)
+        new ErasureTable(session)
                 .of(card).stream()
-                        .map(Erasures.LatestErasure::section)
+                        .map(ErasureTable.LatestErasure::section)
                         .filter(section::equals)
                         .forEach(collector::addErased);
     }
@@ -192,7 +192,7 @@ record SearchWarningFinder(Session session, SearchVisibility visibility) {
                         .ended(card, section).stream()
                                 .filter(ended -> new ProposalTable(session)
                                         .find(ended.change())
-                                        .filter(proposal -> ExpiryClassifier.endedUndecided(session, proposal))
+                                        .filter(proposal -> ProposalFailureClassifier.endedUndecided(session, proposal))
                                         .isPresent()));
     }
 
@@ -209,14 +209,14 @@ record SearchWarningFinder(Session session, SearchVisibility visibility) {
                 .flatMap(criterion -> criterion.values().stream())
                 .map(value -> value.substring(value.lastIndexOf('/') + 1))
                 .collect(Collectors.toSet());
-        if (!named.isEmpty() && SectionTable.r4().sectionOf(type) != Section.IDENTITY) {
+        if (!named.isEmpty() && ResourceSectionTable.r4().sectionOf(type) != Section.IDENTITY) {
             collectForAllCards(collector, PATIENT, patient -> named.contains(patient.id()));
         }
     }
 
     private void collectForAllCards(SearchWarningCollector collector, String type, Predicate<StoredResource> filter) {
-        Section section = SectionTable.r4().sectionOf(type);
-        collector.addUnreadable(new MissingContents(session).of(section, MAX_EXAMINED).stream());
+        Section section = ResourceSectionTable.r4().sectionOf(type);
+        collector.addUnreadable(new MissingContentTable(session).of(section, MAX_EXAMINED).stream());
         collector.addUndecided(possibleMatches(new PendingEntryTable(session).of(section, type, MAX_EXAMINED), filter));
         collector.addUndecided(
                 possibleMatches(new PendingEntryTable(session).expired(section, type, MAX_EXAMINED), filter));

@@ -2,7 +2,7 @@ package health.countersign.fhirapi.search;
 
 import health.countersign.fhir.search.SearchException;
 import health.countersign.fhir.search.SearchParameter;
-import health.countersign.fhir.search.SearchTable;
+import health.countersign.fhir.search.SearchParameterRegistry;
 import health.countersign.store.entry.StoredResource;
 import health.countersign.store.entry.StoredResource.Version;
 import java.util.ArrayList;
@@ -45,7 +45,7 @@ record SortOrder(List<Key> keys) {
                 .map(text -> {
                     boolean descending = text.startsWith("-");
                     String name = descending ? text.substring(1) : text;
-                    return SearchTable.r4()
+                    return SearchParameterRegistry.r4()
                             .find(type, name)
                             .map(parameter -> new Key(parameter, descending))
                             .orElseThrow(() -> new SearchException("The value must be a comma-separated list of " + type

@@ -15,7 +15,7 @@ public final class BundleExecutor {
     private final FhirWriter writer;
     private final InstantSource clock;
     private final IdempotentSubmitter submitter;
-    private final EntryResults results;
+    private final EntryResponseCollector results;
 
     /** The result of writing a Bundle: either it is done, or it must be planned again. */
     public enum Completion {
@@ -39,7 +39,7 @@ public final class BundleExecutor {
         this.writer = writer;
         this.clock = clock;
         this.submitter = new IdempotentSubmitter(bundle, writer, clock, planStored);
-        this.results = new EntryResults(bundle, store);
+        this.results = new EntryResponseCollector(bundle, store);
     }
 
     /** Returns the problem for a request that lost a race against a concurrent one and should be repeated. */
@@ -56,8 +56,8 @@ public final class BundleExecutor {
     public Future<Completion> write() {
         List<List<Integer>> groups = ChangePartitioner.of(bundle.plan().writes());
         return bundle.request().isTransaction()
-                ? new TransactionWriter(bundle, submitter, writer, results).write(groups)
-                : new BatchWriter(bundle, submitter, writer, results, clock).write(groups);
+                ? new TransactionBundleWriter(bundle, submitter, writer, results).write(groups)
+                : new BatchBundleWriter(bundle, submitter, writer, results, clock).write(groups);
     }
 
     /** Returns the response of each written or refused entry, by entry index. */

@@ -7,17 +7,17 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.Bytes;
 import health.countersign.domain.CardId;
 import health.countersign.domain.OrganizationId;
-import health.countersign.fhir.identity.PatientIdentity;
+import health.countersign.fhir.identity.PatientIdentityComparator;
 import health.countersign.fhir.value.FhirReference;
-import health.countersign.fhirapi.person.PatientCandidates;
+import health.countersign.fhirapi.person.SubjectPatientFinder;
 import health.countersign.fhirapi.person.ReferenceCanonicalizer;
 import health.countersign.fhirapi.plan.ResourceWrite;
 import health.countersign.member.submit.Submission;
 import health.countersign.rules.resource.FhirJson;
 import health.countersign.store.content.Content;
-import health.countersign.store.engine.Session;
+import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.EntryTable;
-import health.countersign.store.entry.JoinedCards;
+import health.countersign.store.entry.LinkedCardFinder;
 import health.countersign.store.entry.ResourceIndex;
 import health.countersign.store.entry.ResourceRepository;
 import health.countersign.store.entry.StoredResource;
@@ -36,16 +36,16 @@ final class DuplicateCardFinder {
     private final EntryTable entries;
     private final CardTable cards;
     private final ResourceRepository resources;
-    private final JoinedCards joined;
-    private final PatientCandidates patientCandidates;
+    private final LinkedCardFinder joined;
+    private final SubjectPatientFinder patientCandidates;
     private final OrganizationId self;
 
-    DuplicateCardFinder(Session session, OrganizationId self) {
+    DuplicateCardFinder(SqlSession session, OrganizationId self) {
         this.entries = new EntryTable(session);
         this.cards = new CardTable(session);
         this.resources = new ResourceRepository(session);
-        this.joined = new JoinedCards(resources);
-        this.patientCandidates = new PatientCandidates(resources);
+        this.joined = new LinkedCardFinder(resources);
+        this.patientCandidates = new SubjectPatientFinder(resources);
         this.self = self;
     }
 
@@ -122,7 +122,7 @@ final class DuplicateCardFinder {
                 .map(patientCandidates::tree)
                 .allMatch(patient -> others.stream()
                         .noneMatch(theirs ->
-                                PatientIdentity.compare(patient, theirs).contradicts()));
+                                PatientIdentityComparator.compare(patient, theirs).contradicts()));
     }
 
     /**

@@ -4,17 +4,17 @@ import health.countersign.domain.Bytes;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.ProtocolFeature;
 import health.countersign.fhirapi.plan.BundleRequest.Sender;
-import health.countersign.fhirapi.response.FhirResponse;
+import health.countersign.fhirapi.response.FhirResponseBuilder;
 import health.countersign.member.api.SubmissionPipeline;
-import health.countersign.member.citation.ClaimCitations;
+import health.countersign.member.citation.ClaimCitationCollector;
 import health.countersign.member.identity.LocalMember;
-import health.countersign.member.runtime.ChangeWaiters;
+import health.countersign.member.runtime.ChangeUpdateNotifier;
 import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.member.submit.Submission;
 import health.countersign.member.submit.Submitter;
 import health.countersign.platform.http.Problem;
-import health.countersign.rules.resource.SectionTable;
-import health.countersign.store.engine.Session;
+import health.countersign.rules.resource.ResourceSectionTable;
+import health.countersign.store.engine.SqlSession;
 import health.countersign.store.proposal.IdempotencyKeyTable;
 import health.countersign.store.proposal.IdempotencyKeyTable.StoredResult;
 import health.countersign.store.proposal.Outbox.OutboxRecord;
@@ -33,11 +33,11 @@ import java.util.function.Consumer;
 public final class FhirWriter {
     private final LocalMember self;
     private final StoreExecutor store;
-    private final ClaimCitations citations;
+    private final ClaimCitationCollector citations;
     private final Submitter submitter;
-    private final ChangeWaiters waiters;
+    private final ChangeUpdateNotifier waiters;
     private final InstantSource clock;
-    private final ChangeOutcomes outcomes;
+    private final ChangeOutcomeLookup outcomes;
     /** Changes whose client has received its response. An identical request then counts as a new one. */
     private final Set<ChangeId> answered = new HashSet<>();
 
@@ -45,9 +45,9 @@ public final class FhirWriter {
             LocalMember self,
             StoreExecutor store,
             SubmissionPipeline pipeline,
-            ChangeWaiters waiters,
+            ChangeUpdateNotifier waiters,
             InstantSource clock,
-            ChangeOutcomes outcomes) {
+            ChangeOutcomeLookup outcomes) {
         this.self = self;
         this.store = store;
         this.citations = pipeline.citations();
@@ -67,7 +67,7 @@ public final class FhirWriter {
 
     /** Returns whether this organization may write resources of the given supported type. */
     public boolean canWrite(String type) {
-        return self.writes(SectionTable.r4().sectionOf(type));
+        return self.writes(ResourceSectionTable.r4().sectionOf(type));
     }
 
     /** Returns whether the consortium allows several changes to be committed atomically as a group. */
@@ -76,7 +76,7 @@ public final class FhirWriter {
     }
 
     /** Returns the stored result of an earlier request with this idempotency key, if the key is still valid. */
-    public Future<Optional<StoredResult>> findExisting(RequestKey requestKey) {
+    public Future<Optional<StoredResult>> findExisting(FhirIdempotencyKey requestKey) {
         Set<ChangeId> done = Set.copyOf(answered);
         return store.read(session -> new IdempotencyKeyTable(session)
                 .find(requestKey.key())
@@ -94,12 +94,12 @@ public final class FhirWriter {
      */
     Future<ChangeId> submit(
             List<Submission> group,
-            Map<RequestKey, Bytes> requestKeys,
+            Map<FhirIdempotencyKey, Bytes> requestKeys,
             Sender sender,
-            Consumer<Session> precondition,
+            Consumer<SqlSession> precondition,
             Deadlines deadlines) {
         Set<ChangeId> done = Set.copyOf(answered);
-        BiConsumer<Session, OutboxRecord> inSameTransaction = (session, outboxRecord) -> {
+        BiConsumer<SqlSession, OutboxRecord> inSameTransaction = (session, outboxRecord) -> {
             ChangeId change = outboxRecord.change();
             precondition.accept(session);
             requestKeys.forEach((requestKey, note) ->
@@ -150,8 +150,8 @@ public final class FhirWriter {
         Problem problem = Problem.of(
                         504, "undecided", "Decision pending", why + " Repeat the same request to get the outcome.")
                 .asRetryable();
-        return FhirResponse.withHeader(
-                FhirResponse.withHeader(problem, "retry-after", "2"),
+        return FhirResponseBuilder.withHeader(
+                FhirResponseBuilder.withHeader(problem, "retry-after", "2"),
                 "content-location",
                 "/v1/proposals/" + change.hex());
     }
@@ -160,12 +160,12 @@ public final class FhirWriter {
      * Releases the idempotency keys of a change after the client has its response. An identical request is then treated
      * as a new one.
      */
-    void releaseKeys(ChangeId change, Set<RequestKey> requestKeys) {
+    void releaseKeys(ChangeId change, Set<FhirIdempotencyKey> requestKeys) {
         answered.add(change);
         store.update(session -> {
                     IdempotencyKeyTable idempotencyKeys = new IdempotencyKeyTable(session);
                     requestKeys.stream()
-                            .map(RequestKey::key)
+                            .map(FhirIdempotencyKey::key)
                             .filter(key -> idempotencyKeys
                                     .find(key)
                                     .filter(storedResult ->

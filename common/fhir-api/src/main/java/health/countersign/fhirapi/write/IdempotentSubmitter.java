@@ -4,14 +4,14 @@ import health.countersign.domain.Bytes;
 import health.countersign.domain.ChangeId;
 import health.countersign.fhirapi.plan.BundleRequest;
 import health.countersign.fhirapi.plan.BundleRequest.Kind;
-import health.countersign.fhirapi.plan.ConditionalWrite;
+import health.countersign.fhirapi.plan.ConditionalWriteSearch;
 import health.countersign.fhirapi.plan.EntryDecision;
 import health.countersign.fhirapi.plan.PatientCardFinder;
 import health.countersign.fhirapi.plan.ResourceWrite;
 import health.countersign.fhirapi.write.FhirWriter.Deadlines;
 import health.countersign.member.submit.Submission;
 import health.countersign.member.submit.Submitter;
-import health.countersign.store.engine.Session;
+import health.countersign.store.engine.SqlSession;
 import health.countersign.store.proposal.IdempotencyKeyTable.DuplicateRequestException;
 import io.vertx.core.Future;
 import java.time.InstantSource;
@@ -39,9 +39,9 @@ final class IdempotentSubmitter {
     private final Deadlines deadlines;
 
     /** The idempotency key of the whole Bundle. The Bundle's write plan is stored under it. */
-    private final RequestKey bundleKey;
+    private final FhirIdempotencyKey bundleKey;
 
-    private final Map<ChangeId, Set<RequestKey>> heldKeys = new HashMap<>();
+    private final Map<ChangeId, Set<FhirIdempotencyKey>> heldKeys = new HashMap<>();
     private boolean planStored;
 
     /**
@@ -54,7 +54,7 @@ final class IdempotentSubmitter {
         this.writer = writer;
         this.deadlines = new Deadlines(bundle.sender().deadline(), clock.millis() + Submitter.TIMEOUT_MILLIS);
         this.bundleKey =
-                RequestKey.request(bundle.sender().caller(), bundle.request().fingerprint());
+                FhirIdempotencyKey.request(bundle.sender().caller(), bundle.request().fingerprint());
         this.planStored = planStored;
     }
 
@@ -80,7 +80,7 @@ final class IdempotentSubmitter {
      */
     Future<SubmitResult> submit(List<List<Integer>> groups, int round) {
         List<Integer> indexes = groups.stream().flatMap(List::stream).toList();
-        RequestKey key = RequestKey.request(bundle.sender().caller(), requestText(indexes, round));
+        FhirIdempotencyKey key = FhirIdempotencyKey.request(bundle.sender().caller(), requestText(indexes, round));
         return writer.findExisting(key)
                 .compose(existing -> existing.isPresent()
                         ? Future.succeededFuture(join(existing.get().change()))
@@ -99,16 +99,16 @@ final class IdempotentSubmitter {
         heldKeys.forEach(writer::releaseKeys);
     }
 
-    private Future<SubmitResult> create(List<List<Integer>> groups, List<Integer> indexes, RequestKey key) {
-        Map<RequestKey, Bytes> keys = new LinkedHashMap<>(Map.of(key, EMPTY));
+    private Future<SubmitResult> create(List<List<Integer>> groups, List<Integer> indexes, FhirIdempotencyKey key) {
+        Map<FhirIdempotencyKey, Bytes> keys = new LinkedHashMap<>(Map.of(key, EMPTY));
         if (!planStored) {
             keys.put(bundleKey, EntryDecision.bytes(bundle.plan().decisions()));
         }
-        List<ConditionalWrite> conditions = indexes.stream()
+        List<ConditionalWriteSearch> conditions = indexes.stream()
                 .flatMap(index -> Optional.ofNullable(bundle.plan().conditions().get(index)).stream())
                 .toList();
-        conditions.forEach(condition -> keys.put(RequestKey.condition(condition), EMPTY));
-        Consumer<Session> precondition =
+        conditions.forEach(condition -> keys.put(FhirIdempotencyKey.condition(condition), EMPTY));
+        Consumer<SqlSession> precondition =
                 session -> findConflict(session, conditions, indexes).ifPresent(conflict -> {
                     throw new Rollback(conflict);
                 });
@@ -122,7 +122,7 @@ final class IdempotentSubmitter {
      * Runs on the database's writer thread.
      */
     private Optional<SubmitResult> findConflict(
-            Session session, List<ConditionalWrite> conditions, List<Integer> indexes) {
+            SqlSession session, List<ConditionalWriteSearch> conditions, List<Integer> indexes) {
         Optional<SubmitResult> existing = conditions.stream()
                 .flatMap(condition -> condition.find(session).stream())
                 .findFirst()
@@ -140,7 +140,7 @@ final class IdempotentSubmitter {
      * Returns whether these entries would create a card for a patient who has one by now. Two requests may register the
      * same patient concurrently.
      */
-    private boolean opensSecondCard(Session session, List<Integer> indexes) {
+    private boolean opensSecondCard(SqlSession session, List<Integer> indexes) {
         PatientCardFinder people =
                 new PatientCardFinder(session, bundle.sender().caller().organization());
         return indexes.stream()
@@ -151,7 +151,7 @@ final class IdempotentSubmitter {
                         .isPresent());
     }
 
-    private Future<SubmitResult> toResult(Throwable failure, RequestKey key) {
+    private Future<SubmitResult> toResult(Throwable failure, FhirIdempotencyKey key) {
         if (failure instanceof Rollback rollback) {
             return Future.succeededFuture(rollback.result);
         }

@@ -4,7 +4,7 @@ import health.countersign.domain.CardId;
 import health.countersign.domain.HeaderExtensions;
 import health.countersign.fhirapi.plan.ChangePartitioner;
 import health.countersign.fhirapi.plan.ResourceWrite;
-import health.countersign.fhirapi.response.Issue;
+import health.countersign.fhirapi.response.OperationOutcomeIssue;
 import health.countersign.platform.http.Problem;
 import java.util.List;
 import java.util.Map;
@@ -49,6 +49,6 @@ final class TransactionSplitCheck {
 
     private static Optional<Problem> splitProblem(List<Integer> change, String text) {
         Problem problem = Problem.of(422, "transaction-divided", "Transaction cannot be atomic", text);
-        return Optional.of(Issue.inBundle(problem, change.subList(0, 1)));
+        return Optional.of(OperationOutcomeIssue.inBundle(problem, change.subList(0, 1)));
     }
 }

@@ -1,15 +1,15 @@
 package health.countersign.fhirapi.link;
 
-import static health.countersign.store.entry.PersonDecision.DIFFERENT;
-import static health.countersign.store.entry.PersonDecision.SAME;
+import static health.countersign.store.entry.SamePatientDecision.DIFFERENT;
+import static health.countersign.store.entry.SamePatientDecision.SAME;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.domain.CardId;
 import health.countersign.member.InMemoryConsortium;
-import health.countersign.member.link.ReviewQueue;
-import health.countersign.member.link.ReviewReport;
+import health.countersign.member.link.PatientMatchReviewQueue;
+import health.countersign.member.link.PatientComparisonRenderer;
 import health.countersign.platform.http.ProblemException;
 import health.countersign.store.entry.ResourceRepository;
 import java.util.List;
@@ -38,9 +38,9 @@ class LinkReviewTest extends LinkedCardsFixture {
     private List<JsonNode> queue(String organization) {
         return read(
                 organization,
-                session -> new ReviewQueue(session)
-                        .page(ReviewQueue.Position.START, 10).items().stream()
-                                .<JsonNode>map(new ReviewReport(session)::of)
+                session -> new PatientMatchReviewQueue(session)
+                        .page(PatientMatchReviewQueue.Position.START, 10).items().stream()
+                                .<JsonNode>map(new PatientComparisonRenderer(session)::of)
                                 .toList());
     }
 

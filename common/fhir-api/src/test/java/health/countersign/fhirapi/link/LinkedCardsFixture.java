@@ -16,14 +16,14 @@ import health.countersign.fhirapi.search.SearchWarning;
 import health.countersign.member.InMemoryConsortium;
 import health.countersign.member.InMemoryConsortiumTestBase;
 import health.countersign.member.identity.LocalMember;
-import health.countersign.member.link.IdentityDecisions;
+import health.countersign.member.link.SamePatientDecisionPlanner;
 import health.countersign.member.submit.Submission;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.auth.Permission;
 import health.countersign.store.content.Content;
-import health.countersign.store.engine.Session;
+import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.EntryTable;
-import health.countersign.store.entry.PersonDecision;
+import health.countersign.store.entry.SamePatientDecision;
 import health.countersign.store.entry.ResourceIndex;
 import java.util.List;
 import java.util.Map;
@@ -99,8 +99,8 @@ abstract class LinkedCardsFixture extends InMemoryConsortiumTestBase {
         writeApproved(author, InMemoryConsortium.change(card, Map.of(entry.name(), Optional.of(base)), entry));
     }
 
-    void decide(String organization, CardId one, CardId other, PersonDecision decision) {
-        read(organization, session -> new IdentityDecisions(self(organization), session).decide(one, other, decision))
+    void decide(String organization, CardId one, CardId other, SamePatientDecision decision) {
+        read(organization, session -> new SamePatientDecisionPlanner(self(organization), session).decide(one, other, decision))
                 .forEach(change -> writeApproved(organization, change));
     }
 
@@ -118,7 +118,7 @@ abstract class LinkedCardsFixture extends InMemoryConsortiumTestBase {
         return consortium.member(organization).self();
     }
 
-    <T> T read(String organization, Function<Session, T> query) {
+    <T> T read(String organization, Function<SqlSession, T> query) {
         return consortium.member(organization).read(query);
     }
 

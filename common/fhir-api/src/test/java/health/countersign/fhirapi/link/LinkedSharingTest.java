@@ -9,17 +9,17 @@ import health.countersign.domain.CardId;
 import health.countersign.domain.Handover;
 import health.countersign.domain.OrganizationId;
 import health.countersign.member.InMemoryConsortium;
-import health.countersign.member.card.Consents;
-import health.countersign.member.emergency.EmergencyAccess;
-import health.countersign.member.link.LinkedConsents;
-import health.countersign.member.link.LinkedHandovers;
-import health.countersign.member.submit.HandoverReader;
+import health.countersign.member.card.ConsentAccessEvaluator;
+import health.countersign.member.emergency.EmergencyAccessGrant;
+import health.countersign.member.link.ConsentCopyPlanner;
+import health.countersign.member.link.LinkedCardHandoverPlanner;
+import health.countersign.member.submit.CardHandoverRequestParser;
 import health.countersign.member.submit.Submission;
 import health.countersign.rules.resource.FhirJson;
 import health.countersign.store.content.Content;
 import health.countersign.store.entry.EntryTable;
-import health.countersign.store.entry.PersonDecision;
-import health.countersign.store.ledger.PartialCards;
+import health.countersign.store.entry.SamePatientDecision;
+import health.countersign.store.ledger.PartialCardTable;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -63,7 +63,7 @@ class LinkedSharingTest extends LinkedCardsFixture {
         List<Submission> missing = read(
                 organization,
                 session ->
-                        new LinkedConsents(self(organization), session).requiredChanges(card, InMemoryConsortium.NOW));
+                        new ConsentCopyPlanner(self(organization), session).requiredChanges(card, InMemoryConsortium.NOW));
         missing.forEach(change -> writeApproved(organization, change));
         return missing.size();
     }
@@ -71,7 +71,7 @@ class LinkedSharingTest extends LinkedCardsFixture {
     private Set<OrganizationId> readers(CardId card) {
         return read(
                 B,
-                session -> new Consents(self(B), session, card)
+                session -> new ConsentAccessEvaluator(self(B), session, card)
                         .permitted(InMemoryConsortium.NOW)
                         .keySet());
     }
@@ -89,7 +89,7 @@ class LinkedSharingTest extends LinkedCardsFixture {
 
     @Test
     void anEmergencyOpensEveryLinkedCardForTheSameTime() {
-        writeApproved(B, new EmergencyAccess(READER, "unresponsive", InMemoryConsortium.NOW).submission(first, "p1"));
+        writeApproved(B, new EmergencyAccessGrant(READER, "unresponsive", InMemoryConsortium.NOW).submission(first, "p1"));
 
         assertThat(copyConsents(first)).isEqualTo(1);
 
@@ -107,9 +107,9 @@ class LinkedSharingTest extends LinkedCardsFixture {
         assertThat(readers(second)).isEmpty();
         assertThat(copyConsents(first)).isEqualTo(1);
         assertThat(consentOn(second).path("status").asText()).isEqualTo("inactive");
-        assertThat(this.<List<PartialCards.Cause>>read(CLINIC, session -> new PartialCards(session).of(second)))
+        assertThat(this.<List<PartialCardTable.Cause>>read(CLINIC, session -> new PartialCardTable(session).of(second)))
                 .as("the reader learns that the copy has ended")
-                .contains(PartialCards.Cause.NO_LONGER_READER);
+                .contains(PartialCardTable.Cause.NO_LONGER_READER);
     }
 
     @ParameterizedTest
@@ -131,12 +131,12 @@ class LinkedSharingTest extends LinkedCardsFixture {
     void unlinkingEndsTheCopyButNotTheOriginalAndLinkingAgainRenewsIt() {
         consentAndCopy();
 
-        decide(B, first, second, PersonDecision.DIFFERENT);
+        decide(B, first, second, SamePatientDecision.DIFFERENT);
         assertThat(readers(second)).isEmpty();
         copyConsents(first, second);
         assertThat(consentOn(second).path("status").asText()).isEqualTo("inactive");
 
-        decide(B, first, second, PersonDecision.SAME);
+        decide(B, first, second, SamePatientDecision.SAME);
         copyConsents(first, second);
         assertThat(List.of(readers(first), readers(second))).containsOnly(Set.of(READER));
     }
@@ -191,6 +191,6 @@ class LinkedSharingTest extends LinkedCardsFixture {
                 .formatted(parties)
                 .replace('\'', '"')
                 .getBytes(UTF_8);
-        return read(A, session -> new LinkedHandovers(self(A), session).of(HandoverReader.read(self(A), first, body)));
+        return read(A, session -> new LinkedCardHandoverPlanner(self(A), session).of(CardHandoverRequestParser.read(self(A), first, body)));
     }
 }

@@ -1,12 +1,12 @@
 package health.countersign.fhirapi.link;
 
-import static health.countersign.store.entry.PersonDecision.DIFFERENT;
-import static health.countersign.store.entry.PersonDecision.SAME;
+import static health.countersign.store.entry.SamePatientDecision.DIFFERENT;
+import static health.countersign.store.entry.SamePatientDecision.SAME;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.domain.CardId;
-import health.countersign.member.link.IdentityDecisions;
-import health.countersign.member.link.ReviewQueue;
+import health.countersign.member.link.SamePatientDecisionPlanner;
+import health.countersign.member.link.PatientMatchReviewQueue;
 import health.countersign.member.submit.Submission;
 import java.util.ArrayList;
 import java.util.List;
@@ -70,7 +70,7 @@ class PossibleDuplicatesTest extends LinkedCardsFixture {
         assertThat(staffView(B, first)).isEqualTo(View.of(2));
         assertThat(staffView(B, namesake)).isEqualTo(View.of(1));
         assertThat(this.<List<Submission>>read(
-                        A, session -> new IdentityDecisions(self(A), session).decide(namesake, second, DIFFERENT)))
+                        A, session -> new SamePatientDecisionPlanner(self(A), session).decide(namesake, second, DIFFERENT)))
                 .isEmpty();
     }
 
@@ -79,14 +79,14 @@ class PossibleDuplicatesTest extends LinkedCardsFixture {
         List<CardId> cards = Stream.generate(() -> open(ILSE)).limit(3).toList();
         link(CLINIC, cards.get(0), open(TOBIAS));
 
-        List<ReviewQueue.Item> items = new ArrayList<>();
+        List<PatientMatchReviewQueue.Item> items = new ArrayList<>();
         Optional<String> next = Optional.empty();
         do {
-            ReviewQueue.Position from = next.map(ReviewQueue.Position::parse).orElse(ReviewQueue.Position.START);
-            ReviewQueue.Page page = read(B, session -> new ReviewQueue(session).page(from, 1));
+            PatientMatchReviewQueue.Position from = next.map(PatientMatchReviewQueue.Position::parse).orElse(PatientMatchReviewQueue.Position.START);
+            PatientMatchReviewQueue.Page page = read(B, session -> new PatientMatchReviewQueue(session).page(from, 1));
             assertThat(page.items()).hasSizeLessThan(2);
             items.addAll(page.items());
-            next = page.next().map(ReviewQueue.Position::text);
+            next = page.next().map(PatientMatchReviewQueue.Position::text);
         } while (next.isPresent());
 
         assertThat(items)

@@ -9,7 +9,7 @@ import health.countersign.domain.Bytes;
 import health.countersign.domain.CardId;
 import health.countersign.fhirapi.SignedReferencesTest;
 import health.countersign.fhirapi.plan.BundleCardResolver.Item;
-import health.countersign.fhirapi.plan.ResourceWriteReader.ReceivedResource;
+import health.countersign.fhirapi.plan.ResourceToEntryConverter.ReceivedResource;
 import health.countersign.member.InMemoryConsortium;
 import health.countersign.rules.resource.FhirJson;
 import health.countersign.store.entry.ResourceRepository;

@@ -126,7 +126,7 @@ class CardSearchTest {
         Caller caller = new Caller(new OrganizationId("hospital-a"), Set.of("cards:read"), "tester");
         return consortium.member("hospital-a").read(session -> {
             ResourceRepository resources = new ResourceRepository(session);
-            ReadAccess access = ReadAccess.of(resources, caller, Permission.SEARCH);
+            ResourceAccessPolicy access = ResourceAccessPolicy.of(resources, caller, Permission.SEARCH);
             return new ResourceSearch(resources, access, SearchVisibility.ALL, "https://records.example.org/fhir")
                     .find(query);
         });

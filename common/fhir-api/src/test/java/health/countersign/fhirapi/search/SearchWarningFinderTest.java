@@ -11,14 +11,14 @@ import health.countersign.domain.Event.ProposalExpired;
 import health.countersign.domain.Event.ProposalSubmitted;
 import health.countersign.domain.OrganizationId;
 import health.countersign.fhirapi.FhirReadApi;
-import health.countersign.fhirapi.plan.ResponseEntries;
+import health.countersign.fhirapi.plan.BundleResponseEntryBuilder;
 import health.countersign.fhirapi.response.RenderedResource;
 import health.countersign.member.InMemoryConsortium;
 import health.countersign.member.InMemoryConsortium.MemberNode;
 import health.countersign.member.InMemoryConsortiumTestBase;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.auth.Permission;
-import health.countersign.store.engine.Session;
+import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.ResourceRepository;
 import health.countersign.store.proposal.ProposalTable;
 import java.util.List;
@@ -129,7 +129,7 @@ class SearchWarningFinderTest extends InMemoryConsortiumTestBase {
         assertThat(codes(search(B, "Observation", Map.of("status", "final")))).isEmpty();
     }
 
-    private static ChangeId expired(Session session, ProposalSubmitted late) {
+    private static ChangeId expired(SqlSession session, ProposalSubmitted late) {
         return new ProposalTable(session)
                 .recordOutcome(new ProposalExpired(
                         ChangeRef.of(late.proposal()), late.proposal().header().deadline()));
@@ -191,7 +191,7 @@ class SearchWarningFinderTest extends InMemoryConsortiumTestBase {
 
         JsonNode entry = read(B, false, reader -> {
             RenderedResource found = reader.read("Observation", name(B, "Observation"));
-            return new ResponseEntries(BASE).read(found, reader.warningsFor(found));
+            return new BundleResponseEntryBuilder(BASE).read(found, reader.warningsFor(found));
         });
 
         assertThat(entry.at("/response/outcome/issue/0/details/coding/0/code").asText())

@@ -19,8 +19,8 @@ import health.countersign.member.InMemoryConsortiumTestBase;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.auth.Permission;
 import health.countersign.store.content.Content;
-import health.countersign.store.engine.Session;
-import health.countersign.store.entry.JoinedCards;
+import health.countersign.store.engine.SqlSession;
+import health.countersign.store.entry.LinkedCardFinder;
 import health.countersign.store.entry.ResourceIndex;
 import health.countersign.store.entry.ResourceRepository;
 import health.countersign.store.entry.StoredResource;
@@ -62,7 +62,7 @@ class JoinedCardsTest extends InMemoryConsortiumTestBase {
             """.formatted(patient))));
     }
 
-    private <T> T read(String organization, Function<Session, T> reading) {
+    private <T> T read(String organization, Function<SqlSession, T> reading) {
         return consortium.member(organization).read(reading);
     }
 
@@ -82,7 +82,7 @@ class JoinedCardsTest extends InMemoryConsortiumTestBase {
     }
 
     private Set<CardId> joined(String organization) {
-        return read(organization, session -> new JoinedCards(session).of(first));
+        return read(organization, session -> new LinkedCardFinder(session).of(first));
     }
 
     private int countObservations(String organization, CardId card) {

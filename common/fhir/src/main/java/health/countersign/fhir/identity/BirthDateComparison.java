@@ -22,8 +22,8 @@ final class BirthDateComparison {
      */
     static Optional<String> birthDate(JsonNode patient) {
         return Optional.of(patient.path("birthDate").asText(""))
-                .filter(date -> !date.isEmpty() && !Placeholders.isBirthDate(date))
-                .filter(date -> !ESTIMATE.matcher(date).matches() || !PatientIdentity.isUnidentified(patient));
+                .filter(date -> !date.isEmpty() && !PlaceholderDetector.isBirthDate(date))
+                .filter(date -> !ESTIMATE.matcher(date).matches() || !PatientIdentityComparator.isUnidentified(patient));
     }
 
     private static IdentityReason compare(String date, String other) {
@@ -47,6 +47,6 @@ final class BirthDateComparison {
         if (date[0].equals(other[0])) {
             return sameMonth || sameDay || (date[1].equals(other[2]) && date[2].equals(other[1]));
         }
-        return sameMonth && sameDay && NameVariants.isOneEditApart(date[0], other[0], true);
+        return sameMonth && sameDay && NameVariantMatcher.isOneEditApart(date[0], other[0], true);
     }
 }

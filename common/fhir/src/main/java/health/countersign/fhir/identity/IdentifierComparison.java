@@ -30,7 +30,7 @@ final class IdentifierComparison {
         }
 
         boolean isPlaceholder() {
-            return Placeholders.isIdentifier(system, value);
+            return PlaceholderDetector.isIdentifier(system, value);
         }
     }
 

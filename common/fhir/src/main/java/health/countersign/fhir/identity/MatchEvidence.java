@@ -74,7 +74,7 @@ public enum MatchEvidence {
     }
 
     /**
-     * Returns the scored evidence that corresponds to an agreement or difference found by {@link PatientIdentity}, or
+     * Returns the scored evidence that corresponds to an agreement or difference found by {@link PatientIdentityComparator}, or
      * empty if it does not affect the score.
      */
     static Optional<MatchEvidence> of(IdentityReason finding) {

@@ -49,7 +49,7 @@ record NameComparison(List<PersonName> names, List<PersonName> otherNames, boole
 
     /** Returns whether a Patient has at least one name, and all its names are placeholders such as "John Doe". */
     static boolean isUnidentified(List<PersonName> names) {
-        return !names.isEmpty() && names.stream().allMatch(Placeholders::isAlias);
+        return !names.isEmpty() && names.stream().allMatch(PlaceholderDetector::isAlias);
     }
 
     private Optional<IdentityReason> comparePlaceholders() {
@@ -69,7 +69,7 @@ record NameComparison(List<PersonName> names, List<PersonName> otherNames, boole
     }
 
     private static boolean awaitsGivenName(List<PersonName> names) {
-        return !names.isEmpty() && names.stream().allMatch(Placeholders::isGivenName);
+        return !names.isEmpty() && names.stream().allMatch(PlaceholderDetector::isGivenName);
     }
 
     private boolean isWithin(PersonName name, PersonName other) {
@@ -104,7 +104,7 @@ record NameComparison(List<PersonName> names, List<PersonName> otherNames, boole
         if (firstNameOccurs(one, other, this::abbreviates)) {
             return GIVEN_NAME_AGREES;
         }
-        return !multipleBirth && firstNameOccurs(one, other, NameVariants::areSimilarGivenNames)
+        return !multipleBirth && firstNameOccurs(one, other, NameVariantMatcher::areSimilarGivenNames)
                 ? GIVEN_NAME_SIMILAR
                 : GIVEN_NAME_DIFFERS;
     }
@@ -117,7 +117,7 @@ record NameComparison(List<PersonName> names, List<PersonName> otherNames, boole
                         .allMatch(word -> word.length() > 1
                                 && other.words().stream()
                                         .noneMatch(theirs -> abbreviates(word, theirs)
-                                                || NameVariants.areSimilarGivenNames(word, theirs)));
+                                                || NameVariantMatcher.areSimilarGivenNames(word, theirs)));
     }
 
     private static boolean firstNameOccurs(PersonName one, PersonName other, BiPredicate<String, String> matches) {
@@ -150,13 +150,13 @@ record NameComparison(List<PersonName> names, List<PersonName> otherNames, boole
         if (joined.equals(otherJoined) || familyNameOccurs(one, other) || familyNameOccurs(other, one)) {
             return FAMILY_NAME_AGREES;
         }
-        return NameVariants.areSimilarFamilyNames(joined, otherJoined) ? FAMILY_NAME_SIMILAR : FAMILY_NAME_DIFFERS;
+        return NameVariantMatcher.areSimilarFamilyNames(joined, otherJoined) ? FAMILY_NAME_SIMILAR : FAMILY_NAME_DIFFERS;
     }
 
     private static boolean familyNameOccurs(PersonName name, PersonName other) {
         return name.family().stream()
                 .anyMatch(
-                        word -> !NameVariants.isParticle(word) && other.words().contains(word));
+                        word -> !NameVariantMatcher.isParticle(word) && other.words().contains(word));
     }
 
     private static List<PersonName> real(List<PersonName> names) {

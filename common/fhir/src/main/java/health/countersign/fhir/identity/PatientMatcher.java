@@ -14,7 +14,7 @@ import org.apache.commons.text.similarity.JaroWinklerSimilarity;
 
 /**
  * Scores how similar two Patients are, in order to warn about possible duplicates. A score never links cards and never
- * selects a card for a write: only {@link PatientIdentity} and people do that.
+ * selects a card for a write: only {@link PatientIdentityComparator} and people do that.
  *
  * <pre>{@code
  * PatientMatch match = PatientMatcher.compare(stored, incoming);
@@ -46,12 +46,12 @@ public final class PatientMatcher {
 
     /** Compares two Patients. The order of the arguments does not matter. Malformed elements cause no exception. */
     public static PatientMatch compare(JsonNode one, JsonNode other) {
-        return compare(MatchProfile.of(one), MatchProfile.of(other));
+        return compare(NormalizedPatientProfile.of(one), NormalizedPatientProfile.of(other));
     }
 
     /** Compares two Patients whose profiles are already extracted. */
-    public static PatientMatch compare(MatchProfile one, MatchProfile other) {
-        IdentityDecision identity = PatientIdentity.compare(one.demographics(), other.demographics());
+    public static PatientMatch compare(NormalizedPatientProfile one, NormalizedPatientProfile other) {
+        IdentityDecision identity = PatientIdentityComparator.compare(one.demographics(), other.demographics());
         Set<MatchEvidence> evidence = EnumSet.noneOf(MatchEvidence.class);
         identity.reasons().forEach(reason -> MatchEvidence.of(reason).ifPresent(evidence::add));
         addResemblingNames(evidence, one, other);
@@ -87,14 +87,14 @@ public final class PatientMatcher {
 
     /**
      * Replaces the evidence "different name" with "resembling name" if the names are similar, such as Mika and Mila. A
-     * duplicate warning can be more tolerant than {@link PatientIdentity}, which must keep such siblings apart.
+     * duplicate warning can be more tolerant than {@link PatientIdentityComparator}, which must keep such siblings apart.
      */
-    private static void addResemblingNames(Set<MatchEvidence> evidence, MatchProfile one, MatchProfile other) {
-        if (evidence.contains(MatchEvidence.DIFFERENT_GIVEN_NAME) && resemble(one, other, MatchProfile::givenNames)) {
+    private static void addResemblingNames(Set<MatchEvidence> evidence, NormalizedPatientProfile one, NormalizedPatientProfile other) {
+        if (evidence.contains(MatchEvidence.DIFFERENT_GIVEN_NAME) && resemble(one, other, NormalizedPatientProfile::givenNames)) {
             evidence.remove(MatchEvidence.DIFFERENT_GIVEN_NAME);
             evidence.add(MatchEvidence.RESEMBLING_GIVEN_NAME);
         }
-        if (evidence.contains(MatchEvidence.DIFFERENT_FAMILY_NAME) && resemble(one, other, MatchProfile::familyNames)) {
+        if (evidence.contains(MatchEvidence.DIFFERENT_FAMILY_NAME) && resemble(one, other, NormalizedPatientProfile::familyNames)) {
             evidence.remove(MatchEvidence.DIFFERENT_FAMILY_NAME);
             evidence.add(MatchEvidence.RESEMBLING_FAMILY_NAME);
         }
@@ -104,7 +104,7 @@ public final class PatientMatcher {
      * Returns whether the Patients are similar in the selected name part (given or family). Also returns true if their
      * given and family names appear to be swapped.
      */
-    private static boolean resemble(MatchProfile one, MatchProfile other, Function<MatchProfile, Set<String>> part) {
+    private static boolean resemble(NormalizedPatientProfile one, NormalizedPatientProfile other, Function<NormalizedPatientProfile, Set<String>> part) {
         return resemble(part.apply(one), part.apply(other))
                 || (resemble(one.givenNames(), other.familyNames()) && resemble(one.familyNames(), other.givenNames()));
     }
@@ -112,12 +112,12 @@ public final class PatientMatcher {
     private static boolean resemble(Set<String> words, Set<String> others) {
         return words.stream()
                 .anyMatch(word -> others.stream()
-                        .anyMatch(other -> NameVariants.isOneEditApart(word, other, true)
+                        .anyMatch(other -> NameVariantMatcher.isOneEditApart(word, other, true)
                                 || Math.max(JARO_WINKLER.apply(word, other), JARO_WINKLER.apply(other, word))
                                         >= MIN_NAME_SIMILARITY));
     }
 
-    private static void addContactDetails(Set<MatchEvidence> evidence, MatchProfile one, MatchProfile other) {
+    private static void addContactDetails(Set<MatchEvidence> evidence, NormalizedPatientProfile one, NormalizedPatientProfile other) {
         if (!one.streets().isEmpty() && !other.streets().isEmpty()) {
             boolean same = one.streets().stream()
                     .anyMatch(street -> other.streets().stream().anyMatch(theirs -> areSimilarStreets(street, theirs)));
@@ -152,7 +152,7 @@ public final class PatientMatcher {
     }
 
     private static void addIdentifiers(
-            Set<MatchEvidence> evidence, IdentityDecision identity, MatchProfile one, MatchProfile other) {
+            Set<MatchEvidence> evidence, IdentityDecision identity, NormalizedPatientProfile one, NormalizedPatientProfile other) {
         boolean shared = one.identifiers().stream()
                 .anyMatch(own -> other.identifiers().stream()
                         .anyMatch(theirs -> own.key().equals(theirs.key())));

@@ -65,10 +65,10 @@ public record PersonName(List<String> given, List<String> family, boolean struct
 
     /** Returns this name without its placeholder parts, or empty if the whole name is a placeholder. */
     public Optional<PersonName> withoutPlaceholders() {
-        if (Placeholders.isAlias(this)) {
+        if (PlaceholderDetector.isAlias(this)) {
             return Optional.empty();
         }
-        return Optional.of(Placeholders.isGivenName(this) ? new PersonName(List.of(), family, structured) : this)
+        return Optional.of(PlaceholderDetector.isGivenName(this) ? new PersonName(List.of(), family, structured) : this)
                 .filter(name -> !name.words().isEmpty());
     }
 

@@ -44,7 +44,7 @@ public record ChainedParameter(SearchParameter reference, boolean reverse, Map<S
         if (parts.length < HAS_PARTS) {
             throw new SearchException("A reverse chain must have four parts, as in _has:Observation:patient:code.");
         }
-        return SearchTable.r4()
+        return SearchParameterRegistry.r4()
                 .find(parts[1], parts[2])
                 .filter(reference -> reference.canTarget(type))
                 .flatMap(reference -> parse(parts[1], parts[3], value, links)
@@ -54,8 +54,8 @@ public record ChainedParameter(SearchParameter reference, boolean reverse, Map<S
     private static Optional<SearchFilter> forward(String type, String key, String value, int links) {
         String[] parts = key.split("\\.", 2);
         String[] first = parts[0].split(":", 2);
-        return SearchTable.r4().find(type, first[0]).flatMap(reference -> {
-            List<String> targets = SearchTable.r4().types().stream()
+        return SearchParameterRegistry.r4().find(type, first[0]).flatMap(reference -> {
+            List<String> targets = SearchParameterRegistry.r4().types().stream()
                     .filter(target -> reference.canTarget(target) && (first.length == 1 || first[1].equals(target)))
                     .toList();
             if (targets.size() > MAX_TYPES) {

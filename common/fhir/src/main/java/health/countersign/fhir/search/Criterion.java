@@ -31,7 +31,7 @@ public record Criterion(SearchParameter parameter, String modifier, List<String>
      */
     public static Optional<Criterion> of(String type, String key, String value) {
         String[] parts = key.split(":", 2);
-        return SearchTable.r4().find(type, parts[0]).map(parameter -> {
+        return SearchParameterRegistry.r4().find(type, parts[0]).map(parameter -> {
             Criterion criterion =
                     new Criterion(parameter, parts.length > 1 ? parts[1] : "", SearchValueSyntax.alternatives(value));
             criterion.check();
@@ -59,10 +59,10 @@ public record Criterion(SearchParameter parameter, String modifier, List<String>
     private boolean isModifierSupported() {
         return MODIFIERS.getOrDefault(parameter.kind(), Set.of()).contains(modifier)
                 || (parameter.kind() == SearchParamType.REFERENCE
-                        && SearchTable.r4().types().contains(modifier));
+                        && SearchParameterRegistry.r4().types().contains(modifier));
     }
 
-    public boolean matches(SearchValues found) {
+    public boolean matches(IndexedSearchValues found) {
         String name = parameter.name();
         if (isMissing()) {
             return values.contains(String.valueOf(!found.has(name)));
@@ -83,27 +83,27 @@ public record Criterion(SearchParameter parameter, String modifier, List<String>
                 QuantityCondition condition = QuantityCondition.of(value);
                 yield found -> condition.matches(Quantity.decode(found));
             }
-            case REFERENCE -> SearchValues.reference(SearchValueSyntax.unescape(value))::equals;
-            case URI -> SearchValues.toStored(SearchValueSyntax.unescape(value))::equals;
+            case REFERENCE -> IndexedSearchValues.reference(SearchValueSyntax.unescape(value))::equals;
+            case URI -> IndexedSearchValues.toStored(SearchValueSyntax.unescape(value))::equals;
         };
     }
 
     /** Matches {@code code}, {@code system|code}, {@code |code} (no system) or {@code system|} (any code). */
     private static Predicate<String> token(String value) {
         List<String> parts = SearchValueSyntax.split(value, '|');
-        UnaryOperator<String> plain = part -> SearchValues.toStored(SearchValueSyntax.unescape(part));
+        UnaryOperator<String> plain = part -> IndexedSearchValues.toStored(SearchValueSyntax.unescape(part));
         if (parts.size() == 1) {
             String code = plain.apply(value);
             return found -> found.startsWith(code)
-                    && (found.length() == code.length() || found.charAt(code.length()) == SearchValues.TAB);
+                    && (found.length() == code.length() || found.charAt(code.length()) == IndexedSearchValues.TAB);
         }
         String system = plain.apply(parts.get(0));
         String code = plain.apply(String.join("|", parts.subList(1, parts.size())));
         if (code.isEmpty()) {
-            return found -> found.endsWith(SearchValues.TAB + system);
+            return found -> found.endsWith(IndexedSearchValues.TAB + system);
         }
         // Also match the bare code, because elements of type code are stored without a system.
-        return Set.of(code, SearchValues.token(system, code))::contains;
+        return Set.of(code, IndexedSearchValues.token(system, code))::contains;
     }
 
     private Predicate<String> string(String value) {

@@ -15,7 +15,7 @@ record Quantity(
         Optional<BigDecimal> low, Optional<BigDecimal> high, boolean strict, String system, String code, String unit) {
     private static final String CURRENCIES = "urn:iso:std:iso:4217";
     private static final String STRICT = "!";
-    private static final String TAB = String.valueOf(SearchValues.TAB);
+    private static final String TAB = String.valueOf(IndexedSearchValues.TAB);
 
     /** Reads the quantity of an element, or returns empty if the element has no number. */
     static Optional<Quantity> fromElement(JsonNode element) {
@@ -44,7 +44,7 @@ record Quantity(
     }
 
     private static String field(JsonNode quantity, String name) {
-        return SearchValues.toStored(quantity.path(name).asText(""));
+        return IndexedSearchValues.toStored(quantity.path(name).asText(""));
     }
 
     /**

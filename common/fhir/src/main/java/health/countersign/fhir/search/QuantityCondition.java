@@ -34,7 +34,7 @@ record QuantityCondition(String prefix, BigDecimal number, String system, String
                     + " sa, eb, ap).");
         }
         IntFunction<String> part = index ->
-                index < parts.size() ? SearchValues.toStored(SearchValueSyntax.unescape(parts.get(index))) : "";
+                index < parts.size() ? IndexedSearchValues.toStored(SearchValueSyntax.unescape(parts.get(index))) : "";
         return new QuantityCondition(
                 Objects.requireNonNullElse(number.group(1), "eq"),
                 new BigDecimal(number.group(2)),

@@ -56,8 +56,8 @@ class PatientMatcherTest {
         assertThat(match.score() >= 0.5).isEqualTo(grade != MatchGrade.CERTAINLY_NOT);
         assertThat(match.score()).isLessThan(1);
         assertThat(PatientMatcher.compare(second, first)).isEqualTo(match);
-        assertThat(BlockingKeys.of(MatchProfile.of(first)))
-                .containsAnyElementsOf(BlockingKeys.of(MatchProfile.of(second)));
+        assertThat(PatientBlockingKeyBuilder.of(NormalizedPatientProfile.of(first)))
+                .containsAnyElementsOf(PatientBlockingKeyBuilder.of(NormalizedPatientProfile.of(second)));
     }
 
     @ParameterizedTest
@@ -104,11 +104,11 @@ class PatientMatcherTest {
 
     @Test
     void placeholdersHaveNoKeysAndMatchNobody() throws Exception {
-        MatchProfile unknown = MatchProfile.of(patient(SSN.formatted("999-99-9999") + """
+        NormalizedPatientProfile unknown = NormalizedPatientProfile.of(patient(SSN.formatted("999-99-9999") + """
                 , name: [{family: 'Unknown', given: ['Unknown']}], birthDate: '1900-01-01',
                 telecom: [{value: '000-000-0000'}], address: [{line: ['Homeless'], postalCode: '99999'}]"""));
 
-        assertThat(BlockingKeys.of(unknown)).isEmpty();
+        assertThat(PatientBlockingKeyBuilder.of(unknown)).isEmpty();
         assertThat(unknown.isSufficient()).isFalse();
     }
 

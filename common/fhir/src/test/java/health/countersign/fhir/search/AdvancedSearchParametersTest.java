@@ -17,14 +17,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 class AdvancedSearchParametersTest {
     private static final String UCUM = "http://unitsofmeasure.org";
 
-    private static SearchValues values(String resource) throws IOException {
-        return SearchValues.of(JsonMapper.builder()
+    private static IndexedSearchValues values(String resource) throws IOException {
+        return IndexedSearchValues.of(JsonMapper.builder()
                 .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
                 .build()
                 .readTree(resource.replace('\'', '"')));
     }
 
-    private static SearchValues measured(String value) throws IOException {
+    private static IndexedSearchValues measured(String value) throws IOException {
         String comparator = value.replaceAll("[^<>=]", "");
         return values(
                 "{'resourceType':'Observation','valueQuantity':{%s'value':%s,'unit':'kilo','system':'%s','code':'kg'}}"
@@ -34,7 +34,7 @@ class AdvancedSearchParametersTest {
                                 UCUM));
     }
 
-    private static boolean matches(String type, String key, String value, SearchValues values) {
+    private static boolean matches(String type, String key, String value, IndexedSearchValues values) {
         return Criterion.of(type, key, value).orElseThrow().matches(values);
     }
 
@@ -90,7 +90,7 @@ class AdvancedSearchParametersTest {
     @Test
     void quantitiesSortByTheirValues() throws IOException {
         SearchParameter parameter =
-                SearchTable.r4().find("Observation", "value-quantity").orElseThrow();
+                SearchParameterRegistry.r4().find("Observation", "value-quantity").orElseThrow();
         List<String> keys = new ArrayList<>();
         for (String value : List.of("-20", "-3", "0", "0.5", "9", "10")) {
             keys.add(measured(value).minSortKey(parameter));
@@ -101,9 +101,9 @@ class AdvancedSearchParametersTest {
 
     @Test
     void rangesAndMoneyAreQuantities() throws IOException {
-        SearchValues onset =
+        IndexedSearchValues onset =
                 values("{'resourceType':'Condition','onsetRange':{'low':{'value':40,'code':'a'},'high':{'value':50}}}");
-        SearchValues invoice = values("{'resourceType':'Invoice','totalNet':{'value':12.50,'currency':'EUR'}}");
+        IndexedSearchValues invoice = values("{'resourceType':'Invoice','totalNet':{'value':12.50,'currency':'EUR'}}");
 
         assertThat(matches("Condition", "onset-age", "gt45||a", onset)).isTrue();
         assertThat(matches("Condition", "onset-age", "gt50", onset)).isFalse();
@@ -113,7 +113,7 @@ class AdvancedSearchParametersTest {
 
     @Test
     void selectsExtensionByUrl() throws IOException {
-        SearchValues patient = values("""
+        IndexedSearchValues patient = values("""
             {'resourceType':'Patient','deceasedDateTime':'2022-07-22','extension':[
             {'url':'http://hl7.org/fhir/us/core/StructureDefinition/us-core-race','extension':[
             {'url':'ombCategory','valueCoding':{'system':'urn:oid:2.16.840.1.113883.6.238','code':'2028-9'}}]}]}""");

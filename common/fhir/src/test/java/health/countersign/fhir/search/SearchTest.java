@@ -121,9 +121,9 @@ class SearchTest {
 
     @Test
     void searchValuesSurviveRoundTripThroughText() throws IOException {
-        SearchValues values = SearchValues.of(new ObjectMapper().readTree(OBSERVATION));
+        IndexedSearchValues values = IndexedSearchValues.of(new ObjectMapper().readTree(OBSERVATION));
 
-        assertThat(new SearchValues(values.text()).of("date"))
+        assertThat(new IndexedSearchValues(values.text()).of("date"))
                 .isEqualTo(values.of("date"))
                 .hasSize(1);
     }
@@ -142,7 +142,7 @@ class SearchTest {
     }
 
     private static boolean matches(String resource, String key, String value) throws IOException {
-        SearchValues values = SearchValues.of(new ObjectMapper().readTree(resource));
+        IndexedSearchValues values = IndexedSearchValues.of(new ObjectMapper().readTree(resource));
         return Criterion.of(resource.contains("\"Patient\"") ? "Patient" : "Observation", key, value)
                 .orElseThrow()
                 .matches(values);

@@ -27,13 +27,13 @@ public final class BlockHeader {
     private BlockHeader(Object tree) {
         StrictObjectReader fields = StrictObjectReader.of(tree);
         List<byte[]> items = new ArrayList<>();
-        List<?> version = fields.object("version", pair -> ProofJson.tuple(pair, 2));
-        items.add(new AminoBytes()
-                .varint(1, ProofJson.nonNegative((Long) version.get(0)))
-                .varint(2, ProofJson.nonNegative((Long) version.get(1)))
+        List<?> version = fields.object("version", pair -> ProofFieldParser.tuple(pair, 2));
+        items.add(new AminoEncoder()
+                .varint(1, ProofFieldParser.nonNegative((Long) version.get(0)))
+                .varint(2, ProofFieldParser.nonNegative((Long) version.get(1)))
                 .array());
         chain = fields.string("chain_id");
-        items.add(AminoBytes.text(chain));
+        items.add(AminoEncoder.text(chain));
         height = number(fields, "height", items);
         BlockTime blockTime = fields.object("time", BlockTime::of);
         items.add(blockTime.encoded());
@@ -44,12 +44,12 @@ public final class BlockHeader {
         items.add(previous.encoded());
         for (String name :
                 List.of("last_commit_hash", "data_hash", "validators_hash", "next_validators_hash", "consensus_hash")) {
-            items.add(AminoBytes.item(fields.value(name, hex -> ProofJson.hex(hex, HASH_BYTES))));
+            items.add(AminoEncoder.item(fields.value(name, hex -> ProofFieldParser.hex(hex, HASH_BYTES))));
         }
-        items.add(AminoBytes.item(fields.value("app_hash", BlockHeader::anyHex)));
-        items.add(AminoBytes.item(fields.value("last_results_hash", hex -> ProofJson.hex(hex, HASH_BYTES))));
-        items.add(AminoBytes.item(fields.value("evidence_hash", hex -> ProofJson.hex(hex, HASH_BYTES))));
-        items.add(AminoBytes.item(fields.value("proposer_address", hex -> ProofJson.hex(hex, ADDRESS_BYTES))));
+        items.add(AminoEncoder.item(fields.value("app_hash", BlockHeader::anyHex)));
+        items.add(AminoEncoder.item(fields.value("last_results_hash", hex -> ProofFieldParser.hex(hex, HASH_BYTES))));
+        items.add(AminoEncoder.item(fields.value("evidence_hash", hex -> ProofFieldParser.hex(hex, HASH_BYTES))));
+        items.add(AminoEncoder.item(fields.value("proposer_address", hex -> ProofFieldParser.hex(hex, ADDRESS_BYTES))));
         fields.end();
         this.tree = copy(tree);
         this.hash = MerkleTree.root(items.stream().map(MerkleTree::leaf).toList());
@@ -69,7 +69,7 @@ public final class BlockHeader {
      * does not fix; BigchainDB's has 64 characters.
      */
     private static byte[] anyHex(String hex) {
-        return ProofJson.hex(hex, hex.length() / 2);
+        return ProofFieldParser.hex(hex, hex.length() / 2);
     }
 
     private static long number(StrictObjectReader fields, String name, List<byte[]> items) {
@@ -77,7 +77,7 @@ public final class BlockHeader {
         if (value < 0) {
             throw fields.malformed(name, "'" + name + "' must not be negative");
         }
-        items.add(AminoBytes.uvarint(value));
+        items.add(AminoEncoder.uvarint(value));
         return value;
     }
 

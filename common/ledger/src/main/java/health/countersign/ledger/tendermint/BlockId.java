@@ -10,21 +10,21 @@ record BlockId(String hash, long parts, String partsHash) {
     private static final int HASH_BYTES = 32;
 
     BlockId {
-        ProofJson.hex(hash, HASH_BYTES);
-        ProofJson.nonNegative(parts);
-        ProofJson.hex(partsHash, HASH_BYTES);
+        ProofFieldParser.hex(hash, HASH_BYTES);
+        ProofFieldParser.nonNegative(parts);
+        ProofFieldParser.hex(partsHash, HASH_BYTES);
     }
 
     static BlockId of(Object tree) {
-        List<?> triple = ProofJson.tuple(tree, 3);
+        List<?> triple = ProofFieldParser.tuple(tree, 3);
         return new BlockId((String) triple.get(0), (Long) triple.get(1), (String) triple.get(2));
     }
 
     /** Encodes this id as it appears in a block header, with the number of block parts before their hash. */
     byte[] encoded() {
         byte[] header =
-                new AminoBytes().varint(1, parts).bytes(2, hex(partsHash)).array();
-        return new AminoBytes().bytes(1, hex(hash)).bytes(2, header).array();
+                new AminoEncoder().varint(1, parts).bytes(2, hex(partsHash)).array();
+        return new AminoEncoder().bytes(1, hex(hash)).bytes(2, header).array();
     }
 
     /**
@@ -33,11 +33,11 @@ record BlockId(String hash, long parts, String partsHash) {
      */
     byte[] canonical() {
         byte[] header =
-                new AminoBytes().bytes(1, hex(partsHash)).varint(2, parts).array();
-        return new AminoBytes().bytes(1, hex(hash)).bytes(2, header).array();
+                new AminoEncoder().bytes(1, hex(partsHash)).varint(2, parts).array();
+        return new AminoEncoder().bytes(1, hex(hash)).bytes(2, header).array();
     }
 
     private static byte[] hex(String hash) {
-        return ProofJson.hex(hash, HASH_BYTES);
+        return ProofFieldParser.hex(hash, HASH_BYTES);
     }
 }

@@ -12,7 +12,7 @@ import java.util.Map;
  * @param next the header of the following block, which contains the hash of the transactions' results
  * @param commit the nodes' signed votes for the following block
  */
-public record BlockProof(BlockHeader header, BlockHeader next, Commit commit) {
+public record BlockProof(BlockHeader header, BlockHeader next, BlockCommitVotes commit) {
     /** Parses a proof strictly. Use {@link CommitProofVerifier} to verify it. */
     public static BlockProof of(Object tree) {
         return StrictObjectReader.read(
@@ -20,7 +20,7 @@ public record BlockProof(BlockHeader header, BlockHeader next, Commit commit) {
                 fields -> new BlockProof(
                         fields.object("header", BlockHeader::of),
                         fields.object("next", BlockHeader::of),
-                        fields.object("commit", Commit::of)));
+                        fields.object("commit", BlockCommitVotes::of)));
     }
 
     /** Returns the proof as it appears in a pack. */

@@ -18,7 +18,7 @@ record BlockTime(long seconds, long nanos) {
     }
 
     static BlockTime of(Object tree) {
-        List<?> pair = ProofJson.tuple(tree, 2);
+        List<?> pair = ProofFieldParser.tuple(tree, 2);
         return new BlockTime((Long) pair.get(0), (Long) pair.get(1));
     }
 
@@ -31,6 +31,6 @@ record BlockTime(long seconds, long nanos) {
     }
 
     byte[] encoded() {
-        return new AminoBytes().varint(1, seconds).varint(2, nanos).array();
+        return new AminoEncoder().varint(1, seconds).varint(2, nanos).array();
     }
 }

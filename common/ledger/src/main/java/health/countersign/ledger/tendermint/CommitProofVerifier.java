@@ -33,7 +33,7 @@ public final class CommitProofVerifier {
      */
     static Digest validatorsHash(List<Validator> validators) {
         return MerkleTree.root(validators.stream()
-                .map(validator -> MerkleTree.leaf(new AminoBytes()
+                .map(validator -> MerkleTree.leaf(new AminoEncoder()
                         .bytes(1, encoded(validator))
                         .varint(2, validator.power())
                         .array()))
@@ -71,7 +71,7 @@ public final class CommitProofVerifier {
         return findVoteError(proof.commit(), next);
     }
 
-    private Optional<ProofError> findVoteError(Commit commit, BlockHeader block) {
+    private Optional<ProofError> findVoteError(BlockCommitVotes commit, BlockHeader block) {
         long power = 0;
         for (int i = 0; i < chain.validators().size(); i++) {
             Validator validator = chain.validators().get(i);

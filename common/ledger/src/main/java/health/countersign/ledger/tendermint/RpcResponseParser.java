@@ -42,7 +42,7 @@ final class RpcResponseParser {
         return new BlockProof(
                 BlockHeader.of(header(at(commit, "signed_header", "header"))),
                 BlockHeader.of(header(at(next, "signed_header", "header"))),
-                Commit.of(votes(at(next, "signed_header", "commit"))));
+                BlockCommitVotes.of(votes(at(next, "signed_header", "commit"))));
     }
 
     private static Map<String, Object> header(Map<?, ?> json) {

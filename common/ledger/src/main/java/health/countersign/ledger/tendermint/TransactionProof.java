@@ -31,8 +31,8 @@ public record TransactionProof(
     private static final JsonLimits RAW_LIMITS = JsonLimits.ofBytes(1 << 20);
 
     public TransactionProof {
-        ProofJson.nonNegative(block);
-        ProofJson.nonNegative(index);
+        ProofFieldParser.nonNegative(block);
+        ProofFieldParser.nonNegative(index);
         data = List.copyOf(data);
         results = List.copyOf(results);
     }
@@ -44,11 +44,11 @@ public record TransactionProof(
      */
     public record Result(long code, Bytes data) {
         public Result {
-            ProofJson.nonNegative(code);
+            ProofFieldParser.nonNegative(code);
         }
 
         static Result of(Object tree) {
-            List<?> pair = ProofJson.tuple(tree, 2);
+            List<?> pair = ProofFieldParser.tuple(tree, 2);
             return new Result((Long) pair.get(0), Bytes.ofBase64((String) pair.get(1)));
         }
 
@@ -58,7 +58,7 @@ public record TransactionProof(
          */
         Digest leaf() {
             return MerkleTree.leaf(
-                    new AminoBytes().varint(1, code).bytes(2, data.array()).array());
+                    new AminoEncoder().varint(1, code).bytes(2, data.array()).array());
         }
     }
 

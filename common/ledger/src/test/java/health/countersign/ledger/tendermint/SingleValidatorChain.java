@@ -31,9 +31,9 @@ public record SingleValidatorChain(SigningKey key) {
         BlockHeader header = header(proof.block(), "", proof);
         BlockHeader next = header(proof.block() + 1, header.hash().hex(), proof);
         BlockTime time = BlockTime.of(TIME);
-        byte[] vote = new Commit(0, 0, "", List.of()).signedBytes(next, time);
+        byte[] vote = new BlockCommitVotes(0, 0, "", List.of()).signedBytes(next, time);
         return new BlockProof(
-                header, next, new Commit(0, 0, "", List.of(Optional.of(new Commit.Vote(time, key.sign(vote))))));
+                header, next, new BlockCommitVotes(0, 0, "", List.of(Optional.of(new BlockCommitVotes.Vote(time, key.sign(vote))))));
     }
 
     private BlockHeader header(long height, String last, TransactionProof proof) {

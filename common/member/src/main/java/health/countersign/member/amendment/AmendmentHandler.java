@@ -3,7 +3,7 @@ package health.countersign.member.amendment;
 import health.countersign.domain.Amendment;
 import health.countersign.domain.Digest;
 import health.countersign.domain.Epoch;
-import health.countersign.domain.EpochWitness;
+import health.countersign.domain.EpochStartAttestation;
 import health.countersign.domain.Event;
 import health.countersign.domain.Event.AmendmentSigned;
 import health.countersign.domain.Event.BatchDrafted;
@@ -12,7 +12,7 @@ import health.countersign.domain.Event.EpochAsked;
 import health.countersign.domain.Event.EpochEntered;
 import health.countersign.domain.ProtocolFeature;
 import health.countersign.domain.Seal;
-import health.countersign.ledger.AmendmentStatus;
+import health.countersign.ledger.AmendmentSigningStatus;
 import health.countersign.ledger.AmendmentTracker;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.runtime.StoreExecutor;
@@ -25,7 +25,7 @@ import health.countersign.platform.log.LaneHandler;
 import health.countersign.platform.log.RecordBatch;
 import health.countersign.platform.log.Topic;
 import health.countersign.platform.log.TopicLane;
-import health.countersign.store.engine.Session;
+import health.countersign.store.engine.SqlSession;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.ArrayList;
@@ -197,7 +197,7 @@ public final class AmendmentHandler {
         });
     }
 
-    private List<Long> laneVersions(Session session) {
+    private List<Long> laneVersions(SqlSession session) {
         return IntStream.range(0, self.document().lanes())
                 .mapToObj(lane -> self.epochContext(session, lane).version())
                 .toList();
@@ -209,8 +209,8 @@ public final class AmendmentHandler {
      */
     private Optional<Amendment> nextAgreed() {
         return tracker().candidatesAfter(self.epoch()).stream()
-                .filter(AmendmentStatus::isComplete)
-                .map(AmendmentStatus::amendment)
+                .filter(AmendmentSigningStatus::isComplete)
+                .map(AmendmentSigningStatus::amendment)
                 .filter(amendment -> ProtocolFeature.supportedNames().containsAll(amendment.forms()))
                 .findFirst();
     }
@@ -254,7 +254,7 @@ public final class AmendmentHandler {
         boolean gap = all;
         for (Amendment amendment : self.epoch().amendments()) {
             gap |= tracker.find(amendment.fingerprint())
-                    .filter(AmendmentStatus::isComplete)
+                    .filter(AmendmentSigningStatus::isComplete)
                     .isEmpty();
             if (gap) {
                 events.add(new AmendmentSigned(amendment));
@@ -277,8 +277,8 @@ public final class AmendmentHandler {
     private Optional<Event> witness(Amendment amendment, int lane) {
         Digest fingerprint = amendment.fingerprint();
         return self.keys(self.epochs().at(amendment.version()).epoch())
-                .map(keys -> self.sign(keys, EpochWitness.signedBytes(lane, fingerprint, self.id())))
-                .map(signature -> new EpochEntered(new EpochWitness(lane, fingerprint, self.id(), signature)));
+                .map(keys -> self.sign(keys, EpochStartAttestation.signedBytes(lane, fingerprint, self.id())))
+                .map(signature -> new EpochEntered(new EpochStartAttestation(lane, fingerprint, self.id(), signature)));
     }
 
     /** Receives the records of the Kafka topic for amendments (new versions of the consortium document). */

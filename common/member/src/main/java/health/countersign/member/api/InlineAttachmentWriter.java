@@ -1,6 +1,6 @@
 package health.countersign.member.api;
 
-import health.countersign.member.attachment.AttachmentFiles;
+import health.countersign.member.attachment.AttachmentFileService;
 import health.countersign.platform.http.ApiResponse;
 import health.countersign.store.content.Attachment;
 import health.countersign.store.content.Attachment.AttachmentField;
@@ -16,7 +16,7 @@ import java.util.List;
  *
  * @param keepsReferences whether the file reference in {@code _data} is kept next to the restored {@code data}
  */
-public record InlineAttachmentWriter(AttachmentFiles files, boolean keepsReferences) {
+public record InlineAttachmentWriter(AttachmentFileService files, boolean keepsReferences) {
     private static final String MISSING =
             "199 - \"Attachment data is missing because this service has not fetched the file yet\"";
 

@@ -1,10 +1,10 @@
 package health.countersign.member.api;
 
-import health.countersign.member.citation.ClaimCitations;
+import health.countersign.member.citation.ClaimCitationCollector;
 import health.countersign.member.submit.Submitter;
 
 /**
  * The two components that process a submitted change. The first adds citations (proofs of the billed care) to claims;
  * the second signs and proposes the change.
  */
-public record SubmissionPipeline(ClaimCitations citations, Submitter submitter) {}
+public record SubmissionPipeline(ClaimCitationCollector citations, Submitter submitter) {}

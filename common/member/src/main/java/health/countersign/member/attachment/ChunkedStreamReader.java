@@ -42,7 +42,7 @@ final class ChunkedStreamReader {
     private void add(Buffer more) {
         bytes += more.length();
         if (bytes > maxBytes) {
-            done.tryFail(AttachmentFiles.tooLarge());
+            done.tryFail(AttachmentFileService.tooLarge());
         }
         if (done.future().isComplete()) {
             return;

@@ -1,7 +1,7 @@
 package health.countersign.member.attachment;
 
 import health.countersign.domain.Bytes;
-import health.countersign.ledger.NativeCrypto;
+import health.countersign.ledger.NativeCryptoProviderLoader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -27,7 +27,7 @@ final class FileCipher {
     static final int KEY_BYTES = 32;
 
     private static final String ALGORITHM = "AES/GCM/NoPadding";
-    private static final Optional<Provider> NATIVE_PROVIDER = NativeCrypto.of("Cipher", ALGORITHM);
+    private static final Optional<Provider> NATIVE_PROVIDER = NativeCryptoProviderLoader.of("Cipher", ALGORITHM);
     private static final int TAG_BYTES = 16;
     private static final int IV_BYTES = 12;
 

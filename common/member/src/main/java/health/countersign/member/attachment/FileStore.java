@@ -14,7 +14,7 @@ import java.nio.file.Path;
 interface FileStore extends AutoCloseable {
     static FileStore open(AttachmentSettings settings) {
         return settings.directory()
-                .<FileStore>map(DirectoryStore::new)
+                .<FileStore>map(DirectoryFileStore::new)
                 .orElseGet(() -> new S3Store(settings.s3().orElseThrow()));
     }
 
@@ -34,7 +34,7 @@ interface FileStore extends AutoCloseable {
     /**
      * Deletes the file and all of its earlier versions. Also succeeds if the file does not exist.
      *
-     * @throws VersionsRemainException if the store does not allow deleting the versions
+     * @throws S3VersionDeletionException if the store does not allow deleting the versions
      */
     void delete(Digest name) throws IOException;
 

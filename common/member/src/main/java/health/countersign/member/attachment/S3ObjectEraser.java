@@ -24,16 +24,16 @@ record S3ObjectEraser(S3Client client, String bucket) {
     /**
      * Deletes the object. Also succeeds if it does not exist.
      *
-     * @throws VersionsRemainException if the bucket is versioned and does not allow deleting every version
+     * @throws S3VersionDeletionException if the bucket is versioned and does not allow deleting every version
      */
-    void erase(String key) throws VersionsRemainException {
+    void erase(String key) throws S3VersionDeletionException {
         // Check for an existing delete marker before deleting, so that retries do not pile up more markers.
         boolean versioned = isHiddenByDeleteMarker(key) || deleteCurrent(key);
         Set<String> deleted = new HashSet<>();
         // List and delete the remaining versions page by page. The final, empty listing confirms the deletion.
         for (List<String> page = versions(key, versioned); !page.isEmpty(); page = versions(key, true)) {
             if (deleted.containsAll(page)) {
-                throw new VersionsRemainException(bucket, "the server still lists versions that were deleted");
+                throw new S3VersionDeletionException(bucket, "the server still lists versions that were deleted");
             }
             for (String version : page) {
                 deleteVersion(key, version);
@@ -66,7 +66,7 @@ record S3ObjectEraser(S3Client client, String bucket) {
     }
 
     /** Returns one page of the ids of the object's versions and delete markers. */
-    private List<String> versions(String key, boolean versioned) throws VersionsRemainException {
+    private List<String> versions(String key, boolean versioned) throws S3VersionDeletionException {
         try {
             ListObjectVersionsResponse page =
                     client.listObjectVersions(request -> request.bucket(bucket).prefix(key));
@@ -89,7 +89,7 @@ record S3ObjectEraser(S3Client client, String bucket) {
         }
     }
 
-    private void deleteVersion(String key, String version) throws VersionsRemainException {
+    private void deleteVersion(String key, String version) throws S3VersionDeletionException {
         try {
             client.deleteObject(request -> request.bucket(bucket).key(key).versionId(version));
         } catch (S3Exception failure) {
@@ -103,8 +103,8 @@ record S3ObjectEraser(S3Client client, String bucket) {
         }
     }
 
-    private VersionsRemainException denied(String action, S3Exception failure, String remedy) {
-        return new VersionsRemainException(
+    private S3VersionDeletionException denied(String action, S3Exception failure, String remedy) {
+        return new S3VersionDeletionException(
                 bucket, "%s failed with status %d; %s".formatted(action, failure.statusCode(), remedy));
     }
 }

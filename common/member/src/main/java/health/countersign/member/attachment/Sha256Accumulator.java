@@ -1,7 +1,7 @@
 package health.countersign.member.attachment;
 
 import health.countersign.domain.Digest;
-import health.countersign.ledger.NativeCrypto;
+import health.countersign.ledger.NativeCryptoProviderLoader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -15,7 +15,7 @@ import java.util.Optional;
 /** Computes the SHA-256 and the length of bytes that arrive in chunks. */
 public final class Sha256Accumulator {
     private static final String ALGORITHM = "SHA-256";
-    private static final Optional<Provider> NATIVE_PROVIDER = NativeCrypto.of("MessageDigest", ALGORITHM);
+    private static final Optional<Provider> NATIVE_PROVIDER = NativeCryptoProviderLoader.of("MessageDigest", ALGORITHM);
 
     private final MessageDigest digest;
     private long bytes;

@@ -4,7 +4,7 @@ import health.countersign.domain.CardId;
 import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.http.ProblemException;
-import health.countersign.platform.http.PurposeOfUse;
+import health.countersign.platform.http.PurposeOfUseParser;
 import health.countersign.platform.http.TransientFailure;
 import health.countersign.store.audit.AuditLogTable;
 import health.countersign.store.audit.AuditLogTable.AccessEvent;
@@ -51,7 +51,7 @@ public final class AccessAuditor {
      * Records that a caller reads data of a card. Send the response only after the future succeeds.
      *
      * @param what the data that is read, such as {@code card} or {@code citation <change>}
-     * @param reason the caller's stated reason, such as its {@link PurposeOfUse}
+     * @param reason the caller's stated reason, such as its {@link PurposeOfUseParser}
      */
     public Future<Void> record(Caller caller, CardId card, String what, Optional<String> reason) {
         return record(caller, List.of(card), what, reason);

@@ -1,7 +1,7 @@
 package health.countersign.member.audit;
 
 import health.countersign.domain.OrganizationId;
-import health.countersign.platform.http.PurposeOfUse;
+import health.countersign.platform.http.PurposeOfUseParser;
 import health.countersign.store.audit.AuditLogTable.AccessEvent;
 import java.util.Optional;
 
@@ -10,7 +10,7 @@ import java.util.Optional;
  *
  * @param at epoch milliseconds
  * @param organization the reader's organization
- * @param purpose an HL7 PurposeOfUse code, or {@code other}; empty if the reader stated none
+ * @param purpose an HL7 PurposeOfUseParser code, or {@code other}; empty if the reader stated none
  */
 public record RedactedAccessRecord(long at, OrganizationId organization, Optional<String> purpose) {
     /**
@@ -25,6 +25,6 @@ public record RedactedAccessRecord(long at, OrganizationId organization, Optiona
         return new RedactedAccessRecord(
                 event.at(),
                 event.organization(),
-                event.reason().map(reason -> reason.equals(CLAIM) ? PAYMENT : PurposeOfUse.code(reason)));
+                event.reason().map(reason -> reason.equals(CLAIM) ? PAYMENT : PurposeOfUseParser.code(reason)));
     }
 }

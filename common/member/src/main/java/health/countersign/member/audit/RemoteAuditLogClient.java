@@ -5,9 +5,9 @@ import health.countersign.domain.OrganizationId;
 import health.countersign.json.JsonLimits;
 import health.countersign.json.MalformedJsonException;
 import health.countersign.json.StrictJson;
-import health.countersign.platform.auth.OutboundClient;
-import health.countersign.platform.auth.OutboundContext;
-import health.countersign.platform.client.BoundedClient.Reply;
+import health.countersign.platform.auth.CrossOrganizationHttpClient;
+import health.countersign.platform.auth.OutboundClientDependencies;
+import health.countersign.platform.client.BoundedHttpClient.Reply;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.Map;
@@ -15,27 +15,27 @@ import java.util.Optional;
 
 /** Queries other organizations' services for the accesses to a card, on behalf of the patient. */
 public final class RemoteAuditLogClient {
-    /** The HL7 PurposeOfUse code for a patient's request. */
+    /** The HL7 PurposeOfUseParser code for a patient's request. */
     private static final String PATIENT_REQUEST = "PATRQT";
 
     private static final JsonLimits LIMITS = JsonLimits.ofBytes(1_000_000);
 
-    private final Optional<OutboundClient> client;
+    private final Optional<CrossOrganizationHttpClient> client;
 
     /**
      * Creates the client. Without outbound settings, every query fails.
      *
      * @param scope the token scope that the other services require
      */
-    public RemoteAuditLogClient(Vertx vertx, Optional<OutboundContext> outbound, String scope) {
-        this.client = outbound.map(context -> new OutboundClient(vertx, context, scope, LIMITS.bytes()));
+    public RemoteAuditLogClient(Vertx vertx, Optional<OutboundClientDependencies> outbound, String scope) {
+        this.client = outbound.map(context -> new CrossOrganizationHttpClient(vertx, context, scope, LIMITS.bytes()));
     }
 
     /**
      * Fetches a page of an organization's audit log for a card. Fails with the reason if its service is unavailable,
      * has not been upgraded, or declines the request.
      */
-    public Future<RedactedAccessLog> fetch(OrganizationId service, CardId card, RedactedAccessLog.Page page) {
+    public Future<RedactedAccessLogPage> fetch(OrganizationId service, CardId card, RedactedAccessLogPage.Page page) {
         String earlier = page.earlier().map(count -> "&earlier=" + count).orElse("");
         String path =
                 "/v1/cards/%s/reads/%s?limit=%d%s".formatted(card.value(), service.value(), page.limit(), earlier);
@@ -47,13 +47,13 @@ public final class RemoteAuditLogClient {
                         Future.failedFuture("the organization's service is not listed in 'auth.outbound.services'"));
     }
 
-    private static Future<RedactedAccessLog> read(Reply reply) {
+    private static Future<RedactedAccessLogPage> read(Reply reply) {
         if (reply.status() != 200) {
             return Future.failedFuture("the organization's service returned HTTP status " + reply.status());
         }
         try {
             return Future.succeededFuture(
-                    RedactedAccessLog.of(StrictJson.read(reply.body().getBytes(), LIMITS)));
+                    RedactedAccessLogPage.of(StrictJson.read(reply.body().getBytes(), LIMITS)));
         } catch (MalformedJsonException | IllegalArgumentException e) {
             return Future.failedFuture(
                     "the organization's service returned a malformed audit log page: " + e.getMessage());

@@ -8,11 +8,11 @@ import health.countersign.domain.Section;
 import health.countersign.domain.Touch;
 import health.countersign.domain.TouchKey;
 import health.countersign.member.identity.LocalMember;
-import health.countersign.store.engine.Session;
+import health.countersign.store.engine.SqlSession;
 import health.countersign.store.ledger.CommittedChange;
 import health.countersign.store.ledger.CommittedChangeTable;
 import health.countersign.store.ledger.HistoryGrantTable;
-import health.countersign.store.proposal.VersionTable;
+import health.countersign.store.proposal.TouchVersionTable;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -23,7 +23,7 @@ import java.util.Set;
  * Decides which organizations may receive a committed change of a card. These are the parties that the change names,
  * and organizations that gained access later as new parties or by the patient's consent.
  */
-public record HistoryAccessPolicy(LocalMember self, Session session, CardId card) {
+public record HistoryAccessPolicy(LocalMember self, SqlSession session, CardId card) {
 
     /**
      * Returns whether an organization may receive a committed change, provided that it can read the change's section.
@@ -57,7 +57,7 @@ public record HistoryAccessPolicy(LocalMember self, Session session, CardId card
     private List<CommittedChange> versions(String name) {
         CommittedChangeTable changes = new CommittedChangeTable(session);
         List<CommittedChange> versions = new ArrayList<>();
-        Optional<CommittedChange> next = new VersionTable(session)
+        Optional<CommittedChange> next = new TouchVersionTable(session)
                 .current(card, TouchKey.structural(card, name))
                 .flatMap(changes::find);
         while (next.isPresent()) {

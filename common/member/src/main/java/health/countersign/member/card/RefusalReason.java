@@ -1,6 +1,6 @@
 package health.countersign.member.card;
 
-import health.countersign.domain.Finding;
+import health.countersign.domain.ReviewFinding;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -47,12 +47,12 @@ public enum RefusalReason {
         this.description = description;
     }
 
-    public Finding finding() {
-        return Finding.of(code);
+    public ReviewFinding finding() {
+        return ReviewFinding.of(code);
     }
 
-    public Finding at(String pointer) {
-        return new Finding(code, pointer);
+    public ReviewFinding at(String pointer) {
+        return new ReviewFinding(code, pointer);
     }
 
     /** Returns the description of each reason, keyed by its code. */

@@ -6,8 +6,8 @@ import health.countersign.domain.Section;
 import health.countersign.fhir.value.FhirReference;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.rules.CardEntry;
-import health.countersign.rules.CardState;
-import health.countersign.store.engine.Session;
+import health.countersign.rules.ReviewerCardView;
+import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.EntryTable;
 import health.countersign.store.entry.EntryTable.EntryVersion;
 import java.util.HashMap;
@@ -19,7 +19,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** A view of a card in the local store: its committed entries, overlaid with the entries of undecided proposals. */
-public final class StoredCard implements CardState {
+public final class StoredCard implements ReviewerCardView {
     private final LocalMember self;
     private final EntryTable entries;
     private final ParsedEntryCache resources;
@@ -34,7 +34,7 @@ public final class StoredCard implements CardState {
 
     private StoredCard(
             LocalMember self,
-            Session session,
+            SqlSession session,
             ParsedEntryCache resources,
             CardId card,
             Set<ChangeId> dependencies,
@@ -49,12 +49,12 @@ public final class StoredCard implements CardState {
 
     /** Returns the card as seen by the reviewer of a change that depends on the changes in {@code needs}. */
     public static StoredCard underReview(
-            LocalMember self, Session session, ParsedEntryCache resources, CardId card, Set<ChangeId> needs) {
+            LocalMember self, SqlSession session, ParsedEntryCache resources, CardId card, Set<ChangeId> needs) {
         return new StoredCard(self, session, resources, card, needs, false);
     }
 
     /** Returns the card as seen by an author, including its own changes that have not reached the event log yet. */
-    public static StoredCard forAuthor(LocalMember self, Session session, ParsedEntryCache resources, CardId card) {
+    public static StoredCard forAuthor(LocalMember self, SqlSession session, ParsedEntryCache resources, CardId card) {
         return new StoredCard(self, session, resources, card, Set.of(), true);
     }
 

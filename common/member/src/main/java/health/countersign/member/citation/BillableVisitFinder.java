@@ -11,8 +11,8 @@ import health.countersign.fhir.value.FhirReference;
 import health.countersign.fhir.value.FieldPath;
 import health.countersign.member.card.HistoryAccessPolicy;
 import health.countersign.member.identity.LocalMember;
-import health.countersign.store.engine.Session;
-import health.countersign.store.entry.JoinedCards;
+import health.countersign.store.engine.SqlSession;
+import health.countersign.store.entry.LinkedCardFinder;
 import health.countersign.store.entry.ResourceIndex;
 import health.countersign.store.entry.ResourceRepository;
 import health.countersign.store.entry.StoredResource;
@@ -32,7 +32,7 @@ import java.util.stream.Stream;
  * Finds the Encounters of a patient that a bill may refer to. It runs at an organization that can read those
  * Encounters.
  */
-public record BillableVisitFinder(LocalMember self, Session session) {
+public record BillableVisitFinder(LocalMember self, SqlSession session) {
     private static final String ENCOUNTER = "Encounter";
     private static final Set<String> NO_CARE = Set.of("planned", "cancelled", "entered-in-error");
     private static final Set<String> ONGOING = Set.of("arrived", "triaged", "in-progress", "onleave");
@@ -70,7 +70,7 @@ public record BillableVisitFinder(LocalMember self, Session session) {
                         query.providers().stream().map(this::namesProvider),
                         query.author().stream().map(this::isWrittenBy))
                 .toList();
-        List<PastVisit> matches = new JoinedCards(session)
+        List<PastVisit> matches = new LinkedCardFinder(session)
                 .of(card).stream()
                         .filter(joined -> self.shares(session, joined, requester))
                         .flatMap(joined -> new ResourceRepository(session).ofCard(joined, ENCOUNTER).stream())

@@ -5,14 +5,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.domain.Bytes;
 import health.countersign.domain.CardId;
 import health.countersign.domain.Citation;
-import health.countersign.domain.LeafField;
-import health.countersign.fhir.JsonEdits;
+import health.countersign.domain.DisclosableField;
+import health.countersign.fhir.JsonEditor;
 import health.countersign.fhir.value.FoundReference;
 import health.countersign.member.submit.Submission;
 import health.countersign.platform.http.ProblemException;
 import health.countersign.store.content.Content;
-import health.countersign.store.engine.Session;
-import health.countersign.store.entry.JoinedCards;
+import health.countersign.store.engine.SqlSession;
+import health.countersign.store.entry.LinkedCardFinder;
 import health.countersign.store.entry.ResourceIndex;
 import health.countersign.store.entry.StoredResource;
 import health.countersign.store.ledger.CommittedChangeTable;
@@ -28,7 +28,7 @@ import java.util.stream.Collectors;
  * learns both from the claims' citations (proofs of the billed clinical entries). A patient may have several linked
  * cards.
  */
-record ClaimCareResolver(Session session) {
+record ClaimCareResolver(SqlSession session) {
     private static final String PATIENT = "Patient";
 
     /**
@@ -40,7 +40,7 @@ record ClaimCareResolver(Session session) {
         Map<String, String> references = new HashMap<>();
         claims.citations().forEach(citation -> mapReferences(card, citation, references));
         if (!card.equals(claims.card())) {
-            String patient = new JoinedCards(session)
+            String patient = new LinkedCardFinder(session)
                     .patient(card)
                     .map(StoredResource::id)
                     .orElseThrow();
@@ -67,7 +67,7 @@ record ClaimCareResolver(Session session) {
     }
 
     private CardId card(Submission claims) {
-        Set<CardId> all = new JoinedCards(session).of(claims.card());
+        Set<CardId> all = new LinkedCardFinder(session).of(claims.card());
         Set<CardId> cited = claims.citations().stream()
                 .flatMap(citation -> all.stream()
                         .filter(card -> new CommittedChangeTable(session).isCommitted(citation.change(), card)))
@@ -90,15 +90,15 @@ record ClaimCareResolver(Session session) {
      */
     private static void mapReferences(CardId card, Citation citation, Map<String, String> references) {
         citation.opened().stream().map(Citation.Leaf::entry).distinct().forEach(entry -> {
-            String type = citation.value(entry, LeafField.TYPE).orElse("");
-            String id = citation.value(entry, LeafField.ID).orElse("");
+            String type = citation.value(entry, DisclosableField.TYPE).orElse("");
+            String id = citation.value(entry, DisclosableField.ID).orElse("");
             references.put(type + "/" + ResourceIndex.globalId(card, type, id), type + "/" + id);
         });
     }
 
     private static Content.Entry rewriteReferences(Content.Entry entry, Map<String, String> references) {
         JsonNode resource = entry.resource();
-        JsonEdits edits = new JsonEdits();
+        JsonEditor edits = new JsonEditor();
         FoundReference.in(resource).forEach(found -> {
             String pointer = found.pointer() + "/reference";
             String other =

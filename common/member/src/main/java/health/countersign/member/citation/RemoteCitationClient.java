@@ -9,10 +9,10 @@ import health.countersign.json.JsonLimits;
 import health.countersign.json.MalformedJsonException;
 import health.countersign.json.StrictJson;
 import health.countersign.member.submit.Submission;
-import health.countersign.platform.auth.OutboundClient;
-import health.countersign.platform.auth.OutboundContext;
-import health.countersign.platform.client.BoundedClient.Reply;
-import health.countersign.rules.resource.CareCitations;
+import health.countersign.platform.auth.CrossOrganizationHttpClient;
+import health.countersign.platform.auth.OutboundClientDependencies;
+import health.countersign.platform.client.BoundedHttpClient.Reply;
+import health.countersign.rules.resource.RequiredCitationFinder;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.net.URLEncoder;
@@ -31,7 +31,7 @@ final class RemoteCitationClient {
     private static final JsonLimits LIMITS = JsonLimits.ofBytes(1_000_000);
     private static final int SERVER_ERROR = 500;
 
-    private final OutboundClient client;
+    private final CrossOrganizationHttpClient client;
     private final Duration timeout;
 
     /**
@@ -39,8 +39,8 @@ final class RemoteCitationClient {
      *
      * @param scope the token scope that the other organizations' services require
      */
-    RemoteCitationClient(Vertx vertx, OutboundContext outbound, String scope) {
-        this.client = new OutboundClient(vertx, outbound, scope, LIMITS.bytes());
+    RemoteCitationClient(Vertx vertx, OutboundClientDependencies outbound, String scope) {
+        this.client = new CrossOrganizationHttpClient(vertx, outbound, scope, LIMITS.bytes());
         this.timeout = outbound.settings().timeout();
     }
 
@@ -98,7 +98,7 @@ final class RemoteCitationClient {
                 .formatted(
                         query.card().value(),
                         URLEncoder.encode(query.reference().text(), StandardCharsets.UTF_8),
-                        String.join(",", CareCitations.FIELDS),
+                        String.join(",", RequiredCitationFinder.FIELDS),
                         query.visit()
                                 .map(visit -> "&encounter=" + URLEncoder.encode(visit.text(), StandardCharsets.UTF_8))
                                 .orElse(""));
@@ -131,7 +131,7 @@ final class RemoteCitationClient {
                     owner,
                     Optional.empty(),
                     "%d %s"
-                            .formatted(reply.status(), OutboundClient.truncate(detail))
+                            .formatted(reply.status(), CrossOrganizationHttpClient.truncate(detail))
                             .strip()
                             .replaceFirst("\\.$", ""),
                     reply.status() >= SERVER_ERROR || reply.status() == 401);

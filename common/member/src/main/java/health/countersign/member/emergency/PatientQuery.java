@@ -6,14 +6,14 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.CardId;
 import health.countersign.fhir.identity.MatchEvidence;
 import health.countersign.fhir.identity.MatchGrade;
-import health.countersign.fhir.identity.MatchProfile;
+import health.countersign.fhir.identity.NormalizedPatientProfile;
 import health.countersign.fhir.identity.PatientMatch;
 import health.countersign.platform.http.ProblemException;
 import health.countersign.platform.http.Problems;
 import health.countersign.rules.resource.FhirJson;
-import health.countersign.store.engine.Session;
-import health.countersign.store.entry.PersonMatches;
-import health.countersign.store.entry.PersonMatches.Person;
+import health.countersign.store.engine.SqlSession;
+import health.countersign.store.entry.PersonMatchFinder;
+import health.countersign.store.entry.PersonMatchFinder.Person;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -50,8 +50,8 @@ public record PatientQuery(JsonNode patient, String reason) {
                 || reason.chars().anyMatch(Character::isISOControl)) {
             throw Problems.malformed("'reason' must be one line of 1 to %d characters.".formatted(MAX_REASON_LENGTH));
         }
-        ObjectNode patient = ((ObjectNode) request.path("patient")).retain(MatchProfile.ELEMENTS);
-        if (!MatchProfile.of(patient).hasFullNameAndBirthDate()) {
+        ObjectNode patient = ((ObjectNode) request.path("patient")).retain(NormalizedPatientProfile.ELEMENTS);
+        if (!NormalizedPatientProfile.of(patient).hasFullNameAndBirthDate()) {
             throw new ProblemException(
                     422,
                     "too-few-fields",
@@ -69,9 +69,9 @@ public record PatientQuery(JsonNode patient, String reason) {
     }
 
     /** Searches this organization's read model. */
-    public PatientQueryResult run(Session session) {
-        return PatientQueryResult.combine(new PersonMatches(session)
-                .find(MatchProfile.of(patient)).stream()
+    public PatientQueryResult run(SqlSession session) {
+        return PatientQueryResult.combine(new PersonMatchFinder(session)
+                .find(NormalizedPatientProfile.of(patient)).stream()
                         .filter(person -> isClose(person.match()))
                         .map(person -> PatientQueryResult.match(cards(person)))
                         .toList());

@@ -1,8 +1,8 @@
 package health.countersign.member.emergency;
 
 import health.countersign.domain.OrganizationId;
-import health.countersign.platform.auth.OutboundClient;
-import health.countersign.platform.auth.OutboundContext;
+import health.countersign.platform.auth.CrossOrganizationHttpClient;
+import health.countersign.platform.auth.OutboundClientDependencies;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -19,15 +19,15 @@ public final class PatientQueryClient {
     private static final int MAX_RESPONSE_BYTES = 10_000;
     private static final Logger LOG = LoggerFactory.getLogger(PatientQueryClient.class);
 
-    private final Optional<OutboundClient> client;
+    private final Optional<CrossOrganizationHttpClient> client;
 
     /**
      * Creates the client.
      *
      * @param scope the token scope that the other members' services require
      */
-    public PatientQueryClient(Vertx vertx, Optional<OutboundContext> outbound, String scope) {
-        this.client = outbound.map(settings -> new OutboundClient(vertx, settings, scope, MAX_RESPONSE_BYTES));
+    public PatientQueryClient(Vertx vertx, Optional<OutboundClientDependencies> outbound, String scope) {
+        this.client = outbound.map(settings -> new CrossOrganizationHttpClient(vertx, settings, scope, MAX_RESPONSE_BYTES));
     }
 
     /**

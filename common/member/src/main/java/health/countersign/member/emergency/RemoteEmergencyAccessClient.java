@@ -3,8 +3,8 @@ package health.countersign.member.emergency;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.OrganizationId;
-import health.countersign.platform.auth.OutboundClient;
-import health.countersign.platform.auth.OutboundContext;
+import health.countersign.platform.auth.CrossOrganizationHttpClient;
+import health.countersign.platform.auth.OutboundClientDependencies;
 import health.countersign.platform.http.ProblemException;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -21,15 +21,15 @@ public final class RemoteEmergencyAccessClient {
     private static final int MAX_BYTES = 10_000;
     private static final Logger LOG = LoggerFactory.getLogger(RemoteEmergencyAccessClient.class);
 
-    private final Optional<OutboundClient> client;
+    private final Optional<CrossOrganizationHttpClient> client;
 
     /**
      * Creates the client.
      *
      * @param scope the token scope that the other members' services require
      */
-    public RemoteEmergencyAccessClient(Vertx vertx, Optional<OutboundContext> outbound, String scope) {
-        this.client = outbound.map(context -> new OutboundClient(vertx, context, scope, MAX_BYTES));
+    public RemoteEmergencyAccessClient(Vertx vertx, Optional<OutboundClientDependencies> outbound, String scope) {
+        this.client = outbound.map(context -> new CrossOrganizationHttpClient(vertx, context, scope, MAX_BYTES));
     }
 
     /** Asks the parties in turn until one grants access, and returns that party's response. */
@@ -61,7 +61,7 @@ public final class RemoteEmergencyAccessClient {
                 .compose(reply -> reply.status() == 202
                         ? Future.succeededFuture(reply.body().toJsonObject())
                         : Future.failedFuture("the party's service returned HTTP status " + reply.status()))
-                .map(response -> EmergencyAccess.response(
+                .map(response -> EmergencyAccessGrant.response(
                         card, new ChangeId(response.getString("change")), Instant.parse(response.getString("until"))));
     }
 }

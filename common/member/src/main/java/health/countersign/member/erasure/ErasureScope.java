@@ -3,9 +3,9 @@ package health.countersign.member.erasure;
 import health.countersign.domain.CardId;
 import health.countersign.domain.Section;
 import health.countersign.member.link.IdentityWarning;
-import health.countersign.member.link.IdentityWarnings;
-import health.countersign.store.engine.Session;
-import health.countersign.store.entry.JoinedCards;
+import health.countersign.member.link.IdentityWarningFinder;
+import health.countersign.store.engine.SqlSession;
+import health.countersign.store.entry.LinkedCardFinder;
 import health.countersign.store.erased.ErasureScopeTable;
 import java.util.List;
 import java.util.Optional;
@@ -25,17 +25,17 @@ record ErasureScope(SortedSet<CardId> cards, List<String> warnings) {
      *
      * @param section the section to erase; {@link Section#IDENTITY} for the whole card
      */
-    static ErasureScope of(Session session, CardId card, Section section) {
+    static ErasureScope of(SqlSession session, CardId card, Section section) {
         SortedSet<CardId> cards =
-                new TreeSet<>(new JoinedCards(session).person(card).undisputed());
+                new TreeSet<>(new LinkedCardFinder(session).person(card).undisputed());
         Optional<ErasureScope> earlier = section == Section.IDENTITY ? stored(session, card) : Optional.empty();
         earlier.ifPresent(scope -> cards.addAll(scope.cards));
         return new ErasureScope(
                 cards, earlier.map(ErasureScope::warnings).orElseGet(() -> currentWarnings(session, card)));
     }
 
-    private static List<String> currentWarnings(Session session, CardId card) {
-        return new IdentityWarnings(session)
+    private static List<String> currentWarnings(SqlSession session, CardId card) {
+        return new IdentityWarningFinder(session)
                 .of(List.of(card)).stream().map(IdentityWarning::code).toList();
     }
 
@@ -43,11 +43,11 @@ record ErasureScope(SortedSet<CardId> cards, List<String> warnings) {
      * Stores this set of linked cards under each of its cards. Call this before erasing one of them, because the
      * erasure deletes the links.
      */
-    void store(Session session) {
+    void store(SqlSession session) {
         new ErasureScopeTable(session).put(new ErasureScopeTable.Scope(List.copyOf(cards), warnings));
     }
 
-    private static Optional<ErasureScope> stored(Session session, CardId card) {
+    private static Optional<ErasureScope> stored(SqlSession session, CardId card) {
         return new ErasureScopeTable(session)
                 .find(card)
                 .map(scope -> new ErasureScope(new TreeSet<>(scope.cards()), scope.warnings()));

@@ -1,7 +1,7 @@
 package health.countersign.member.erasure;
 
 import health.countersign.consortium.keys.OrganizationKeys;
-import health.countersign.domain.Basis;
+import health.countersign.domain.ReviewScope;
 import health.countersign.domain.Bytes;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
@@ -28,8 +28,8 @@ import health.countersign.member.submit.SubmissionAuthorizer;
 import health.countersign.platform.http.ProblemException;
 import health.countersign.platform.http.Problems;
 import health.countersign.platform.log.EventCodec;
-import health.countersign.store.Erasures;
-import health.countersign.store.engine.Session;
+import health.countersign.store.ErasureTable;
+import health.countersign.store.engine.SqlSession;
 import health.countersign.store.proposal.ContentState;
 import health.countersign.store.proposal.Outbox;
 import health.countersign.store.proposal.Outbox.OutboxRecord;
@@ -37,7 +37,7 @@ import health.countersign.store.proposal.ProposalState;
 import health.countersign.store.proposal.ProposalTable;
 import health.countersign.store.proposal.ReviewResponseTable;
 import health.countersign.store.proposal.StoredProposal;
-import health.countersign.store.proposal.VersionTable;
+import health.countersign.store.proposal.TouchVersionTable;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -49,7 +49,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /** Signs erasure proposals, and responses to them, on behalf of this organization's users. */
-public record ErasureSigner(LocalMember self, Session session) {
+public record ErasureSigner(LocalMember self, SqlSession session) {
 
     private static final Bytes EMPTY = Bytes.of(new byte[0]);
 
@@ -94,7 +94,7 @@ public record ErasureSigner(LocalMember self, Session session) {
      * a new one. This prevents duplicate proposals if a caller requests the erasure of each linked card separately.
      */
     OutboxRecord proposeOnce(CardId card, Section section, Instant now) {
-        return new VersionTable(session)
+        return new TouchVersionTable(session)
                 .latest(card, TouchKey.structural(card, TouchKey.erasure(section)))
                 .flatMap(new ProposalTable(session)::find)
                 .filter(open -> isReusable(open, now))
@@ -119,7 +119,7 @@ public record ErasureSigner(LocalMember self, Session session) {
     }
 
     private Header header(Epoch epoch, CardId card, Section section, Parties parties, Instant now) {
-        VersionTable touches = new VersionTable(session);
+        TouchVersionTable touches = new TouchVersionTable(session);
         Set<ChangeId> requires = new TreeSet<>();
         requires.add(
                 touches.current(card, TouchKey.structural(card, TouchKey.CARD)).orElseThrow());
@@ -129,7 +129,7 @@ public record ErasureSigner(LocalMember self, Session session) {
                         "nothing-to-erase",
                         "Nothing to erase",
                         "No data has been written to this section of the card.")));
-        new Erasures(session).of(card).forEach(earlier -> requires.add(earlier.change()));
+        new ErasureTable(session).of(card).forEach(earlier -> requires.add(earlier.change()));
         TouchKey key = TouchKey.structural(card, TouchKey.erasure(section));
         boolean whole = section == Section.IDENTITY;
         Set<Section> sections = whole ? EnumSet.allOf(Section.class) : EnumSet.of(section);
@@ -147,7 +147,7 @@ public record ErasureSigner(LocalMember self, Session session) {
                 now.plus(DEADLINE),
                 ProposalSigner.nonce(),
                 HeaderExtensions.of(
-                        new Erasure(whole, new ErasureHolders(self, session).otherHolders(card, parties, sections))));
+                        new Erasure(whole, new ErasureApplier(self, session).otherHolders(card, parties, sections))));
     }
 
     /**
@@ -193,7 +193,7 @@ public record ErasureSigner(LocalMember self, Session session) {
 
     private void requireAllAsked(Header header) {
         List<OrganizationId> missing = new ArrayList<>(
-                new ErasureHolders(self, session).otherHolders(header.card(), header.parties(), header.erases()));
+                new ErasureApplier(self, session).otherHolders(header.card(), header.parties(), header.erases()));
         missing.removeAll(header.erasure().orElseThrow().others());
         if (!missing.isEmpty()) {
             throw new ProblemException(
@@ -211,7 +211,7 @@ public record ErasureSigner(LocalMember self, Session session) {
         if (keepUntil.isPresent()) {
             return self.refuse(own, version, change, List.of(RefusalReason.MUST_KEEP.at("/" + keepUntil.get())));
         }
-        Basis basis = self.reads(stored.header().section()) ? Basis.CONTENT : Basis.HEADER;
+        ReviewScope basis = self.reads(stored.header().section()) ? ReviewScope.CONTENT : ReviewScope.HEADER;
         return self.approve(own, version, change, basis, List.of());
     }
 }

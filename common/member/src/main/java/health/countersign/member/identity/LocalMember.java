@@ -2,14 +2,14 @@ package health.countersign.member.identity;
 
 import health.countersign.consortium.keys.KeyRing;
 import health.countersign.consortium.keys.OrganizationKeys;
-import health.countersign.domain.Basis;
+import health.countersign.domain.ReviewScope;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Consortium;
 import health.countersign.domain.ConsortiumDocument;
 import health.countersign.domain.ConsortiumVersion;
 import health.countersign.domain.Epoch;
-import health.countersign.domain.Finding;
+import health.countersign.domain.ReviewFinding;
 import health.countersign.domain.Header;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Parties;
@@ -20,14 +20,14 @@ import health.countersign.domain.Signature;
 import health.countersign.domain.SignatureVerifier;
 import health.countersign.domain.Wrap;
 import health.countersign.ledger.CachingSignatureVerifier;
-import health.countersign.ledger.EpochContext;
-import health.countersign.ledger.Epochs;
+import health.countersign.ledger.EpochTransactionRules;
+import health.countersign.ledger.EpochRegistry;
 import health.countersign.ledger.LedgerVerifier;
-import health.countersign.store.Erasures;
-import health.countersign.store.engine.Session;
+import health.countersign.store.ErasureTable;
+import health.countersign.store.engine.SqlSession;
 import health.countersign.store.ledger.CardTable;
 import health.countersign.store.ledger.EpochTable;
-import health.countersign.store.ledger.PartialCards;
+import health.countersign.store.ledger.PartialCardTable;
 import java.util.List;
 import java.util.Optional;
 
@@ -70,7 +70,7 @@ public final class LocalMember {
         return consortium;
     }
 
-    public Epochs epochs() {
+    public EpochRegistry epochs() {
         return verifier.epochs();
     }
 
@@ -85,14 +85,14 @@ public final class LocalMember {
     }
 
     /** Loads the epochs that an earlier run or another replica wrote to the store. */
-    public void loadEpochs(Session session) {
+    public void loadEpochs(SqlSession session) {
         new EpochTable(session).amendmentsAfter(epoch().version()).forEach(epochs()::enter);
     }
 
     /**
      * Returns the object that builds and validates transactions in the lane's current epoch, as seen by the session.
      */
-    public EpochContext epochContext(Session session, int lane) {
+    public EpochTransactionRules epochContext(SqlSession session, int lane) {
         return epochContextAt(session, new EpochTable(session).version(lane));
     }
 
@@ -100,7 +100,7 @@ public final class LocalMember {
      * Returns the object that builds and validates transactions under the given consortium version. A lane in the store
      * must have entered that version.
      */
-    public EpochContext epochContextAt(Session session, long version) {
+    public EpochTransactionRules epochContextAt(SqlSession session, long version) {
         if (version > epoch().version()) {
             loadEpochs(session);
         }
@@ -128,13 +128,13 @@ public final class LocalMember {
     }
 
     public ReviewResponse approve(
-            OrganizationKeys own, ConsortiumVersion version, ChangeId change, Basis basis, List<Finding> remarks) {
+            OrganizationKeys own, ConsortiumVersion version, ChangeId change, ReviewScope basis, List<ReviewFinding> remarks) {
         byte[] bytes = ReviewResponse.Approval.signedBytes(version, change, id, basis, remarks);
         return new ReviewResponse.Approval(change, id, basis, remarks, sign(own, bytes));
     }
 
     public ReviewResponse refuse(
-            OrganizationKeys own, ConsortiumVersion version, ChangeId change, List<Finding> reasons) {
+            OrganizationKeys own, ConsortiumVersion version, ChangeId change, List<ReviewFinding> reasons) {
         byte[] bytes = ReviewResponse.Refusal.signedBytes(version, change, id, reasons);
         return new ReviewResponse.Refusal(change, id, reasons, sign(own, bytes));
     }
@@ -168,15 +168,15 @@ public final class LocalMember {
     }
 
     /** Returns whether a change is encrypted for this organization and is not erased. */
-    public boolean reads(Session session, Header header) {
+    public boolean reads(SqlSession session, Header header) {
         return reads(header) && !isErased(session, header);
     }
 
     /** Returns whether an erasure covers the content of a change, even if that content is not stored yet. */
-    public boolean isErased(Session session, Header header) {
+    public boolean isErased(SqlSession session, Header header) {
         return epoch().allows(ProtocolFeature.ERASURE)
                 && header.erasure().isEmpty()
-                && new Erasures(session).cover(header);
+                && new ErasureTable(session).cover(header);
     }
 
     /** Returns whether a change names this organization as a party, or as a reader that has the patient's consent. */
@@ -208,11 +208,11 @@ public final class LocalMember {
      * Returns the parties of a card on the ledger. Returns empty unless this organization can read the card or could in
      * the past.
      */
-    public Optional<Parties> visibleParties(Session session, CardId card) {
+    public Optional<Parties> visibleParties(SqlSession session, CardId card) {
         return new CardTable(session)
                 .parties(card)
                 .filter(parties ->
-                        isAmong(parties) || !new PartialCards(session).of(card).isEmpty());
+                        isAmong(parties) || !new PartialCardTable(session).of(card).isEmpty());
     }
 
     /** Returns whether this organization is a former member. */
@@ -226,7 +226,7 @@ public final class LocalMember {
      * Returns whether this organization may share a card's data with {@code other}. This organization must be able to
      * see the card, and {@code other} must be a party or this organization itself.
      */
-    public boolean shares(Session session, CardId card, OrganizationId other) {
+    public boolean shares(SqlSession session, CardId card, OrganizationId other) {
         return visibleParties(session, card)
                 .filter(parties -> other.equals(id) || epoch().members(parties).contains(other))
                 .isPresent();

@@ -13,16 +13,16 @@ import health.countersign.domain.ReviewResponse;
 import health.countersign.domain.Touch;
 import health.countersign.domain.TouchKey;
 import health.countersign.domain.Wrap;
-import health.countersign.member.card.EntryMaterializer;
+import health.countersign.member.card.CommittedContentApplier;
 import health.countersign.member.card.HistoryAccessPolicy;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.reviewer.Reviewer;
 import health.countersign.platform.log.LoggedEvents;
 import health.countersign.store.content.Content;
 import health.countersign.store.content.ContentCipher;
-import health.countersign.store.engine.Session;
+import health.countersign.store.engine.SqlSession;
 import health.countersign.store.ledger.CommittedChangeTable;
-import health.countersign.store.ledger.MissingContents;
+import health.countersign.store.ledger.MissingContentTable;
 import health.countersign.store.ledger.SectionKeyTable;
 import health.countersign.store.proposal.ContentState;
 import health.countersign.store.proposal.ProposalState;
@@ -43,7 +43,7 @@ import org.slf4j.LoggerFactory;
  * Imports the section keys and change contents that another organization sent on request. They are checked against the
  * hashes on the ledger, so a sender of false data can do no harm.
  */
-record KeyRecoveryReceiver(LocalMember self, Session session) {
+record KeyRecoveryReceiver(LocalMember self, SqlSession session) {
     private static final Logger LOG = LoggerFactory.getLogger(KeyRecoveryReceiver.class);
 
     /**
@@ -117,7 +117,7 @@ record KeyRecoveryReceiver(LocalMember self, Session session) {
                 .find(received.change())
                 .map(change -> change.evidence().proposal())
                 .filter(proposal ->
-                        (self.reads(session, proposal.header()) || new MissingContents(session).contains(proposal.id()))
+                        (self.reads(session, proposal.header()) || new MissingContentTable(session).contains(proposal.id()))
                                 && received.ciphertext()
                                         .digest()
                                         .equals(proposal.header().content().ciphertext())
@@ -140,7 +140,7 @@ record KeyRecoveryReceiver(LocalMember self, Session session) {
                     Optional.of(appended),
                     Optional.of(ciphertext));
         }
-        new EntryMaterializer(self, session).materialize(proposal);
+        new CommittedContentApplier(self, session).materialize(proposal);
     }
 
     private void importData(KeysGiven received, Proposal keyChange, Reviewer reviewer, ImportResult importResult) {
@@ -167,7 +167,7 @@ record KeyRecoveryReceiver(LocalMember self, Session session) {
 
     private Optional<ReviewResponse> read(StoredProposal waiting, Reviewer reviewer) {
         if (waiting.state() == ProposalState.COMMITTED) {
-            new EntryMaterializer(self, session).materialize(waiting.proposal());
+            new CommittedContentApplier(self, session).materialize(waiting.proposal());
             return Optional.empty();
         }
         return waiting.state().isFinal() ? Optional.empty() : reviewer.resume(session, waiting);

@@ -15,11 +15,11 @@ import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Proposal;
 import health.countersign.domain.Section;
 import health.countersign.domain.Wrap.Purpose;
-import health.countersign.member.card.Consents;
+import health.countersign.member.card.ConsentAccessEvaluator;
 import health.countersign.member.card.HistoryAccessPolicy;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.platform.operations.WallClock;
-import health.countersign.store.engine.Session;
+import health.countersign.store.engine.SqlSession;
 import health.countersign.store.ledger.CardTable;
 import health.countersign.store.ledger.SectionKeyTable;
 import health.countersign.store.proposal.ProposalTable;
@@ -30,7 +30,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 
 /** Provides keys and contents to readers that are missing them. */
-record KeyRecoveryResponder(LocalMember self, Session session) {
+record KeyRecoveryResponder(LocalMember self, SqlSession session) {
     private static final int MAX_BYTES = 4 * 1024 * 1024;
 
     /**
@@ -73,7 +73,7 @@ record KeyRecoveryResponder(LocalMember self, Session session) {
 
     private boolean hasConsent(KeyRequest request) {
         return self.document().reads(request.reader(), request.section())
-                && new Consents(self, session, request.card())
+                && new ConsentAccessEvaluator(self, session, request.card())
                         .permitted(WallClock.system().instant())
                         .containsKey(request.reader());
     }

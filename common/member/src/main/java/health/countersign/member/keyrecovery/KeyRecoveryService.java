@@ -8,7 +8,7 @@ import health.countersign.domain.KeyRequest;
 import health.countersign.domain.ReviewResponse;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.reviewer.Reviewer;
-import health.countersign.member.runtime.MemberContext;
+import health.countersign.member.runtime.MemberServiceDependencies;
 import health.countersign.platform.SequentialFutures;
 import health.countersign.platform.log.EventConsumer;
 import health.countersign.platform.log.EventLog;
@@ -41,11 +41,11 @@ public final class KeyRecoveryService {
     private static final Logger LOG = LoggerFactory.getLogger(KeyRecoveryService.class);
 
     private final LocalMember self;
-    private final MemberContext memberContext;
+    private final MemberServiceDependencies memberContext;
     private final EventLog log;
     private final Reviewer reviewer;
     private final Function<ErasureReceipt, Future<Void>> receipts;
-    private final PendingKeyRequests keyRequests;
+    private final KeyRequestScheduler keyRequests;
     private final Map<KeyRequestKey, Long> responseTimers = new HashMap<>();
     private String group;
     private BooleanSupplier caughtUp;
@@ -62,7 +62,7 @@ public final class KeyRecoveryService {
      */
     public KeyRecoveryService(
             LocalMember self,
-            MemberContext memberContext,
+            MemberServiceDependencies memberContext,
             Reviewer reviewer,
             Function<ErasureReceipt, Future<Void>> receipts) {
         this.receipts = receipts;
@@ -70,7 +70,7 @@ public final class KeyRecoveryService {
         this.memberContext = memberContext;
         this.log = memberContext.log().optionalView();
         this.reviewer = reviewer;
-        this.keyRequests = new PendingKeyRequests(self);
+        this.keyRequests = new KeyRequestScheduler(self);
     }
 
     /**

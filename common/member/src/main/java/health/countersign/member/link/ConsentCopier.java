@@ -7,8 +7,8 @@ import health.countersign.member.submit.Submission;
 import health.countersign.member.submit.Submitter;
 import health.countersign.platform.SequentialFutures;
 import health.countersign.platform.http.ProblemException;
-import health.countersign.store.engine.Session;
-import health.countersign.store.entry.CardIdentity;
+import health.countersign.store.engine.SqlSession;
+import health.countersign.store.entry.CardPatientReader;
 import health.countersign.store.entry.ResourceRepository;
 import health.countersign.store.entry.StoredResource;
 import io.vertx.core.Future;
@@ -20,7 +20,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Copies Consents between the linked cards of a patient, by proposing the changes that {@link LinkedConsents} computes.
+ * Copies Consents between the linked cards of a patient, by proposing the changes that {@link ConsentCopyPlanner} computes.
  * Runs after a Consent or a link has changed. Calls must not overlap, or they would propose the same copy twice.
  */
 public record ConsentCopier(LocalMember self, StoreExecutor store, Submitter submitter, InstantSource clock) {
@@ -49,14 +49,14 @@ public record ConsentCopier(LocalMember self, StoreExecutor store, Submitter sub
                 .compose(cards -> SequentialFutures.each(
                         cards,
                         card -> store.read(session ->
-                                        new LinkedConsents(self, session).requiredChanges(card, clock.instant()))
+                                        new ConsentCopyPlanner(self, session).requiredChanges(card, clock.instant()))
                                 .compose(changes -> SequentialFutures.each(changes, this::propose))));
     }
 
-    private static List<CardId> affected(Session session, List<StoredResource> changed) {
+    private static List<CardId> affected(SqlSession session, List<StoredResource> changed) {
         Set<CardId> cards = new TreeSet<>();
         changed.stream().map(StoredResource::card).distinct().forEach(card -> {
-            Set<CardId> linked = new CardIdentity(new ResourceRepository(session), card).everLinked();
+            Set<CardId> linked = new CardPatientReader(new ResourceRepository(session), card).everLinked();
             if (!linked.isEmpty()) {
                 cards.add(card);
                 cards.addAll(linked);

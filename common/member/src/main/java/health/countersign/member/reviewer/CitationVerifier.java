@@ -2,12 +2,12 @@ package health.countersign.member.reviewer;
 
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Citation;
-import health.countersign.domain.Finding;
+import health.countersign.domain.ReviewFinding;
 import health.countersign.domain.Header;
-import health.countersign.domain.LeafField;
+import health.countersign.domain.DisclosableField;
 import health.countersign.member.card.RefusalReason;
 import health.countersign.rules.resource.CitedEntry;
-import health.countersign.store.engine.Session;
+import health.countersign.store.engine.SqlSession;
 import health.countersign.store.ledger.CommittedChangeTable;
 import health.countersign.store.proposal.ProposalTable;
 import java.util.ArrayList;
@@ -18,17 +18,17 @@ import java.util.Optional;
  * Verifies citations (disclosed fields of another change, with Merkle proofs) against the content hash in that change's
  * header. The cited change must be on the ledger, or precede the citing change in Kafka.
  */
-record CitationVerifier(Session session) {
+record CitationVerifier(SqlSession session) {
 
     /**
      * The result of verifying a change's citations (proofs of entries in other changes): the entries that the valid
      * ones disclose, and the defects of the invalid ones.
      */
-    record VerificationResult(List<CitedEntry> entries, List<Finding> findings) {}
+    record VerificationResult(List<CitedEntry> entries, List<ReviewFinding> findings) {}
 
     VerificationResult check(Header header, List<Citation> citations) {
         List<CitedEntry> entries = new ArrayList<>();
-        List<Finding> findings = new ArrayList<>();
+        List<ReviewFinding> findings = new ArrayList<>();
         for (int i = 0; i < citations.size(); i++) {
             Citation citation = citations.get(i);
             Optional<RefusalReason> reason = reason(header, citation);
@@ -68,8 +68,8 @@ record CitationVerifier(Session session) {
     }
 
     private static Optional<CitedEntry> citedEntries(Citation citation, int entry) {
-        Optional<String> type = citation.value(entry, LeafField.TYPE);
-        Optional<String> id = citation.value(entry, LeafField.ID);
+        Optional<String> type = citation.value(entry, DisclosableField.TYPE);
+        Optional<String> id = citation.value(entry, DisclosableField.ID);
         if (type.isEmpty() || id.isEmpty()) {
             return Optional.empty();
         }
@@ -77,13 +77,13 @@ record CitationVerifier(Session session) {
                 citation.change(),
                 type.get(),
                 id.get(),
-                nonEmptyValue(citation, entry, LeafField.CODE),
-                nonEmptyValue(citation, entry, LeafField.PERIOD),
-                nonEmptyValue(citation, entry, LeafField.ENCOUNTER),
-                nonEmptyValue(citation, entry, LeafField.PATIENT)));
+                nonEmptyValue(citation, entry, DisclosableField.CODE),
+                nonEmptyValue(citation, entry, DisclosableField.PERIOD),
+                nonEmptyValue(citation, entry, DisclosableField.ENCOUNTER),
+                nonEmptyValue(citation, entry, DisclosableField.PATIENT)));
     }
 
-    private static Optional<String> nonEmptyValue(Citation citation, int entry, LeafField field) {
+    private static Optional<String> nonEmptyValue(Citation citation, int entry, DisclosableField field) {
         return citation.value(entry, field).filter(value -> !value.isEmpty());
     }
 }

@@ -1,12 +1,12 @@
 package health.countersign.member.reviewer;
 
 import health.countersign.domain.ChangeId;
-import health.countersign.domain.Finding;
+import health.countersign.domain.ReviewFinding;
 import health.countersign.domain.Header;
 import health.countersign.domain.Touch;
 import health.countersign.domain.TouchKey;
 import health.countersign.member.card.ParsedEntryCache;
-import health.countersign.member.card.ReadResult.Opened;
+import health.countersign.member.card.ContentDecryptionResult.Opened;
 import health.countersign.member.card.RefusalReason;
 import health.countersign.member.card.StoredCard;
 import health.countersign.member.identity.LocalMember;
@@ -14,8 +14,8 @@ import health.countersign.rules.CardEntry;
 import health.countersign.rules.ProposedChange;
 import health.countersign.rules.ReviewVerdict;
 import health.countersign.rules.RuleSet;
-import health.countersign.rules.resource.SectionTable;
-import health.countersign.store.engine.Session;
+import health.countersign.rules.resource.ResourceSectionTable;
+import health.countersign.store.engine.SqlSession;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -28,10 +28,10 @@ import java.util.stream.Stream;
  * The checks that only a reader can make: that the content matches the header, and that it passes the organization's
  * own rules.
  */
-record ContentReview(LocalMember self, RuleSet rules, Session session, ParsedEntryCache resources) {
+record ContentReview(LocalMember self, RuleSet rules, SqlSession session, ParsedEntryCache resources) {
 
     ReviewVerdict review(Header header, Opened opened) {
-        List<Finding> findings = new ArrayList<>(checkSections(header, opened));
+        List<ReviewFinding> findings = new ArrayList<>(checkSections(header, opened));
         Optional<Map<String, Optional<ChangeId>>> names = touchedNames(header, opened);
         if (names.isEmpty()) {
             findings.add(RefusalReason.TOUCHES_DIFFER.finding());
@@ -56,8 +56,8 @@ record ContentReview(LocalMember self, RuleSet rules, Session session, ParsedEnt
                 change, StoredCard.underReview(self, session, resources, header.card(), header.dependencies()));
     }
 
-    private static List<Finding> checkSections(Header header, Opened opened) {
-        SectionTable table = SectionTable.r4();
+    private static List<ReviewFinding> checkSections(Header header, Opened opened) {
+        ResourceSectionTable table = ResourceSectionTable.r4();
         return IntStream.range(0, opened.content().entries().size())
                 .filter(i -> table.sectionOf(opened.content().entries().get(i).type()) != header.section())
                 .mapToObj(i -> RefusalReason.SECTION_OTHER.at("/entries/" + i))

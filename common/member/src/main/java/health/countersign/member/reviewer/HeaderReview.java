@@ -3,7 +3,7 @@ package health.countersign.member.reviewer;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Epoch;
-import health.countersign.domain.Finding;
+import health.countersign.domain.ReviewFinding;
 import health.countersign.domain.Handover;
 import health.countersign.domain.Header;
 import health.countersign.domain.Parties;
@@ -12,17 +12,17 @@ import health.countersign.domain.Section;
 import health.countersign.domain.Touch;
 import health.countersign.domain.TouchKey;
 import health.countersign.domain.UnsatisfiablePolicyException;
-import health.countersign.ledger.EpochContext;
-import health.countersign.member.card.HandoverApplier;
+import health.countersign.ledger.EpochTransactionRules;
+import health.countersign.member.card.CardHandoverApplier;
 import health.countersign.member.card.RefusalReason;
-import health.countersign.store.Erasures;
-import health.countersign.store.engine.Session;
+import health.countersign.store.ErasureTable;
+import health.countersign.store.engine.SqlSession;
 import health.countersign.store.ledger.CardTable;
 import health.countersign.store.ledger.CommittedChangeTable;
 import health.countersign.store.proposal.ProposalState;
 import health.countersign.store.proposal.ProposalTable;
 import health.countersign.store.proposal.StoredProposal.Summary;
-import health.countersign.store.proposal.VersionTable;
+import health.countersign.store.proposal.TouchVersionTable;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -33,7 +33,7 @@ import java.util.Optional;
  * The checks that every member can make, even without access to the content. They compare a header with the committed
  * changes and with earlier proposals in the event log.
  */
-record HeaderReview(EpochContext context, Session session) {
+record HeaderReview(EpochTransactionRules context, SqlSession session) {
     private static final Duration CLOCK_SKEW = Duration.ofMinutes(10);
 
     /**
@@ -42,8 +42,8 @@ record HeaderReview(EpochContext context, Session session) {
      * @param appended the time at which the event log appended the proposal
      * @param now this organization's time; a deadline is invalid only if it is invalid by both clocks
      */
-    List<Finding> review(Header header, Instant appended, Instant now) {
-        List<Finding> findings = new ArrayList<>();
+    List<ReviewFinding> review(Header header, Instant appended, Instant now) {
+        List<ReviewFinding> findings = new ArrayList<>();
         checkTerms(header).ifPresent(reason -> findings.add(reason.finding()));
         checkDeadline(header.deadline(), appended, now).ifPresent(reason -> findings.add(reason.finding()));
         checkCard(header).ifPresent(reason -> findings.add(reason.finding()));
@@ -66,7 +66,7 @@ record HeaderReview(EpochContext context, Session session) {
         if (!context.validator().usesEnabledFeatures(header)) {
             return Optional.of(RefusalReason.FORM_NOT_AGREED);
         }
-        if (context.epoch().allows(ProtocolFeature.ERASURE) && new Erasures(session).cover(header)) {
+        if (context.epoch().allows(ProtocolFeature.ERASURE) && new ErasureTable(session).cover(header)) {
             return Optional.of(RefusalReason.SECTION_ERASED);
         }
         boolean entitled = context.document().writes(header.author(), header.section())
@@ -144,13 +144,13 @@ record HeaderReview(EpochContext context, Session session) {
     boolean isOvertaken(Header header) {
         return context.epoch().invalidates(header)
                 || (context.epoch().allows(ProtocolFeature.HANDOVER)
-                        && HandoverApplier.hasOutdatedParties(session, header)
+                        && CardHandoverApplier.hasOutdatedParties(session, header)
                         && !followsHandover(header));
     }
 
     private boolean sectionHasKeys(Header header) {
         TouchKey keys = TouchKey.structural(header.card(), TouchKey.keys(header.section()));
-        VersionTable touches = new VersionTable(session);
+        TouchVersionTable touches = new TouchVersionTable(session);
         return header.startsSection()
                 || touches.exists(header.card(), keys)
                 || header.dependencies().stream().anyMatch(need -> touches.isPending(header.card(), keys, need));
@@ -186,7 +186,7 @@ record HeaderReview(EpochContext context, Session session) {
     }
 
     private Optional<RefusalReason> checkBase(CardId card, Touch touch) {
-        VersionTable touches = new VersionTable(session);
+        TouchVersionTable touches = new TouchVersionTable(session);
         Optional<ChangeId> current = touches.current(card, touch.key());
         if (current.equals(touch.base())) {
             return Optional.empty();

@@ -5,9 +5,9 @@ import health.countersign.domain.Event.ProposalSubmitted;
 import health.countersign.domain.Proposal;
 import health.countersign.domain.ReviewResponse;
 import health.countersign.member.identity.LocalMember;
-import health.countersign.member.runtime.ChangeWaiters;
+import health.countersign.member.runtime.ChangeUpdateNotifier;
 import health.countersign.member.runtime.LedgerCatchUpTrigger;
-import health.countersign.member.runtime.PeriodicTasks;
+import health.countersign.member.runtime.PeriodicTaskScheduler;
 import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.platform.log.EventLog;
 import health.countersign.platform.log.LoggedEvents;
@@ -15,7 +15,7 @@ import health.countersign.platform.log.PoisonException;
 import health.countersign.platform.log.RecordBatch;
 import health.countersign.platform.log.Topic;
 import health.countersign.platform.operations.WallClock;
-import health.countersign.store.engine.Session;
+import health.countersign.store.engine.SqlSession;
 import health.countersign.store.proposal.ProposalTable;
 import io.vertx.core.Future;
 import java.time.Duration;
@@ -31,7 +31,7 @@ public record ReviewHandler(
         Reviewer reviewer,
         StoreExecutor store,
         EventLog log,
-        ChangeWaiters waiters,
+        ChangeUpdateNotifier waiters,
         LedgerCatchUpTrigger ledger) {
     /** The number of records reviewed in one task of the store's writer. Submissions wait for at most one such task. */
     private static final int CHUNK_SIZE = 50;
@@ -55,10 +55,10 @@ public record ReviewHandler(
     }
 
     /** Starts a periodic task that resumes the reviews that were postponed, once their missing content has arrived. */
-    public void start(PeriodicTasks periodicTasks) {
+    public void start(PeriodicTaskScheduler periodicTasks) {
         store.check(reviewer::deferUnanswered)
                 .onFailure(failure ->
-                        PeriodicTasks.logFailure("list the proposals that await this organization's review", failure));
+                        PeriodicTaskScheduler.logFailure("list the proposals that await this organization's review", failure));
         periodicTasks.every(
                 RESUME_INTERVAL,
                 "resume the reviews that were waiting for missing content",
@@ -73,7 +73,7 @@ public record ReviewHandler(
                         .toList()));
     }
 
-    private int lane(Session session, ReviewResponse response) {
+    private int lane(SqlSession session, ReviewResponse response) {
         return self.lane(new ProposalTable(session)
                 .summary(response.change())
                 .orElseThrow()
@@ -132,7 +132,7 @@ public record ReviewHandler(
                 || self.isInvolved(submitted.proposal().header());
     }
 
-    private List<ReviewResponse> reviewChunk(Session session, int lane, List<LoggedEvents> chunk) {
+    private List<ReviewResponse> reviewChunk(SqlSession session, int lane, List<LoggedEvents> chunk) {
         List<ReviewResponse> responses = new ArrayList<>();
         for (LoggedEvents loggedEvents : chunk) {
             for (Event event : loggedEvents.events()) {
@@ -147,7 +147,7 @@ public record ReviewHandler(
         if (!(event instanceof ProposalSubmitted submitted)) {
             throw new PoisonException(loggedEvents.position(), "event-misplaced");
         }
-        new ProposalIntegrity(self).violation(submitted, lane).ifPresent(violation -> {
+        new ProposalIntegrityCheck(self).violation(submitted, lane).ifPresent(violation -> {
             throw new PoisonException(loggedEvents.position(), violation);
         });
         return submitted;

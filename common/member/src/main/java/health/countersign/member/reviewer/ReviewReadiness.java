@@ -4,10 +4,10 @@ import health.countersign.domain.CardId;
 import health.countersign.domain.Header;
 import health.countersign.domain.Section;
 import health.countersign.member.identity.LocalMember;
-import health.countersign.store.engine.Session;
+import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.EntryTable;
 import health.countersign.store.ledger.CardTable;
-import health.countersign.store.ledger.MissingContents;
+import health.countersign.store.ledger.MissingContentTable;
 import health.countersign.store.proposal.ProposalTable;
 import health.countersign.store.proposal.ReviewResponseTable;
 import health.countersign.store.proposal.StoredProposal.Summary;
@@ -26,14 +26,14 @@ enum ReviewReadiness {
 
     private static final String PATIENT = "Patient";
 
-    static ReviewReadiness of(LocalMember self, Session session, Header header) {
+    static ReviewReadiness of(LocalMember self, SqlSession session, Header header) {
         if (header.dependencies().stream()
                 .flatMap(need -> new ProposalTable(session).summary(need).stream())
                 .anyMatch(need -> need.card().equals(header.card()) && isAwaited(self, session, need))) {
             return BLOCKED;
         }
         CardId card = header.card();
-        MissingContents missing = new MissingContents(session);
+        MissingContentTable missing = new MissingContentTable(session);
         boolean historyMissing = missing.isAwaited(card);
         boolean openingUndecided =
                 !header.opensCard() && new CardTable(session).parties(card).isEmpty();
@@ -54,7 +54,7 @@ enum ReviewReadiness {
      * Normally the wait ends when this organization has responded to it. For the identity section, the wait lasts until
      * the change is decided, because it can add a Patient or change the card's parties.
      */
-    private static boolean isAwaited(LocalMember self, Session session, Summary need) {
+    private static boolean isAwaited(LocalMember self, SqlSession session, Summary need) {
         return !need.state().isFinal()
                 && self.reads(need.section())
                 && new EntryTable(session).of(need.change()).isEmpty()
@@ -62,7 +62,7 @@ enum ReviewReadiness {
                         || new ReviewResponseTable(session).own(need.change()).isEmpty());
     }
 
-    private static boolean hasPatient(Session session, CardId card) {
+    private static boolean hasPatient(SqlSession session, CardId card) {
         EntryTable entries = new EntryTable(session);
         return !entries.current(card, PATIENT).isEmpty()
                 || entries.proposed(card, false).stream()

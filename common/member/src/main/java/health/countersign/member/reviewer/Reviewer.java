@@ -1,32 +1,32 @@
 package health.countersign.member.reviewer;
 
-import health.countersign.domain.Basis;
+import health.countersign.domain.ReviewScope;
 import health.countersign.domain.Bytes;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Event;
 import health.countersign.domain.Event.ProposalSubmitted;
-import health.countersign.domain.Finding;
+import health.countersign.domain.ReviewFinding;
 import health.countersign.domain.Header;
 import health.countersign.domain.Proposal;
 import health.countersign.domain.ProtocolFeature;
 import health.countersign.domain.ReviewResponse;
-import health.countersign.ledger.EpochContext;
-import health.countersign.member.card.Consents;
+import health.countersign.ledger.EpochTransactionRules;
+import health.countersign.member.card.ConsentAccessEvaluator;
 import health.countersign.member.card.ContentReader;
-import health.countersign.member.card.EntryMaterializer;
+import health.countersign.member.card.CommittedContentApplier;
 import health.countersign.member.card.ParsedEntryCache;
-import health.countersign.member.card.ReadResult;
+import health.countersign.member.card.ContentDecryptionResult;
 import health.countersign.member.card.RefusalReason;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.rules.ReviewVerdict;
 import health.countersign.rules.RuleFailedException;
 import health.countersign.rules.RuleSet;
-import health.countersign.store.engine.Session;
+import health.countersign.store.engine.SqlSession;
 import health.countersign.store.engine.StoreException;
 import health.countersign.store.entry.AttachmentTable;
 import health.countersign.store.entry.EntryTable;
 import health.countersign.store.ledger.CommittedChangeTable;
-import health.countersign.store.ledger.MissingContents;
+import health.countersign.store.ledger.MissingContentTable;
 import health.countersign.store.proposal.ContentState;
 import health.countersign.store.proposal.ProposalState;
 import health.countersign.store.proposal.ProposalTable;
@@ -58,7 +58,7 @@ public final class Reviewer {
     private final ParsedEntryCache resources;
     private final OutcomeRetentionPolicy retention;
     private final InstantSource clock;
-    private final DeferredReviews deferred;
+    private final DeferredReviewTracker deferred;
     private final AtomicBoolean filesNeeded = new AtomicBoolean();
 
     /**
@@ -77,14 +77,14 @@ public final class Reviewer {
         this.resources = resources;
         this.retention = retention;
         this.clock = clock;
-        this.deferred = new DeferredReviews(self, clock);
+        this.deferred = new DeferredReviewTracker(self, clock);
     }
 
     /**
      * Stores a proposal from the event log, and responds if this organization is one of its reviewers. A duplicate
      * changes nothing and gets the same response as before.
      */
-    public Optional<ReviewResponse> onProposal(Session session, ProposalSubmitted submitted, Instant appended) {
+    public Optional<ReviewResponse> onProposal(SqlSession session, ProposalSubmitted submitted, Instant appended) {
         ChangeId change = submitted.proposal().id();
         ProposalTable proposals = new ProposalTable(session);
         Optional<ProposalState> knownState = proposals.state(change);
@@ -106,10 +106,10 @@ public final class Reviewer {
      * lane's current epoch. An earlier response is reused, and signed again if the key has changed. If there is none,
      * for example because a key was missing, the proposal is reviewed now.
      */
-    public Optional<ReviewResponse> currentResponse(Session session, ChangeId change) {
+    public Optional<ReviewResponse> currentResponse(SqlSession session, ChangeId change) {
         StoredProposal stored = new ProposalTable(session).find(change).orElseThrow();
         Header header = stored.header();
-        EpochContext epochContext = epochContext(session, header);
+        EpochTransactionRules epochContext = epochContext(session, header);
         Optional<ReviewResponse> previous = new ReviewResponseTable(session).own(change);
         if (previous.isPresent()) {
             return epochContext.validator().hasValidSignature(previous.get())
@@ -120,7 +120,7 @@ public final class Reviewer {
         if (!isReviewer(header) || review.isOvertaken(header)) {
             return Optional.empty();
         }
-        List<Finding> findings = review.review(header, stored.appended().orElseGet(clock::instant), clock.instant());
+        List<ReviewFinding> findings = review.review(header, stored.appended().orElseGet(clock::instant), clock.instant());
         return findings.isEmpty()
                 ? readAndReview(session, stored.proposal(), stored.ciphertext())
                 : refuse(session, stored.proposal(), review, findings);
@@ -132,14 +132,14 @@ public final class Reviewer {
      * earlier proposals.
      */
     private Optional<ReviewResponse> refuse(
-            Session session, Proposal proposal, HeaderReview review, List<Finding> findings) {
+            SqlSession session, Proposal proposal, HeaderReview review, List<ReviewFinding> findings) {
         return review.followsHandover(proposal.header())
                 ? defer(proposal)
-                : respond(session, proposal, Basis.HEADER, new ReviewVerdict(findings, List.of()));
+                : respond(session, proposal, ReviewScope.HEADER, new ReviewVerdict(findings, List.of()));
     }
 
     private Optional<ReviewResponse> signAgain(
-            Session session, EpochContext epochContext, Header header, ReviewResponse previous) {
+            SqlSession session, EpochTransactionRules epochContext, Header header, ReviewResponse previous) {
         Optional<ReviewResponse> renewed = self.keys(epochContext.epoch())
                 .map(keys -> self.sign(keys, previous.signedBytes(header.consortium())))
                 .map(signature -> previous.fold(
@@ -154,34 +154,34 @@ public final class Reviewer {
      * Returns the epoch in which to validate a proposal: the current epoch of its lane, or a later one if the author
      * saw that epoch first.
      */
-    private EpochContext epochContext(Session session, Header header) {
-        EpochContext lane = self.epochContext(session, self.lane(header.card()));
+    private EpochTransactionRules epochContext(SqlSession session, Header header) {
+        EpochTransactionRules lane = self.epochContext(session, self.lane(header.card()));
         long version = Math.min(header.consortium().version(), self.epoch().version());
         return version > lane.version() ? self.epochs().at(version) : lane;
     }
 
-    private Optional<ReviewResponse> onNewProposal(Session session, ProposalSubmitted submitted, Instant appended) {
+    private Optional<ReviewResponse> onNewProposal(SqlSession session, ProposalSubmitted submitted, Instant appended) {
         Proposal proposal = submitted.proposal();
         Header header = proposal.header();
         boolean erased = self.isErased(session, header);
-        boolean reader = !erased && (self.reads(header) || new MissingContents(session).contains(proposal.id()));
+        boolean reader = !erased && (self.reads(header) || new MissingContentTable(session).contains(proposal.id()));
         new SectionKeyImporter(self, session).importIndexKeys(submitted);
         Optional<Bytes> ciphertext = reader ? Optional.of(submitted.ciphertext()) : Optional.empty();
-        List<Finding> keys = reader ? new SectionKeyImporter(self, session).importKeys(submitted) : List.of();
+        List<ReviewFinding> keys = reader ? new SectionKeyImporter(self, session).importKeys(submitted) : List.of();
         ProposalTable proposals = new ProposalTable(session);
         ContentState content = erased ? ContentState.ERASED : reader ? ContentState.WAITING : ContentState.CLOSED;
         if (new CommittedChangeTable(session).isCommitted(proposal.id())) {
             proposals.add(proposal, ProposalState.COMMITTED, content, Optional.of(appended), ciphertext);
-            new EntryMaterializer(self, session).materialize(proposal);
+            new CommittedContentApplier(self, session).materialize(proposal);
             // The change is already committed, which proves that its header is valid. Approve only the header, and only
             // if this organization cannot read the content. Content rules would compare the change with a later state
             // of the card.
             return !reader && !erased && retention.isRecent(self.lane(header.card()), header)
-                    ? respond(session, proposal, Basis.HEADER, new ReviewVerdict(List.of(), List.of()))
+                    ? respond(session, proposal, ReviewScope.HEADER, new ReviewVerdict(List.of(), List.of()))
                     : Optional.empty();
         }
         HeaderReview review = new HeaderReview(epochContext(session, header), session);
-        List<Finding> findings = review.review(header, appended, clock.instant());
+        List<ReviewFinding> findings = review.review(header, appended, clock.instant());
         proposals.add(proposal, ProposalState.PENDING, content, Optional.of(appended), ciphertext);
         if (hasEnded(proposals, proposal) || review.isOvertaken(header)) {
             return Optional.empty();
@@ -191,7 +191,7 @@ public final class Reviewer {
         }
         return keys.isEmpty()
                 ? readAndReview(session, proposal, ciphertext)
-                : respond(session, proposal, Basis.CONTENT, new ReviewVerdict(keys, List.of()));
+                : respond(session, proposal, ReviewScope.CONTENT, new ReviewVerdict(keys, List.of()));
     }
 
     /** Returns whether a newly received proposal was already rejected or expired. If so, stores that state. */
@@ -212,26 +212,26 @@ public final class Reviewer {
      * Reviews an undecided proposal that was waiting for the keys of its section, unless this organization has already
      * responded to it.
      */
-    public Optional<ReviewResponse> resume(Session session, StoredProposal waiting) {
+    public Optional<ReviewResponse> resume(SqlSession session, StoredProposal waiting) {
         return new ReviewResponseTable(session).own(waiting.change()).isPresent()
                 ? Optional.empty()
                 : readAndReview(session, waiting.proposal(), waiting.ciphertext());
     }
 
-    private Optional<ReviewResponse> readAndReview(Session session, Proposal proposal, Optional<Bytes> ciphertext) {
-        ReadResult result = new ContentReader(self, session).read(proposal.header(), ciphertext);
+    private Optional<ReviewResponse> readAndReview(SqlSession session, Proposal proposal, Optional<Bytes> ciphertext) {
+        ContentDecryptionResult result = new ContentReader(self, session).read(proposal.header(), ciphertext);
         ProposalTable proposals = new ProposalTable(session);
-        if (result instanceof ReadResult.Waiting) {
+        if (result instanceof ContentDecryptionResult.Waiting) {
             return Optional.empty();
         }
-        if (result instanceof ReadResult.Closed) {
-            return respond(session, proposal, Basis.HEADER, new ReviewVerdict(List.of(), List.of()));
+        if (result instanceof ContentDecryptionResult.Closed) {
+            return respond(session, proposal, ReviewScope.HEADER, new ReviewVerdict(List.of(), List.of()));
         }
-        if (result instanceof ReadResult.Damaged damaged) {
+        if (result instanceof ContentDecryptionResult.Damaged damaged) {
             proposals.setContentState(proposal.id(), ContentState.DAMAGED);
-            return respond(session, proposal, Basis.CONTENT, refusal(damaged.reason()));
+            return respond(session, proposal, ReviewScope.CONTENT, refusal(damaged.reason()));
         }
-        ReadResult.Opened opened = (ReadResult.Opened) result;
+        ContentDecryptionResult.Opened opened = (ContentDecryptionResult.Opened) result;
         if (!self.isAmong(proposal.header().parties())) {
             // an organization that reads only by consent does not review; it imports the content after the commit
             return Optional.empty();
@@ -240,7 +240,7 @@ public final class Reviewer {
         return reviewContent(session, proposal, opened);
     }
 
-    private Optional<ReviewResponse> reviewContent(Session session, Proposal proposal, ReadResult.Opened opened) {
+    private Optional<ReviewResponse> reviewContent(SqlSession session, Proposal proposal, ContentDecryptionResult.Opened opened) {
         ReviewReadiness readiness = ReviewReadiness.of(self, session, proposal.header());
         if (isReviewer(proposal.header()) && deferred.mustWait(proposal.header(), readiness)) {
             return defer(proposal);
@@ -258,13 +258,13 @@ public final class Reviewer {
         return (verdict.approves() && opened.content().hasAttachments()
                         ? withFiles(session, proposal, verdict)
                         : Optional.of(verdict))
-                .flatMap(whole -> respond(session, proposal, Basis.CONTENT, whole));
+                .flatMap(whole -> respond(session, proposal, ReviewScope.CONTENT, whole));
     }
 
     private static ReviewVerdict withIncompleteHistory(ReviewVerdict verdict) {
         return new ReviewVerdict(
                 List.of(),
-                Stream.concat(Stream.of(Finding.of(HISTORY_INCOMPLETE)), verdict.remarks().stream())
+                Stream.concat(Stream.of(ReviewFinding.of(HISTORY_INCOMPLETE)), verdict.remarks().stream())
                         .toList());
     }
 
@@ -272,7 +272,7 @@ public final class Reviewer {
      * Returns the verdict including attachments, or empty while files are missing. An approval attests that this
      * organization has checked its own copy of each file.
      */
-    private Optional<ReviewVerdict> withFiles(Session session, Proposal proposal, ReviewVerdict approval) {
+    private Optional<ReviewVerdict> withFiles(SqlSession session, Proposal proposal, ReviewVerdict approval) {
         return switch (new AttachmentTable(session).worstState(proposal.id())) {
             case HELD -> Optional.of(approval);
             case UNREADABLE -> Optional.of(refusal(RefusalReason.ATTACHMENT_UNREADABLE));
@@ -300,7 +300,7 @@ public final class Reviewer {
      * Queues every pending proposal that this organization has not responded to for a later review. Call this at
      * startup, because the queue is held only in memory.
      */
-    public void deferUnanswered(Session session) {
+    public void deferUnanswered(SqlSession session) {
         ProposalTable proposals = new ProposalTable(session);
         proposals.undecided().stream()
                 .filter(open ->
@@ -315,7 +315,7 @@ public final class Reviewer {
     }
 
     /** Reviews the deferred proposals that can be checked now, in the order of their arrival. */
-    public List<ReviewResponse> resumeDeferred(Session session) {
+    public List<ReviewResponse> resumeDeferred(SqlSession session) {
         List<ReviewResponse> responses = new ArrayList<>();
         for (ChangeId change : deferred.changes()) {
             if (deferred.release(session, change)) {
@@ -328,7 +328,7 @@ public final class Reviewer {
     /**
      * Runs the review rules. If a rule throws, the change is refused, so that malicious content cannot block the lane.
      */
-    private ReviewVerdict applyRules(Session session, Proposal proposal, ReadResult.Opened opened) {
+    private ReviewVerdict applyRules(SqlSession session, Proposal proposal, ContentDecryptionResult.Opened opened) {
         if (opened.content().hasAttachments()
                 && !epochContext(session, proposal.header()).epoch().allows(ProtocolFeature.ATTACHMENTS)) {
             return refusal(RefusalReason.FORM_NOT_AGREED);
@@ -361,7 +361,7 @@ public final class Reviewer {
         return refusal(RefusalReason.REVIEW_FAILED);
     }
 
-    private boolean isConsented(Session session, Proposal proposal, ReadResult.Opened opened) {
+    private boolean isConsented(SqlSession session, Proposal proposal, ContentDecryptionResult.Opened opened) {
         if (!self.epoch().allows(ProtocolFeature.CONSENT)) {
             return true;
         }
@@ -370,7 +370,7 @@ public final class Reviewer {
                 .summary(proposal.id())
                 .flatMap(StoredProposal.Summary::appended)
                 .orElse(now);
-        return new Consents(self, session, proposal.header().card())
+        return new ConsentAccessEvaluator(self, session, proposal.header().card())
                 .permitsReaders(proposal, opened.resources(), appended, now);
     }
 
@@ -382,7 +382,7 @@ public final class Reviewer {
      * Signs and stores the response, if this organization is a reviewer and has its keys. Erasures are never approved
      * automatically.
      */
-    private Optional<ReviewResponse> respond(Session session, Proposal proposal, Basis basis, ReviewVerdict verdict) {
+    private Optional<ReviewResponse> respond(SqlSession session, Proposal proposal, ReviewScope basis, ReviewVerdict verdict) {
         if (!isReviewer(proposal.header())
                 || (verdict.approves() && proposal.header().erasure().isPresent())) {
             return Optional.empty();
@@ -406,7 +406,7 @@ public final class Reviewer {
         return self.epoch().mayRespond(header, self.id());
     }
 
-    private static List<Finding> limited(List<Finding> findings) {
+    private static List<ReviewFinding> limited(List<ReviewFinding> findings) {
         return findings.stream().distinct().limit(ReviewResponse.MAX_FINDINGS).toList();
     }
 }

@@ -3,7 +3,7 @@ package health.countersign.member.reviewer;
 import health.countersign.consortium.keys.SectionKeys;
 import health.countersign.domain.Bytes;
 import health.countersign.domain.Event.ProposalSubmitted;
-import health.countersign.domain.Finding;
+import health.countersign.domain.ReviewFinding;
 import health.countersign.domain.Header;
 import health.countersign.domain.Proposal;
 import health.countersign.domain.Touch;
@@ -11,8 +11,8 @@ import health.countersign.domain.TouchKey;
 import health.countersign.domain.Wrap;
 import health.countersign.member.card.RefusalReason;
 import health.countersign.member.identity.LocalMember;
-import health.countersign.store.Erasures;
-import health.countersign.store.engine.Session;
+import health.countersign.store.ErasureTable;
+import health.countersign.store.engine.SqlSession;
 import health.countersign.store.ledger.SectionKeyTable;
 import health.countersign.store.proposal.ProposalTable;
 import java.util.EnumMap;
@@ -21,12 +21,12 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** Imports the keys that a proposal carries for this organization. */
-record SectionKeyImporter(LocalMember self, Session session) {
+record SectionKeyImporter(LocalMember self, SqlSession session) {
 
     /**
      * Stores the keys that a change introduces for its section. Returns the reasons to refuse it if they are unusable.
      */
-    List<Finding> importKeys(ProposalSubmitted submitted) {
+    List<ReviewFinding> importKeys(ProposalSubmitted submitted) {
         Header header = submitted.proposal().header();
         if (!header.createsKeys()) {
             return List.of();
@@ -83,7 +83,7 @@ record SectionKeyImporter(LocalMember self, Session session) {
         Proposal proposal = submitted.proposal();
         ownWraps(submitted)
                 .filter(wrap -> wrap.section() != proposal.header().section()
-                        && !new Erasures(session).cover(proposal.header(), wrap.section()))
+                        && !new ErasureTable(session).cover(proposal.header(), wrap.section()))
                 .forEach(wrap -> self.unwrap(wrap)
                         .ifPresent(key -> new SectionKeyTable(session)
                                 .addIndex(wrap.card(), wrap.section(), proposal.id(), Bytes.of(key))));

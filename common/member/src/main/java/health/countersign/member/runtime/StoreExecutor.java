@@ -1,7 +1,7 @@
 package health.countersign.member.runtime;
 
 import health.countersign.store.Database;
-import health.countersign.store.engine.Session;
+import health.countersign.store.engine.SqlSession;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -35,7 +35,7 @@ public final class StoreExecutor {
     }
 
     /** Reads the store on a worker thread. */
-    public <T> Future<T> read(Function<Session, T> work) {
+    public <T> Future<T> read(Function<SqlSession, T> work) {
         CompletableFuture<Void> visible = database.makeVisible();
         return visible.isDone()
                 ? compute(() -> database.read(work))
@@ -43,7 +43,7 @@ public final class StoreExecutor {
     }
 
     /** Reads the store on a worker thread, without returning a result. */
-    public Future<Void> check(Consumer<Session> work) {
+    public Future<Void> check(Consumer<SqlSession> work) {
         return read(withoutResult(work));
     }
 
@@ -51,17 +51,17 @@ public final class StoreExecutor {
      * Reads the store, possibly without the most recent writes. It is cheaper than {@link #read} under heavy write
      * load.
      */
-    public <T> Future<T> readCommitted(Function<Session, T> work) {
+    public <T> Future<T> readCommitted(Function<SqlSession, T> work) {
         return compute(() -> database.readCommitted(work));
     }
 
     /** Writes to the store. The future succeeds when the write is durable. */
-    public <T> Future<T> write(Function<Session, T> work) {
+    public <T> Future<T> write(Function<SqlSession, T> work) {
         return Future.fromCompletionStage(database.write(work), context);
     }
 
     /** Writes to the store without returning a result. The future succeeds when the write is durable. */
-    public Future<Void> update(Consumer<Session> work) {
+    public Future<Void> update(Consumer<SqlSession> work) {
         return write(withoutResult(work));
     }
 
@@ -69,11 +69,11 @@ public final class StoreExecutor {
      * Writes to the store when latency does not matter. It is cheaper than {@link #write}, but may take about 100 ms
      * longer.
      */
-    public <T> Future<T> writeDeferred(Function<Session, T> work) {
+    public <T> Future<T> writeDeferred(Function<SqlSession, T> work) {
         return Future.fromCompletionStage(database.writeInBackground(work), context);
     }
 
-    public Future<Void> updateDeferred(Consumer<Session> work) {
+    public Future<Void> updateDeferred(Consumer<SqlSession> work) {
         return writeDeferred(withoutResult(work));
     }
 
@@ -92,7 +92,7 @@ public final class StoreExecutor {
         context.runOnContext(v -> work.run());
     }
 
-    private static Function<Session, Void> withoutResult(Consumer<Session> work) {
+    private static Function<SqlSession, Void> withoutResult(Consumer<SqlSession> work) {
         return session -> {
             work.accept(session);
             return null;

@@ -3,7 +3,7 @@ package health.countersign.member.seal;
 import health.countersign.consortium.keys.OrganizationKeys;
 import health.countersign.domain.Amendment;
 import health.countersign.domain.BatchCondition;
-import health.countersign.domain.BatchPosition;
+import health.countersign.domain.BatchDraftId;
 import health.countersign.domain.Event;
 import health.countersign.domain.Event.BatchDrafted;
 import health.countersign.domain.Event.BatchObjected;
@@ -14,7 +14,7 @@ import health.countersign.domain.Objection;
 import health.countersign.domain.Objection.Violation;
 import health.countersign.domain.ProtocolFeature;
 import health.countersign.domain.Seal;
-import health.countersign.ledger.EpochContext;
+import health.countersign.ledger.EpochTransactionRules;
 import health.countersign.ledger.UnsignedTransaction;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.runtime.StoreExecutor;
@@ -22,10 +22,10 @@ import health.countersign.platform.SequentialFutures;
 import health.countersign.platform.log.EventLog;
 import health.countersign.platform.log.RecordBatch;
 import health.countersign.platform.log.Topic;
-import health.countersign.store.engine.Session;
+import health.countersign.store.engine.SqlSession;
 import health.countersign.store.ledger.LaneHeadTable;
-import health.countersign.store.proposal.DeferredBatchDrafts;
-import health.countersign.store.proposal.UncommittedMessages;
+import health.countersign.store.proposal.DeferredBatchDraftTable;
+import health.countersign.store.proposal.UncommittedMessageRepository;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Map;
@@ -44,12 +44,12 @@ public final class SealHandler {
 
     private final LocalMember self;
     private final StoreExecutor store;
-    private final AppliedLanes lanes;
+    private final LaneStateProvider lanes;
     private final EventLog log;
     private final Map<Integer, BatchDrafted> epochDrafts = new ConcurrentHashMap<>();
-    private final LedgerLatency ledgerLatency = new LedgerLatency(System::nanoTime);
+    private final LedgerLatencyTracker ledgerLatency = new LedgerLatencyTracker(System::nanoTime);
 
-    public SealHandler(LocalMember self, StoreExecutor store, AppliedLanes lanes, EventLog log) {
+    public SealHandler(LocalMember self, StoreExecutor store, LaneStateProvider lanes, EventLog log) {
         this.self = self;
         this.store = store;
         this.lanes = lanes;
@@ -111,7 +111,7 @@ public final class SealHandler {
     public Future<Void> onLaneAdvanced(int lane) {
         return store.read(session -> {
                     long next = new LaneHeadTable(session).state(lane).seq() + 1;
-                    return new DeferredBatchDrafts(session).at(lane, next);
+                    return new DeferredBatchDraftTable(session).at(lane, next);
                 })
                 .compose(drafts -> SequentialFutures.each(
                                 drafts,
@@ -124,13 +124,13 @@ public final class SealHandler {
 
     private Future<Void> removeDeferred(int lane, List<BatchDrafted> drafts) {
         long seq = drafts.get(0).batch().seq();
-        return store.update(session -> new DeferredBatchDrafts(session).removeUpTo(lane, seq));
+        return store.update(session -> new DeferredBatchDraftTable(session).removeUpTo(lane, seq));
     }
 
-    private void defer(Session session, BatchDrafted drafted) {
+    private void defer(SqlSession session, BatchDrafted drafted) {
         if (drafted.batch().seq()
                 > new LaneHeadTable(session).state(drafted.batch().lane()).seq()) {
-            new DeferredBatchDrafts(session).add(drafted);
+            new DeferredBatchDraftTable(session).add(drafted);
         }
     }
 
@@ -139,11 +139,11 @@ public final class SealHandler {
      * an invalid one. Returns empty if the draft is not the lane's next transaction, or this organization cannot seal
      * it.
      */
-    private Optional<Event> respond(Session session, BatchDrafted drafted, LaneState state) {
+    private Optional<Event> respond(SqlSession session, BatchDrafted drafted, LaneState state) {
         if (drafted.batch().seq() != state.seq() + 1) {
             return Optional.empty();
         }
-        EpochContext epochContext = self.epochContextAt(session, state.version());
+        EpochTransactionRules epochContext = self.epochContextAt(session, state.version());
         Optional<OrganizationKeys> own = self.keys(epochContext.epoch())
                 .filter(keys -> epochContext.transactions().isSealer(self.id()));
         UnsignedTransaction draft;
@@ -169,7 +169,7 @@ public final class SealHandler {
     }
 
     private List<Violation> violations(
-            BatchDrafted drafted, UnsignedTransaction draft, EpochContext epochContext, LaneState state) {
+            BatchDrafted drafted, UnsignedTransaction draft, EpochTransactionRules epochContext, LaneState state) {
         if (!draft.position().equals(drafted.batch())) {
             return batchViolation(BatchCondition.SEQUENCE);
         }
@@ -185,7 +185,7 @@ public final class SealHandler {
         return List.of(new Violation(Optional.empty(), broken));
     }
 
-    private Event objection(OrganizationKeys keys, BatchPosition position, List<Violation> violations) {
+    private Event objection(OrganizationKeys keys, BatchDraftId position, List<Violation> violations) {
         LOG.atWarn()
                 .addKeyValue("lane", position.lane())
                 .addKeyValue("seq", position.seq())
@@ -203,7 +203,7 @@ public final class SealHandler {
         } else {
             lane = ((BatchObjected) response).objection().batch().lane();
         }
-        Future<Void> stored = store.updateDeferred(session -> new UncommittedMessages(session).putBatchEvent(response));
+        Future<Void> stored = store.updateDeferred(session -> new UncommittedMessageRepository(session).putBatchEvent(response));
         return log.append(Topic.SEALS, lane, self.id().value(), List.of(response))
                 .compose(appended -> stored);
     }

@@ -4,11 +4,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.domain.CardId;
 import health.countersign.platform.http.ProblemException;
 import health.countersign.rules.resource.FhirJson;
-import health.countersign.store.Erasures;
-import health.countersign.store.engine.Session;
+import health.countersign.store.ErasureTable;
+import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.EntryTable;
-import health.countersign.store.entry.JoinedCards;
-import health.countersign.store.erased.Tombstones;
+import health.countersign.store.entry.LinkedCardFinder;
+import health.countersign.store.erased.ErasedDataRegistry;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * Rejects submissions that would restore an erased patient or entry. It is applied to every write request from a
  * client.
  */
-public record ErasedDataCheck(Session session) {
+public record ErasedDataCheck(SqlSession session) {
     private static final String PATIENT = "Patient";
     private static final String HOW_TO_DECLARE = " declare a new registration: add the query parameter"
             + " registration=new, use 'submit --new-registration', or send an HL7 v2 message with NEWREG in EVN-4.";
@@ -28,13 +28,13 @@ public record ErasedDataCheck(Session session) {
      *
      * @throws ProblemException 422 {@code patient-erased} or {@code entry-erased}; 410 if the card itself is erased
      */
-    public void check(Submission submission, Registration registration) {
-        if (registration == Registration.EXISTING) {
-            Tombstones.open(session).ifPresent(tombstones -> check(submission, tombstones));
+    public void check(Submission submission, ErasedDataCheckMode registration) {
+        if (registration == ErasedDataCheckMode.EXISTING) {
+            ErasedDataRegistry.open(session).ifPresent(tombstones -> check(submission, tombstones));
         }
     }
 
-    private void check(Submission submission, Tombstones tombstones) {
+    private void check(Submission submission, ErasedDataRegistry tombstones) {
         CardId card = submission.card();
         SubmissionAuthorizer.requireNotErased(session, card);
         Set<CardId> related = relatedErasures(card, tombstones);
@@ -54,7 +54,7 @@ public record ErasedDataCheck(Session session) {
      * Returns whether a Patient belongs to a card that was erased as a whole. If the patient has since registered
      * again, new Patient resources are accepted on the new card, but the erased resources are not.
      */
-    private static boolean isErasedPatient(JsonNode patient, Set<CardId> related, Tombstones tombstones) {
+    private static boolean isErasedPatient(JsonNode patient, Set<CardId> related, ErasedDataRegistry tombstones) {
         return Stream.concat(
                         tombstones.cardsWithPatient(patient).stream(),
                         tombstones.cardsOfPerson(patient).stream().filter(card -> !related.contains(card)))
@@ -62,10 +62,10 @@ public record ErasedDataCheck(Session session) {
     }
 
     /** Returns the cards of the given card's patient from which any data was erased. */
-    private Set<CardId> relatedErasures(CardId card, Tombstones tombstones) {
+    private Set<CardId> relatedErasures(CardId card, ErasedDataRegistry tombstones) {
         Set<CardId> related = new HashSet<>();
-        for (CardId linked : new JoinedCards(session).of(card)) {
-            if (!new Erasures(session).of(linked).isEmpty()) {
+        for (CardId linked : new LinkedCardFinder(session).of(card)) {
+            if (!new ErasureTable(session).of(linked).isEmpty()) {
                 related.add(linked);
             }
             patients(linked).forEach(patient -> related.addAll(tombstones.cardsOfPerson(patient)));

@@ -31,8 +31,8 @@ import health.countersign.platform.log.EventLog;
 import health.countersign.platform.log.RecordTooLargeException;
 import health.countersign.store.content.Content;
 import health.countersign.store.content.ContentCipher;
-import health.countersign.store.content.ContentLeaves;
-import health.countersign.store.engine.Session;
+import health.countersign.store.content.ContentMerkleTree;
+import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.EntryTable;
 import health.countersign.store.ledger.SectionKeyTable;
 import health.countersign.store.proposal.ContentState;
@@ -40,7 +40,7 @@ import health.countersign.store.proposal.Outbox;
 import health.countersign.store.proposal.Outbox.OutboxRecord;
 import health.countersign.store.proposal.ProposalState;
 import health.countersign.store.proposal.ProposalTable;
-import health.countersign.store.proposal.VersionTable;
+import health.countersign.store.proposal.TouchVersionTable;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -70,7 +70,7 @@ public record ProposalSigner(
      * @throws DependencyPendingException if a missing dependency may still arrive
      * @throws ProblemException if the changes cannot be proposed
      */
-    public List<OutboxRecord> sign(Session session, List<Submission> submissions, boolean complete) {
+    public List<OutboxRecord> sign(SqlSession session, List<Submission> submissions, boolean complete) {
         try {
             List<Draft> drafts =
                     submissions.stream().map(each -> draft(session, each)).toList();
@@ -96,28 +96,28 @@ public record ProposalSigner(
      */
     private record Draft(Submission submission, Content content, Digest commitment) {}
 
-    private Draft draft(Session session, Submission submission) {
+    private Draft draft(SqlSession session, Submission submission) {
         Set<String> facts = dependencies(session, submission).facts();
         Content content = Content.of(submission.reason(), submission.entries(), facts, submission.citations());
         return new Draft(
                 submission,
                 content,
-                ContentLeaves.of(content, submission.resources()).commitment());
+                ContentMerkleTree.of(content, submission.resources()).commitment());
     }
 
-    private Dependencies dependencies(Session session, Submission submission) {
-        return new Dependencies(
+    private SubmissionDependencyResolver dependencies(SqlSession session, Submission submission) {
+        return new SubmissionDependencyResolver(
                 self, session, StoredCard.forAuthor(self, session, resources, submission.card()), submission);
     }
 
     private OutboxRecord propose(
-            Session session, Draft draft, List<Digest> group, Optional<ChangeId> previous, boolean complete) {
+            SqlSession session, Draft draft, List<Digest> group, Optional<ChangeId> previous, boolean complete) {
         Submission submission = draft.submission();
         CardId card = submission.card();
         Epoch epoch = self.epochContext(session, self.lane(card)).epoch();
         OrganizationKeys own = keys(self, epoch);
         Parties parties = new SubmissionAuthorizer(self, epoch).require(session, submission);
-        Dependencies dependencies = dependencies(session, submission);
+        SubmissionDependencyResolver dependencies = dependencies(session, submission);
         Set<String> facts = Set.copyOf(draft.content().facts());
         Set<ChangeId> requires = dependencies.requires(complete);
         dependencies.requireBasesTouched(facts);
@@ -199,11 +199,11 @@ public record ProposalSigner(
     }
 
     /** Withdraws a proposal of this organization, or its replacement if it was resubmitted. */
-    Withdrawal.WithdrawalResult withdraw(Session session, ChangeId change) {
-        return new Withdrawal(self, session).withdraw(change);
+    ProposalWithdrawalSigner.WithdrawalResult withdraw(SqlSession session, ChangeId change) {
+        return new ProposalWithdrawalSigner(self, session).withdraw(change);
     }
 
-    private OutboxRecord store(Session session, ProposalSubmitted submitted, Content content, SectionKeys keys) {
+    private OutboxRecord store(SqlSession session, ProposalSubmitted submitted, Content content, SectionKeys keys) {
         Proposal proposal = submitted.proposal();
         Header header = proposal.header();
         byte[] record = EventCodec.encode(List.of(submitted));
@@ -232,9 +232,9 @@ public record ProposalSigner(
      * Returns the change that gave the card its current parties: the latest committed one, or else the undecided change
      * that creates the card.
      */
-    private static Optional<ChangeId> opening(Session session, CardId card) {
+    private static Optional<ChangeId> opening(SqlSession session, CardId card) {
         TouchKey key = TouchKey.structural(card, TouchKey.CARD);
-        VersionTable touches = new VersionTable(session);
+        TouchVersionTable touches = new TouchVersionTable(session);
         return touches.current(card, key).or(() -> touches.latest(card, key));
     }
 

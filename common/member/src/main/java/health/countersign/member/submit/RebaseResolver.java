@@ -7,14 +7,14 @@ import health.countersign.domain.ChangeId;
 import health.countersign.domain.Header;
 import health.countersign.domain.Touch;
 import health.countersign.domain.TouchKey;
-import health.countersign.member.card.ReadResult;
-import health.countersign.store.engine.Session;
+import health.countersign.member.card.ContentDecryptionResult;
+import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.EntryTable;
 import health.countersign.store.entry.EntryTable.EntryVersion;
 import health.countersign.store.ledger.SectionKeyTable;
 import health.countersign.store.proposal.ProposalTable;
 import health.countersign.store.proposal.StoredProposal;
-import health.countersign.store.proposal.VersionTable;
+import health.countersign.store.proposal.TouchVersionTable;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,12 +26,12 @@ import java.util.stream.Collectors;
  * bases, or the resubmissions of those. It finds none if another change has since modified anything that the proposal
  * touches.
  */
-record RebaseResolver(Session session, Header header) {
+record RebaseResolver(SqlSession session, Header header) {
     /**
      * Returns the version that the resubmission must build on, for each name that the proposal touches. Returns empty
      * if another change has since modified any of them.
      */
-    Optional<Map<String, Optional<ChangeId>>> of(ReadResult.Opened opened) {
+    Optional<Map<String, Optional<ChangeId>>> of(ContentDecryptionResult.Opened opened) {
         Map<String, Optional<ChangeId>> newBases = new HashMap<>();
         Map<TouchKey, Optional<ChangeId>> bases =
                 header.touches().stream().collect(Collectors.toMap(Touch::key, Touch::base));
@@ -42,7 +42,7 @@ record RebaseResolver(Session session, Header header) {
         for (String name : opened.content().names().toList()) {
             Optional<ChangeId> base = bases.getOrDefault(opened.keys().touch(name), Optional.empty());
             Optional<ChangeId> latest =
-                    new VersionTable(session).latest(header.card(), keys.get().touch(name));
+                    new TouchVersionTable(session).latest(header.card(), keys.get().touch(name));
             if (!isValidBase(base, latest)) {
                 return Optional.empty();
             }
@@ -54,7 +54,7 @@ record RebaseResolver(Session session, Header header) {
     /** Returns the current keys of the section. Without keys, the section has no current versions. */
     private Optional<SectionKeys> keys() {
         CardId card = header.card();
-        return new VersionTable(session)
+        return new TouchVersionTable(session)
                 .latest(card, TouchKey.structural(card, TouchKey.keys(header.section())))
                 .flatMap(keyChange -> new SectionKeyTable(session).of(card, header.section(), keyChange))
                 .map(SectionKeyTable.SectionKeyRow::keys);

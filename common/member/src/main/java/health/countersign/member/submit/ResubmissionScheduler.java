@@ -2,7 +2,7 @@ package health.countersign.member.submit;
 
 import health.countersign.domain.Backoff;
 import health.countersign.domain.ChangeId;
-import health.countersign.member.runtime.PeriodicTasks;
+import health.countersign.member.runtime.PeriodicTaskScheduler;
 import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.store.proposal.ResubmissionTable;
 import health.countersign.store.proposal.ResubmissionTable.FailedProposal;
@@ -36,7 +36,7 @@ public final class ResubmissionScheduler {
         this.submitter = submitter;
     }
 
-    public void start(PeriodicTasks periodicTasks) {
+    public void start(PeriodicTaskScheduler periodicTasks) {
         periodicTasks.every(POLL_INTERVAL, "resubmit expired proposals", this::poll);
     }
 

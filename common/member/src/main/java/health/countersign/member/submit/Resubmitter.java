@@ -7,23 +7,23 @@ import health.countersign.domain.Parties;
 import health.countersign.domain.Rejection;
 import health.countersign.domain.Touch;
 import health.countersign.domain.TouchKey;
-import health.countersign.member.card.Consents;
+import health.countersign.member.card.ConsentAccessEvaluator;
 import health.countersign.member.card.ContentReader;
-import health.countersign.member.card.HandoverApplier;
-import health.countersign.member.card.ReadResult;
+import health.countersign.member.card.CardHandoverApplier;
+import health.countersign.member.card.ContentDecryptionResult;
 import health.countersign.member.identity.LocalMember;
-import health.countersign.member.reviewer.ExpiryClassifier;
+import health.countersign.member.reviewer.ProposalFailureClassifier;
 import health.countersign.platform.http.ProblemException;
-import health.countersign.store.ProposalGroups;
+import health.countersign.store.ProposalGroupFinder;
 import health.countersign.store.content.Content;
-import health.countersign.store.engine.Session;
+import health.countersign.store.engine.SqlSession;
 import health.countersign.store.proposal.Outbox.OutboxRecord;
 import health.countersign.store.proposal.ProposalState;
 import health.countersign.store.proposal.ProposalTable;
 import health.countersign.store.proposal.ResubmissionTable;
 import health.countersign.store.proposal.ReviewResponseTable;
 import health.countersign.store.proposal.StoredProposal;
-import health.countersign.store.proposal.VersionTable;
+import health.countersign.store.proposal.TouchVersionTable;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashSet;
@@ -44,7 +44,7 @@ public record Resubmitter(LocalMember self, ProposalSigner signer, InstantSource
      * requires is not available. A proposal that expires repeatedly is left to {@link #resubmitLater}, because the
      * cause, such as a wrong clock, may persist.
      */
-    public List<OutboxRecord> resubmit(Session session, ChangeId change) {
+    public List<OutboxRecord> resubmit(SqlSession session, ChangeId change) {
         return findFailed(session, change)
                 .filter(failed -> cameTooLate(session, failed.cause())
                         || (failed.cause().state() == ProposalState.EXPIRED
@@ -54,14 +54,14 @@ public record Resubmitter(LocalMember self, ProposalSigner signer, InstantSource
     }
 
     /** Resubmits a proposal at a later time, after other members have resubmitted the changes that it requires. */
-    public List<OutboxRecord> resubmitLater(Session session, ChangeId change) {
+    public List<OutboxRecord> resubmitLater(SqlSession session, ChangeId change) {
         Optional<FailedProposals> failed = findFailed(session, change)
                 .filter(all -> new ResubmissionTable(session).find(change).isPresent())
                 .filter(all ->
-                        ExpiryClassifier.endedUndecided(session, all.cause()) || cameTooLate(session, all.cause()));
+                        ProposalFailureClassifier.endedUndecided(session, all.cause()) || cameTooLate(session, all.cause()));
         boolean partlyOpen = new ProposalTable(session)
                 .find(change)
-                .filter(stored -> new ProposalGroups(session).endCause(stored).isEmpty())
+                .filter(stored -> new ProposalGroupFinder(session).endCause(stored).isEmpty())
                 .isPresent();
         if (failed.isEmpty() && !partlyOpen) {
             new ResubmissionTable(session).remove(change);
@@ -85,8 +85,8 @@ public record Resubmitter(LocalMember self, ProposalSigner signer, InstantSource
      * Returns the failed proposal and those that must commit together with it, if they can be resubmitted. They cannot
      * if this organization withdrew one, which it does by refusing its own proposal.
      */
-    private Optional<FailedProposals> findFailed(Session session, ChangeId change) {
-        ProposalGroups groups = new ProposalGroups(session);
+    private Optional<FailedProposals> findFailed(SqlSession session, ChangeId change) {
+        ProposalGroupFinder groups = new ProposalGroupFinder(session);
         return new ProposalTable(session)
                 .find(change)
                 .filter(stored -> stored.header().author().equals(self.id()))
@@ -99,7 +99,7 @@ public record Resubmitter(LocalMember self, ProposalSigner signer, InstantSource
                                         .isEmpty()));
     }
 
-    private List<OutboxRecord> replace(Session session, FailedProposals failed) {
+    private List<OutboxRecord> replace(SqlSession session, FailedProposals failed) {
         List<Submission> group = failed.all().stream()
                 .flatMap(stored -> submission(session, stored, failed.last()).stream())
                 .toList();
@@ -112,19 +112,19 @@ public record Resubmitter(LocalMember self, ProposalSigner signer, InstantSource
         return records;
     }
 
-    private boolean cameTooLate(Session session, StoredProposal stored) {
+    private boolean cameTooLate(SqlSession session, StoredProposal stored) {
         Header header = stored.header();
         return lostItsKeys(session, stored)
                 || isOvertaken(session, stored)
                 || (stored.isRefused()
-                        && new Consents(self, session, header.card()).hasRevokedReader(header, clock.instant()));
+                        && new ConsentAccessEvaluator(self, session, header.card()).hasRevokedReader(header, clock.instant()));
     }
 
     /**
      * Returns whether a proposal was rejected only because a new epoch or a change of the card's parties came first.
      * Returns false if it was refused or lost a conflict with another change, whatever happened later.
      */
-    private boolean isOvertaken(Session session, StoredProposal stored) {
+    private boolean isOvertaken(SqlSession session, StoredProposal stored) {
         Header header = stored.header();
         boolean unopposed = stored.outcome()
                 .filter(outcome -> outcome instanceof ProposalRejected rejected
@@ -133,10 +133,10 @@ public record Resubmitter(LocalMember self, ProposalSigner signer, InstantSource
                 .isPresent();
         return unopposed
                 && (self.epochContext(session, self.lane(header.card())).epoch().invalidates(header)
-                        || HandoverApplier.hasOutdatedParties(session, header));
+                        || CardHandoverApplier.hasOutdatedParties(session, header));
     }
 
-    private static boolean lostItsKeys(Session session, StoredProposal stored) {
+    private static boolean lostItsKeys(SqlSession session, StoredProposal stored) {
         Header header = stored.header();
         if (stored.state() != ProposalState.REJECTED || header.opensCard()) {
             return false;
@@ -149,12 +149,12 @@ public record Resubmitter(LocalMember self, ProposalSigner signer, InstantSource
     }
 
     /** Returns the change that introduced the section's current keys, or the pending one that will be decided first. */
-    private static Optional<ChangeId> keyChange(Session session, Header header) {
+    private static Optional<ChangeId> keyChange(SqlSession session, Header header) {
         TouchKey keys = TouchKey.structural(header.card(), TouchKey.keys(header.section()));
-        return new VersionTable(session).latest(header.card(), keys);
+        return new TouchVersionTable(session).latest(header.card(), keys);
     }
 
-    private static boolean isLostRequirement(Session session, ChangeId need) {
+    private static boolean isLostRequirement(SqlSession session, ChangeId need) {
         return new ProposalTable(session)
                 .find(need)
                 .filter(stored -> stored.state() == ProposalState.REJECTED)
@@ -163,18 +163,18 @@ public record Resubmitter(LocalMember self, ProposalSigner signer, InstantSource
                 .isPresent();
     }
 
-    private Optional<Submission> submission(Session session, StoredProposal stored, ChangeId last) {
+    private Optional<Submission> submission(SqlSession session, StoredProposal stored, ChangeId last) {
         Header header = stored.header();
         Optional<Duration> repeated = new ResubmissionTable(session).find(last);
         Duration reviewTime = repeated.orElseGet(() -> timeLeft(header));
-        ReadResult result = new ContentReader(self, session).read(header, stored.ciphertext());
-        if (reviewTime.isNegative() || reviewTime.isZero() || !(result instanceof ReadResult.Opened opened)) {
+        ContentDecryptionResult result = new ContentReader(self, session).read(header, stored.ciphertext());
+        if (reviewTime.isNegative() || reviewTime.isZero() || !(result instanceof ContentDecryptionResult.Opened opened)) {
             return Optional.empty();
         }
         Optional<Map<String, Optional<ChangeId>>> bases = new RebaseResolver(session, header).of(opened);
         // Give up if another change has modified the same data. Also give up a change of the card's parties if a
         // competing one was committed first.
-        if (bases.isEmpty() || (header.handover().isPresent() && HandoverApplier.hasOutdatedParties(session, header))) {
+        if (bases.isEmpty() || (header.handover().isPresent() && CardHandoverApplier.hasOutdatedParties(session, header))) {
             new ResubmissionTable(session).remove(last);
             return Optional.empty();
         }
@@ -208,7 +208,7 @@ public record Resubmitter(LocalMember self, ProposalSigner signer, InstantSource
         return left.compareTo(Header.MAX_DEADLINE) < 0 ? left : Header.MAX_DEADLINE;
     }
 
-    private static Set<ChangeId> requires(Session session, Header header) {
+    private static Set<ChangeId> requires(SqlSession session, Header header) {
         ProposalTable proposals = new ProposalTable(session);
         Set<ChangeId> requires = new HashSet<>();
         for (ChangeId need : header.requires()) {
@@ -227,7 +227,7 @@ public record Resubmitter(LocalMember self, ProposalSigner signer, InstantSource
     /**
      * Signs the resubmissions of changes that must commit together. Nothing is stored unless all of them can be signed.
      */
-    private List<OutboxRecord> sign(Session session, FailedProposals failed, List<Submission> group) {
+    private List<OutboxRecord> sign(SqlSession session, FailedProposals failed, List<Submission> group) {
         try {
             return session.inSavepoint(() -> signer.sign(session, group, true));
         } catch (DependencyPendingException pending) {

@@ -4,15 +4,15 @@ import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Header;
 import health.countersign.member.identity.LocalMember;
-import health.countersign.member.runtime.PeriodicTasks;
+import health.countersign.member.runtime.PeriodicTaskScheduler;
 import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.platform.log.EventLog;
 import health.countersign.platform.log.Topic;
 import health.countersign.platform.log.TopicLane;
-import health.countersign.store.engine.Session;
+import health.countersign.store.engine.SqlSession;
 import health.countersign.store.proposal.Outbox;
-import health.countersign.store.proposal.UncommittedMessages;
-import health.countersign.store.proposal.UncommittedMessages.SignedMessage;
+import health.countersign.store.proposal.UncommittedMessageRepository;
+import health.countersign.store.proposal.UncommittedMessageRepository.SignedMessage;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.time.Instant;
@@ -46,7 +46,7 @@ public final class Retransmitter {
     private final EventLog log;
     private final RetransmitBackoff backoff = new RetransmitBackoff();
     private final Set<Integer> truncatedLanes = new HashSet<>();
-    private final OutboxRetention outboxRetention = new OutboxRetention();
+    private final OutboxRetentionPolicy outboxRetention = new OutboxRetentionPolicy();
 
     private Supplier<Future<Set<TopicLane>>> lanes = () -> Future.succeededFuture(Set.of());
     private Future<Void> round = Future.succeededFuture();
@@ -94,7 +94,7 @@ public final class Retransmitter {
                                 resend(due(messages, own, resendLanes)).map(messages)))
                 .onFailure(failure -> truncatedLanes.addAll(resendLanes))
                 .compose(this::removeSettled)
-                .onFailure(failure -> PeriodicTasks.logFailure("resend undecided messages", failure));
+                .onFailure(failure -> PeriodicTaskScheduler.logFailure("resend undecided messages", failure));
     }
 
     /**
@@ -119,8 +119,8 @@ public final class Retransmitter {
                 lane -> new Outbox(session).removeFailed(lane.lane(), begun.getOrDefault(lane, NOT_BEGUN))));
     }
 
-    private List<SignedMessage> loadMessages(Session session, Set<Integer> resendLanes) {
-        UncommittedMessages uncommittedMessages = new UncommittedMessages(session);
+    private List<SignedMessage> loadMessages(SqlSession session, Set<Integer> resendLanes) {
+        UncommittedMessageRepository uncommittedMessages = new UncommittedMessageRepository(session);
         List<SignedMessage> messages = uncommittedMessages.all(self::lane);
         if (!resendLanes.isEmpty()) {
             messages.addAll(
@@ -147,7 +147,7 @@ public final class Retransmitter {
             return Future.succeededFuture();
         }
         SignedMessage message = due.remove();
-        return store.read(session -> new UncommittedMessages(session).record(message))
+        return store.read(session -> new UncommittedMessageRepository(session).record(message))
                 .compose(record -> record.isEmpty()
                         ? Future.succeededFuture()
                         : log.append(

@@ -15,15 +15,15 @@ import health.countersign.domain.ProtocolFeature;
 import health.countersign.domain.Section;
 import health.countersign.domain.TouchKey;
 import health.countersign.domain.Wrap;
-import health.countersign.store.Erasures;
-import health.countersign.store.engine.Session;
+import health.countersign.store.ErasureTable;
+import health.countersign.store.engine.SqlSession;
 import health.countersign.store.ledger.CommittedChangeTable;
 import health.countersign.store.ledger.HistoryGrantTable;
 import health.countersign.store.ledger.SectionKeyTable;
 import health.countersign.store.proposal.ProposalState;
 import health.countersign.store.proposal.ProposalTable;
 import health.countersign.store.proposal.StoredProposal;
-import health.countersign.store.proposal.VersionTable;
+import health.countersign.store.proposal.TouchVersionTable;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -39,7 +39,7 @@ import java.util.Set;
  * reader cannot read earlier ones. The key is also rotated after an erasure, and after it was shared with a reader that
  * has since left.
  */
-record SectionKeyResolver(Session session, Epoch epoch, KeyWrapper wrapper, CardId card) {
+record SectionKeyResolver(SqlSession session, Epoch epoch, KeyWrapper wrapper, CardId card) {
 
     /**
      * The keys for a change.
@@ -61,7 +61,7 @@ record SectionKeyResolver(Session session, Epoch epoch, KeyWrapper wrapper, Card
      */
     ResolvedKeys resolve(Section section, Parties parties, List<OrganizationId> readers) {
         Parties addressees = epoch.withReaders(parties, readers);
-        Optional<ChangeId> latest = new VersionTable(session)
+        Optional<ChangeId> latest = new TouchVersionTable(session)
                 .latest(
                         card,
                         TouchKey.structural(card, TouchKey.keys(section)),
@@ -69,7 +69,7 @@ record SectionKeyResolver(Session session, Epoch epoch, KeyWrapper wrapper, Card
         Optional<SectionKeys> keys = latest.flatMap(change -> new SectionKeyTable(session).of(card, section, change))
                 .map(SectionKeyTable.SectionKeyRow::keys);
         Optional<ChangeId> usable = latest.filter(
-                change -> !epoch.allows(ProtocolFeature.ERASURE) || !new Erasures(session).cover(header(change)));
+                change -> !epoch.allows(ProtocolFeature.ERASURE) || !new ErasureTable(session).cover(header(change)));
         if (usable.isPresent() && matchesReaders(usable.get(), section, addressees)) {
             return new ResolvedKeys(keys.orElseThrow(DependencyPendingException::card), List.of(), latest);
         }

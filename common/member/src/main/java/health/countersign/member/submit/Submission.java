@@ -6,11 +6,11 @@ import health.countersign.domain.ChangeId;
 import health.countersign.domain.Citation;
 import health.countersign.domain.Handover;
 import health.countersign.domain.Header;
-import health.countersign.domain.LeafField;
+import health.countersign.domain.DisclosableField;
 import health.countersign.domain.Parties;
 import health.countersign.domain.Section;
 import health.countersign.fhir.value.FhirReference;
-import health.countersign.rules.resource.SectionTable;
+import health.countersign.rules.resource.ResourceSectionTable;
 import health.countersign.store.content.Content;
 import java.time.Duration;
 import java.util.List;
@@ -64,7 +64,7 @@ public record Submission(
         return new Submission(
                 card,
                 Optional.empty(),
-                SectionTable.r4().sectionOf(entry.type()),
+                ResourceSectionTable.r4().sectionOf(entry.type()),
                 reason,
                 List.of(entry),
                 List.of(entry.resource()),
@@ -92,8 +92,8 @@ public record Submission(
     }
 
     private static boolean isShown(Citation citation, int entry, FhirReference reference) {
-        Optional<String> type = citation.value(entry, LeafField.TYPE);
-        return citation.value(entry, LeafField.ID).equals(Optional.of(reference.id()))
+        Optional<String> type = citation.value(entry, DisclosableField.TYPE);
+        return citation.value(entry, DisclosableField.ID).equals(Optional.of(reference.id()))
                 && reference.type().equals(reference.type().flatMap(any -> type));
     }
 

@@ -10,8 +10,8 @@ import health.countersign.domain.UnsatisfiablePolicyException;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.platform.http.ProblemException;
 import health.countersign.platform.http.Problems;
-import health.countersign.store.Erasures;
-import health.countersign.store.engine.Session;
+import health.countersign.store.ErasureTable;
+import health.countersign.store.engine.SqlSession;
 import health.countersign.store.ledger.CardTable;
 import java.util.List;
 
@@ -22,7 +22,7 @@ public record SubmissionAuthorizer(LocalMember self, Epoch epoch) {
      *
      * @throws health.countersign.platform.http.ProblemException if the submission is not allowed
      */
-    Parties require(Session session, Submission submission) {
+    Parties require(SqlSession session, Submission submission) {
         Parties parties = submission.opens().isPresent()
                 ? opening(submission, submission.opens().get())
                 : new CardTable(session)
@@ -62,8 +62,8 @@ public record SubmissionAuthorizer(LocalMember self, Epoch epoch) {
     }
 
     /** Rejects the request if the whole card is erased. */
-    public static void requireNotErased(Session session, CardId card) {
-        if (new Erasures(session).of(card).stream().anyMatch(Erasures.LatestErasure::wholeCard)) {
+    public static void requireNotErased(SqlSession session, CardId card) {
+        if (new ErasureTable(session).of(card).stream().anyMatch(ErasureTable.LatestErasure::wholeCard)) {
             throw new ProblemException(410, "card-erased", "Card erased", "The card has been erased. Create a new card.");
         }
     }
@@ -77,10 +77,10 @@ public record SubmissionAuthorizer(LocalMember self, Epoch epoch) {
                     "Card cannot be created",
                     "To create a card, its first change must contain entries of the identity section," + " and all parties must be consortium members.");
         }
-        return parties.equals(Parties.ALL) ? DefaultParties.of(epoch, self.id(), submission.resources()) : parties;
+        return parties.equals(Parties.ALL) ? DefaultPartySelector.of(epoch, self.id(), submission.resources()) : parties;
     }
 
-    private void require(Session session, CardId card, Handover handover) {
+    private void require(SqlSession session, CardId card, Handover handover) {
         if (!epoch.allows(ProtocolFeature.HANDOVER)) {
             throw notHandedOver(
                     "The parties of a card cannot be changed until the consortium has adopted its first amendment.");

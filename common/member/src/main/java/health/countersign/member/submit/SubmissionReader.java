@@ -9,14 +9,14 @@ import health.countersign.domain.MalformedException;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Parties;
 import health.countersign.domain.Section;
-import health.countersign.fhir.JsonEdits;
+import health.countersign.fhir.JsonEditor;
 import health.countersign.json.JsonLimits;
 import health.countersign.json.MalformedJsonException;
 import health.countersign.json.StrictJson;
 import health.countersign.platform.http.ProblemException;
 import health.countersign.rules.resource.FhirJson;
-import health.countersign.rules.resource.SectionTable;
-import health.countersign.rules.resource.SectionTable.UnsupportedTypeException;
+import health.countersign.rules.resource.ResourceSectionTable;
+import health.countersign.rules.resource.ResourceSectionTable.UnsupportedTypeException;
 import health.countersign.store.content.Content;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -44,7 +44,7 @@ public final class SubmissionReader {
     private final List<JsonNode> resources = new ArrayList<>();
 
     private SubmissionReader(byte[] body) {
-        this.fields = JsonSlices.fields(body);
+        this.fields = RawJsonSplitter.fields(body);
         for (String name : fields.keySet()) {
             if (!FIELDS.contains(name)) {
                 throw new MalformedException("", "the request body has an unknown top-level field");
@@ -109,7 +109,7 @@ public final class SubmissionReader {
             throw new MalformedException("/entries", "'entries' is missing");
         }
         List<Content.Entry> entries = new ArrayList<>();
-        for (byte[] element : JsonSlices.elements(json)) {
+        for (byte[] element : RawJsonSplitter.elements(json)) {
             entries.add(entry(element, "/entries/" + entries.size()));
         }
         if (entries.isEmpty() || entries.size() > Content.MAX_ENTRIES) {
@@ -119,7 +119,7 @@ public final class SubmissionReader {
     }
 
     private Content.Entry entry(byte[] element, String pointer) {
-        Map<String, byte[]> parts = JsonSlices.fields(element);
+        Map<String, byte[]> parts = RawJsonSplitter.fields(element);
         byte[] body;
         if (parts.keySet().equals(Set.of("resource"))) {
             body = parts.get("resource");
@@ -129,7 +129,7 @@ public final class SubmissionReader {
             throw new MalformedException(pointer, "an entry must have either a 'resource' or a base64 'body'");
         }
         JsonNode resource = FhirJson.read(body);
-        JsonEdits edits = ReturnedAttachments.edits(resource);
+        JsonEditor edits = RoundTripAttachmentNormalizer.edits(resource);
         if (!edits.isEmpty()) {
             body = edits.apply(body);
             resource = FhirJson.read(body);
@@ -147,7 +147,7 @@ public final class SubmissionReader {
         Set<Section> sections = new HashSet<>();
         for (int i = 0; i < entries.size(); i++) {
             try {
-                sections.add(SectionTable.r4().sectionOf(entries.get(i).type()));
+                sections.add(ResourceSectionTable.r4().sectionOf(entries.get(i).type()));
             } catch (UnsupportedTypeException e) {
                 String type = ID.matcher(e.type()).matches() ? e.type() : "?";
                 throw new ProblemException(

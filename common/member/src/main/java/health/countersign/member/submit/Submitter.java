@@ -4,14 +4,14 @@ import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.ReviewResponse;
 import health.countersign.domain.Section;
-import health.countersign.member.runtime.ChangeWaiters;
-import health.countersign.member.runtime.PeriodicTasks;
+import health.countersign.member.runtime.ChangeUpdateNotifier;
+import health.countersign.member.runtime.PeriodicTaskScheduler;
 import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.platform.http.Problem;
 import health.countersign.platform.http.Problems;
 import health.countersign.platform.log.EventLog;
 import health.countersign.platform.log.Topic;
-import health.countersign.store.engine.Session;
+import health.countersign.store.engine.SqlSession;
 import health.countersign.store.proposal.Outbox;
 import health.countersign.store.proposal.Outbox.OutboxRecord;
 import health.countersign.store.proposal.ResubmissionTable;
@@ -38,7 +38,7 @@ public final class Submitter {
     private final StoreExecutor store;
     private final ProposalSigner signer;
     private final EventLog log;
-    private final ChangeWaiters waiters;
+    private final ChangeUpdateNotifier waiters;
     private final AdmissionController admission;
     private final Set<ChangeId> unconfirmed = new LinkedHashSet<>();
 
@@ -48,7 +48,7 @@ public final class Submitter {
             StoreExecutor store,
             ProposalSigner signer,
             EventLog log,
-            ChangeWaiters waiters,
+            ChangeUpdateNotifier waiters,
             LongSupplier ledgerNanos) {
         this.vertx = vertx;
         this.store = store;
@@ -60,7 +60,7 @@ public final class Submitter {
     }
 
     /** Starts resending the proposals that the event log does not acknowledge. */
-    public void start(PeriodicTasks periodicTasks) {
+    public void start(PeriodicTaskScheduler periodicTasks) {
         periodicTasks.every(Duration.ofSeconds(2), "read the outbox", this::resend);
     }
 
@@ -71,7 +71,7 @@ public final class Submitter {
      * @param inTransaction further writes to make in the transaction that stores the signed proposal
      */
     public Future<OutboxRecord> submit(
-            Submission submission, Registration registration, BiConsumer<Session, OutboxRecord> inTransaction) {
+            Submission submission, ErasedDataCheckMode registration, BiConsumer<SqlSession, OutboxRecord> inTransaction) {
         return admission.admit(submission.section())
                 ? signAdmitted(List.of(submission), registration, inTransaction, TIMEOUT_MILLIS)
                         .map(records -> records.get(0))
@@ -85,7 +85,7 @@ public final class Submitter {
      *
      * @throws ProblemException if this organization cannot propose the change now
      */
-    public OutboxRecord signWithin(Session session, Submission submission) {
+    public OutboxRecord signWithin(SqlSession session, Submission submission) {
         try {
             return session.inSavepoint(
                     () -> signer.sign(session, List.of(submission), false).get(0));
@@ -104,8 +104,8 @@ public final class Submitter {
      */
     public Future<OutboxRecord> enqueue(
             List<Submission> group,
-            Registration registration,
-            BiConsumer<Session, OutboxRecord> inTransaction,
+            ErasedDataCheckMode registration,
+            BiConsumer<SqlSession, OutboxRecord> inTransaction,
             long admissionMillis,
             long referenceMillis) {
         if (admission.admitLowPriority(last(group).section())) {
@@ -131,7 +131,7 @@ public final class Submitter {
     public Future<OutboxRecord> enqueue(Submission submission) {
         return enqueue(
                 List.of(submission),
-                Registration.NEW,
+                ErasedDataCheckMode.NEW,
                 (session, outboxRecord) ->
                         new ResubmissionTable(session).add(outboxRecord.change(), submission.deadline()),
                 TIMEOUT_MILLIS,
@@ -140,8 +140,8 @@ public final class Submitter {
 
     private Future<List<OutboxRecord>> signAdmitted(
             List<Submission> group,
-            Registration registration,
-            BiConsumer<Session, OutboxRecord> inTransaction,
+            ErasedDataCheckMode registration,
+            BiConsumer<SqlSession, OutboxRecord> inTransaction,
             long referenceMillis) {
         Section section = last(group).section();
         return sign(group, registration, inTransaction, Math.max(1, referenceMillis))
@@ -193,8 +193,8 @@ public final class Submitter {
      */
     private Future<List<OutboxRecord>> sign(
             List<Submission> group,
-            Registration registration,
-            BiConsumer<Session, OutboxRecord> inTransaction,
+            ErasedDataCheckMode registration,
+            BiConsumer<SqlSession, OutboxRecord> inTransaction,
             long timeoutMillis) {
         long begin = System.nanoTime();
         Future<Void> update = waiters.awaitUpdate(last(group).card(), timeoutMillis);
@@ -216,9 +216,9 @@ public final class Submitter {
 
     private Future<List<OutboxRecord>> signAndStore(
             List<Submission> group,
-            Registration registration,
+            ErasedDataCheckMode registration,
             boolean complete,
-            BiConsumer<Session, OutboxRecord> inTransaction) {
+            BiConsumer<SqlSession, OutboxRecord> inTransaction) {
         return store.write(session -> {
             group.forEach(submission -> new ErasedDataCheck(session).check(submission, registration));
             List<OutboxRecord> records = signer.sign(session, group, complete);

@@ -4,7 +4,7 @@ import health.countersign.domain.CardId;
 import health.countersign.domain.Epoch;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Section;
-import health.countersign.store.engine.Session;
+import health.countersign.store.engine.SqlSession;
 import health.countersign.store.ledger.CardTable;
 import health.countersign.store.ledger.CardTable.PartyCount;
 import java.util.ArrayList;
@@ -27,7 +27,7 @@ public record AmendmentImpact(Section section, long count, List<CardId> cards) {
     /**
      * Finds the cards that could no longer be changed in the new epoch. Returns one result for each affected section.
      */
-    public static List<AmendmentImpact> of(Session session, OrganizationId self, Epoch before, Epoch after) {
+    public static List<AmendmentImpact> of(SqlSession session, OrganizationId self, Epoch before, Epoch after) {
         CardTable parties = new CardTable(session);
         List<PartyCount> all = parties.countByParties();
         List<AmendmentImpact> impacts = new ArrayList<>();

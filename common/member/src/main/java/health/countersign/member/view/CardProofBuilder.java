@@ -8,8 +8,8 @@ import health.countersign.domain.ChangeId;
 import health.countersign.member.card.ContentReader;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.platform.http.Problems;
-import health.countersign.store.content.ContentLeaves;
-import health.countersign.store.engine.Session;
+import health.countersign.store.content.ContentMerkleTree;
+import health.countersign.store.engine.SqlSession;
 import health.countersign.store.ledger.CommittedChange;
 import health.countersign.store.ledger.CommittedChangeTable;
 import health.countersign.store.ledger.CommittedChangeTable.TransactionRef;
@@ -23,7 +23,7 @@ import java.util.Optional;
  * this organization can read. Content is given as salted Merkle leaves, as in packs. Anybody can hash them and compare
  * the result with the hash in the signed header.
  */
-public record CardProofBuilder(LocalMember self, Session session) {
+public record CardProofBuilder(LocalMember self, SqlSession session) {
     private static final int MAX_PAGE_SIZE = 1_000;
     /** The content length at which a page of changes ends. The last change on a page may exceed it. */
     private static final long MAX_BYTES = 8_000_000;
@@ -121,7 +121,7 @@ public record CardProofBuilder(LocalMember self, Session session) {
                 .flatMap(proposal -> new ContentReader(self, session)
                         .read(proposal.header(), proposal.ciphertext())
                         .opened())
-                .ifPresent(opened -> ContentLeaves.of(opened.content(), opened.resources())
+                .ifPresent(opened -> ContentMerkleTree.of(opened.content(), opened.resources())
                         .forEach((random, value) ->
                                 leaves.addArray().add(random.base64()).add(value.base64())));
         return new DisclosedChange(transactionRef, leaves);

@@ -3,21 +3,21 @@ package health.countersign.member.view;
 import health.countersign.domain.Header;
 import health.countersign.domain.Proposal;
 import health.countersign.member.card.ConsentAccessUpdater;
-import health.countersign.member.card.EntryMaterializer;
-import health.countersign.member.card.HandoverApplier;
-import health.countersign.member.erasure.ErasureHolders;
+import health.countersign.member.card.CommittedContentApplier;
+import health.countersign.member.card.CardHandoverApplier;
+import health.countersign.member.erasure.ErasureApplier;
 import health.countersign.member.identity.LocalMember;
-import health.countersign.store.engine.Session;
+import health.countersign.store.engine.SqlSession;
 import health.countersign.store.ledger.CardTable;
 import health.countersign.store.ledger.CommittedChange;
 import health.countersign.store.ledger.CommittedChangeTable;
 import health.countersign.store.ledger.HistoryGrantTable;
 import health.countersign.store.proposal.ProposalTable;
-import health.countersign.store.proposal.VersionTable;
+import health.countersign.store.proposal.TouchVersionTable;
 import java.time.Instant;
 
 /** Applies a valid committed change to the read model. */
-public record ChangeApplier(LocalMember self, Session session) {
+public record ChangeApplier(LocalMember self, SqlSession session) {
 
     /**
      * Applies a committed change to this organization's local database of cards.
@@ -28,17 +28,17 @@ public record ChangeApplier(LocalMember self, Session session) {
         Proposal proposal = change.evidence().proposal();
         Header header = proposal.header();
         new CommittedChangeTable(session).add(change);
-        new VersionTable(session).commit(proposal);
+        new TouchVersionTable(session).commit(proposal);
         if (header.opensCard()) {
             new CardTable(session).open(proposal);
         }
         new ProposalTable(session).committed(proposal.id());
         new HistoryGrantTable(session).add(change);
-        new EntryMaterializer(self, session).materialize(proposal);
+        new CommittedContentApplier(self, session).materialize(proposal);
         new ConsentAccessUpdater(self, session).onCommit(proposal, now);
-        header.handover().ifPresent(next -> new HandoverApplier(self, session).apply(header, next));
+        header.handover().ifPresent(next -> new CardHandoverApplier(self, session).apply(header, next));
         if (header.erasure().isPresent()) {
-            new ErasureHolders(self, session).erase(proposal);
+            new ErasureApplier(self, session).erase(proposal);
         }
     }
 }

@@ -11,9 +11,9 @@ import health.countersign.fhir.value.FhirReference;
 import health.countersign.fhir.value.FieldPath;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.rules.resource.FhirJson;
-import health.countersign.rules.resource.SectionTable;
+import health.countersign.rules.resource.ResourceSectionTable;
 import health.countersign.store.content.Content;
-import health.countersign.store.engine.Session;
+import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.ChangeLookup;
 import health.countersign.store.entry.ChangeLookup.IndexedChange;
 import health.countersign.store.entry.ChangeLookup.UncommittedEntry;
@@ -31,7 +31,7 @@ import java.util.stream.Stream;
  * Finds out what happened to data that a client submitted. It looks up changes by business identifier, FHIR id, change
  * id or ledger transaction id.
  */
-public record ChangeTracer(LocalMember self, ProposalReport reports) {
+public record ChangeTracer(LocalMember self, ProposalStatusRenderer reports) {
     private static final int MAX_CHANGES = 100;
     /** The maximum number of uncommitted entries to scan. They are not in the identifier index. */
     private static final int MAX_SCANNED = 10_000;
@@ -48,7 +48,7 @@ public record ChangeTracer(LocalMember self, ProposalReport reports) {
     private record Matches(List<ChangeId> changes, boolean isComplete) {}
 
     /** Returns the changes that match a search string, newest first. */
-    public TraceResult of(Session session, String text) {
+    public TraceResult of(SqlSession session, String text) {
         Matches found = text.matches("[0-9a-f]{64}")
                 ? new Matches(byHash(session, text), true)
                 : new Search(session, text).run();
@@ -67,19 +67,19 @@ public record ChangeTracer(LocalMember self, ProposalReport reports) {
         return new TraceResult(body, cards);
     }
 
-    private static List<ChangeId> byHash(Session session, String hash) {
+    private static List<ChangeId> byHash(SqlSession session, String hash) {
         List<ChangeId> held = new ChangeLookup(session).inTransaction(hash);
         return held.isEmpty() ? List.of(new ChangeId(hash)) : held;
     }
 
     /** A search for entries by id or business identifier. */
     private final class Search {
-        private final Session session;
+        private final SqlSession session;
         private final String text;
         private final FhirReference reference;
         private final ChangeLookup changes;
 
-        private Search(Session session, String text) {
+        private Search(SqlSession session, String text) {
             this.session = session;
             this.text = text;
             this.reference = FhirReference.of(text);
@@ -108,7 +108,7 @@ public record ChangeTracer(LocalMember self, ProposalReport reports) {
          */
         private Matches fromMessages(boolean complete) {
             List<ChangeId> own = changes.latestOf(self.id(), MAX_DECRYPTED);
-            ProposedEntries proposed = new ProposedEntries(self, session);
+            ChangeEntryReader proposed = new ChangeEntryReader(self, session);
             List<ChangeId> found = own.stream()
                     .filter(change -> new ProposalTable(session)
                             .find(change)
@@ -130,7 +130,7 @@ public record ChangeTracer(LocalMember self, ProposalReport reports) {
             } else {
                 named.addAll(resources.findByName(text));
             }
-            SectionTable.r4().types().forEach(type -> named.addAll(resources.findByIdentifier(type, text)));
+            ResourceSectionTable.r4().types().forEach(type -> named.addAll(resources.findByIdentifier(type, text)));
             return named.stream();
         }
 
@@ -146,7 +146,7 @@ public record ChangeTracer(LocalMember self, ProposalReport reports) {
         private Stream<Bytes> decryptEntries(ChangeId change) {
             return new ProposalTable(session)
                     .find(change).stream()
-                            .flatMap(proposal -> new ProposedEntries(self, session).of(proposal).stream())
+                            .flatMap(proposal -> new ChangeEntryReader(self, session).of(proposal).stream())
                             .map(Content.Entry::body);
         }
 

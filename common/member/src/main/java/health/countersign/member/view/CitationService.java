@@ -3,7 +3,7 @@ package health.countersign.member.view;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Citation;
-import health.countersign.domain.LeafField;
+import health.countersign.domain.DisclosableField;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Section;
 import health.countersign.fhir.value.FhirReference;
@@ -12,12 +12,12 @@ import health.countersign.member.card.HistoryAccessPolicy;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.platform.http.Problem;
 import health.countersign.platform.http.Problems;
-import health.countersign.rules.resource.SectionTable;
-import health.countersign.store.content.ContentLeaves;
-import health.countersign.store.engine.Session;
+import health.countersign.rules.resource.ResourceSectionTable;
+import health.countersign.store.content.ContentMerkleTree;
+import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.EntryTable;
 import health.countersign.store.entry.EntryTable.EntryVersion;
-import health.countersign.store.entry.JoinedCards;
+import health.countersign.store.entry.LinkedCardFinder;
 import health.countersign.store.entry.ResourceRepository;
 import health.countersign.store.ledger.CommittedChangeTable;
 import health.countersign.store.proposal.ProposalTable;
@@ -32,15 +32,15 @@ import java.util.Set;
  *
  * @param contents a cache that is shared between requests
  */
-public record CitationService(LocalMember self, Session session, CitedContentCache contents) {
+public record CitationService(LocalMember self, SqlSession session, CitedContentCache contents) {
 
     /** Returns the committed version of the entry that a reference points to. */
     public EntryVersion find(CardId card, OrganizationId requester, FhirReference reference) {
         requireParty(card, requester);
         reference
                 .type()
-                .filter(SectionTable.r4()::supports)
-                .map(SectionTable.r4()::sectionOf)
+                .filter(ResourceSectionTable.r4()::supports)
+                .map(ResourceSectionTable.r4()::sectionOf)
                 .ifPresent(section -> requireEntitled(requester, section));
         return new EntryTable(session)
                 .current(card, reference.type(), reference.id())
@@ -58,13 +58,13 @@ public record CitationService(LocalMember self, Session session, CitedContentCac
                 .type()
                 .filter(type -> FhirReference.isGloballyUnique(reference.id()))
                 .flatMap(type -> new ResourceRepository(session).find(type, reference.id()))
-                .filter(resource -> new JoinedCards(session).of(card).contains(resource.card()))
+                .filter(resource -> new LinkedCardFinder(session).of(card).contains(resource.card()))
                 .flatMap(resource ->
                         new EntryTable(session).current(resource.card(), Optional.of(resource.type()), resource.id()));
     }
 
     /** Returns a citation (selected fields with Merkle proofs) of the entry that a reference points to. */
-    public Citation cite(CardId card, OrganizationId requester, FhirReference reference, Set<LeafField> fields) {
+    public Citation cite(CardId card, OrganizationId requester, FhirReference reference, Set<DisclosableField> fields) {
         EntryVersion entry = find(card, requester, reference);
         StoredProposal proposal =
                 new ProposalTable(session).find(entry.change()).orElseThrow();
@@ -76,7 +76,7 @@ public record CitationService(LocalMember self, Session session, CitedContentCac
      *
      * @param entry the entry's name, or its index in the change
      */
-    public Citation cite(CardId card, OrganizationId requester, ChangeId change, String entry, Set<LeafField> fields) {
+    public Citation cite(CardId card, OrganizationId requester, ChangeId change, String entry, Set<DisclosableField> fields) {
         StoredProposal proposal = proposal(card, requester, change);
         return cite(proposal, requester, indexOf(change, entry), fields);
     }
@@ -84,11 +84,11 @@ public record CitationService(LocalMember self, Session session, CitedContentCac
     /**
      * Returns a citation (selected fields with Merkle proofs) of the entry at the given index of a committed change.
      */
-    public Citation cite(CardId card, OrganizationId requester, ChangeId change, int index, Set<LeafField> fields) {
+    public Citation cite(CardId card, OrganizationId requester, ChangeId change, int index, Set<DisclosableField> fields) {
         return cite(proposal(card, requester, change), requester, index, fields);
     }
 
-    private Citation cite(StoredProposal proposal, OrganizationId requester, int index, Set<LeafField> fields) {
+    private Citation cite(StoredProposal proposal, OrganizationId requester, int index, Set<DisclosableField> fields) {
         ChangeId change = proposal.proposal().id();
         if (!new CommittedChangeTable(session).isCommitted(change)) {
             throw notConfirmed().exception();
@@ -100,7 +100,7 @@ public record CitationService(LocalMember self, Session session, CitedContentCac
                     "The requesting organization has no access to this change:" + " it became a party of the card later, without access to the earlier history.");
         }
         boolean reader = self.document().reads(requester, proposal.header().section());
-        if (fields.contains(LeafField.CONTENT) && !reader) {
+        if (fields.contains(DisclosableField.CONTENT) && !reader) {
             throw Problems.forbidden(
                     "Only organizations with read access to the section may request the full content.");
         }
@@ -110,11 +110,11 @@ public record CitationService(LocalMember self, Session session, CitedContentCac
                 .cite(change, index, fields);
     }
 
-    private Optional<ContentLeaves> open(StoredProposal proposal) {
+    private Optional<ContentMerkleTree> open(StoredProposal proposal) {
         return new ContentReader(self, session)
                 .read(proposal.header(), proposal.ciphertext())
                 .opened()
-                .map(opened -> ContentLeaves.of(opened.content(), opened.resources()));
+                .map(opened -> ContentMerkleTree.of(opened.content(), opened.resources()));
     }
 
     private StoredProposal proposal(CardId card, OrganizationId requester, ChangeId change) {

@@ -1,6 +1,6 @@
 package health.countersign.member.view;
 
-import health.countersign.store.engine.Session;
+import health.countersign.store.engine.SqlSession;
 
 /** Listener that is notified when a lane enters an epoch. */
 public interface EpochListener {
@@ -8,7 +8,7 @@ public interface EpochListener {
      * Called when a lane enters a new epoch. It runs on the database's writer thread, in the transaction that stores
      * the epoch.
      */
-    void onEntering(Session session, int lane);
+    void onEntering(SqlSession session, int lane);
 
     /** Called on the organization's event loop once the epoch is durable, even if another replica applied it. */
     void onEntered(int lane);

@@ -3,7 +3,7 @@ package health.countersign.member.view;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import health.countersign.domain.BatchCondition;
-import health.countersign.domain.Finding;
+import health.countersign.domain.ReviewFinding;
 import health.countersign.domain.Rejection;
 import health.countersign.member.card.RefusalReason;
 import health.countersign.member.reviewer.Reviewer;
@@ -47,7 +47,7 @@ public final class FindingCatalog {
         return descriptions.getOrDefault(code, "");
     }
 
-    ArrayNode findings(List<Finding> findings) {
+    ArrayNode findings(List<ReviewFinding> findings) {
         ArrayNode nodes = JsonNodeFactory.instance.arrayNode();
         findings.forEach(finding -> nodes.addObject()
                 .put("code", finding.code())

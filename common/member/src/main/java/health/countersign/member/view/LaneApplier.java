@@ -5,7 +5,7 @@ import health.countersign.domain.BatchValidator;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.EndorsedChange;
-import health.countersign.domain.LaneOverlay;
+import health.countersign.domain.MutableLaneState;
 import health.countersign.domain.LaneState;
 import health.countersign.domain.LedgerPosition;
 import health.countersign.domain.MalformedException;
@@ -16,11 +16,11 @@ import health.countersign.ledger.LedgerViolation;
 import health.countersign.ledger.Transaction;
 import health.countersign.ledger.TransactionVerdict;
 import health.countersign.member.identity.LocalMember;
-import health.countersign.member.runtime.ChangeWaiters;
+import health.countersign.member.runtime.ChangeUpdateNotifier;
 import health.countersign.member.runtime.StoreExecutor;
-import health.countersign.member.seal.AppliedLanes;
+import health.countersign.member.seal.LaneStateProvider;
 import health.countersign.platform.operations.WallClock;
-import health.countersign.store.engine.Session;
+import health.countersign.store.engine.SqlSession;
 import health.countersign.store.ledger.CommittedChange;
 import health.countersign.store.ledger.CommittedChangeTable;
 import health.countersign.store.ledger.CommittedChangeTable.StoredViolation;
@@ -28,7 +28,7 @@ import health.countersign.store.ledger.EpochTable;
 import health.countersign.store.ledger.LaneHeadTable;
 import health.countersign.store.ledger.LaneHeadTable.Head;
 import health.countersign.store.ledger.LegacyEpochRepair;
-import health.countersign.store.proposal.DeferredBatchDrafts;
+import health.countersign.store.proposal.DeferredBatchDraftTable;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
@@ -44,8 +44,8 @@ import org.slf4j.LoggerFactory;
 public record LaneApplier(
         LocalMember self,
         StoreExecutor store,
-        AppliedLanes lanes,
-        ChangeWaiters waiters,
+        LaneStateProvider lanes,
+        ChangeUpdateNotifier waiters,
         EpochListener epochs,
         int lane) {
     private static final int WHOLE_TRANSACTION = -1;
@@ -84,7 +84,7 @@ public record LaneApplier(
         }
         TransactionVerdict verdict = verified.get().verdict();
         return store.write(session -> apply(session, verified.get(), tx, height)
-                        ? Optional.of(new DeferredBatchDrafts(session).hasDrafts(lane))
+                        ? Optional.of(new DeferredBatchDraftTable(session).hasDrafts(lane))
                         : Optional.<Boolean>empty())
                 .compose(applied -> applied.map(drafts -> {
                             lanes.advance(
@@ -120,7 +120,7 @@ public record LaneApplier(
                                         .formatted(lane, verdict.violation()))));
     }
 
-    private Optional<VerifiedTransaction> verify(Session session, LaneState state, Transaction tx) {
+    private Optional<VerifiedTransaction> verify(SqlSession session, LaneState state, Transaction tx) {
         // Skip the transaction if another replica that shares the database has already applied it.
         if (new CommittedChangeTable(session).isApplied(tx.id())) {
             self.loadEpochs(session);
@@ -128,7 +128,7 @@ public record LaneApplier(
         }
         Head head = new Head(state.head(), state.seq(), 0);
         long before = self.epochContextAt(session, state.version()).version();
-        LaneOverlay next = new LaneOverlay(state);
+        MutableLaneState next = new MutableLaneState(state);
         TransactionVerdict verdict = lanes.validatedBatch(lane, tx)
                 .map(batch -> self.verifier().verify(tx, next, batch))
                 .orElseGet(() -> self.verifier().verify(tx, next));
@@ -136,7 +136,7 @@ public record LaneApplier(
     }
 
     /** Applies a verified transaction. Returns false if another replica applied it first. */
-    private boolean apply(Session session, VerifiedTransaction verified, Transaction tx, long height) {
+    private boolean apply(SqlSession session, VerifiedTransaction verified, Transaction tx, long height) {
         TransactionVerdict verdict = verified.verdict();
         LedgerPosition position = new LedgerPosition(lane, verdict.seq(), tx.id(), height);
         if (!new LaneHeadTable(session).advance(lane, verified.from(), new Head(tx.id(), verdict.seq(), height))) {
@@ -173,7 +173,7 @@ public record LaneApplier(
                 .collect(Collectors.toSet());
     }
 
-    private void report(Session session, LedgerPosition position, int index, BatchValidator.ChangeVerdict change) {
+    private void report(SqlSession session, LedgerPosition position, int index, BatchValidator.ChangeVerdict change) {
         LedgerViolation violation = TransactionVerdict.violation(change).orElseThrow();
         log(position, violation);
         CardId card = change.change().header().card();
@@ -183,7 +183,7 @@ public record LaneApplier(
                         new StoredViolation(position, index, Optional.of(id), violation.code()), Optional.of(card));
     }
 
-    private void report(Session session, LedgerPosition position, int index, LedgerViolation violation) {
+    private void report(SqlSession session, LedgerPosition position, int index, LedgerViolation violation) {
         log(position, violation);
         new LegacyEpochRepair(session).confirm(position);
         new CommittedChangeTable(session)

@@ -4,10 +4,10 @@ import health.countersign.ledger.LaneFollower;
 import health.countersign.ledger.Transaction;
 import health.countersign.ledger.UnsupportedTransactionException;
 import health.countersign.member.identity.LocalMember;
-import health.countersign.member.runtime.MemberContext;
-import health.countersign.member.seal.AppliedLanes;
+import health.countersign.member.runtime.MemberServiceDependencies;
+import health.countersign.member.seal.LaneStateProvider;
 import health.countersign.member.seal.SealHandler;
-import health.countersign.store.engine.Session;
+import health.countersign.store.engine.SqlSession;
 import health.countersign.store.ledger.CommittedChangeTable;
 import health.countersign.store.ledger.LaneHeadTable;
 import health.countersign.store.ledger.LaneHeadTable.Head;
@@ -34,8 +34,8 @@ public final class LedgerFollowerService {
     private static final Logger LOG = LoggerFactory.getLogger(LedgerFollowerService.class);
 
     private final LocalMember self;
-    private final MemberContext memberContext;
-    private final AppliedLanes applied;
+    private final MemberServiceDependencies memberContext;
+    private final LaneStateProvider applied;
     private final SealHandler seals;
     private final Map<String, Promise<Void>> awaited = new HashMap<>();
     /** The last transaction of each lane at startup. */
@@ -45,7 +45,7 @@ public final class LedgerFollowerService {
     private volatile boolean outdated;
 
     public LedgerFollowerService(
-            LocalMember self, MemberContext memberContext, AppliedLanes applied, SealHandler seals) {
+            LocalMember self, MemberServiceDependencies memberContext, LaneStateProvider applied, SealHandler seals) {
         this.self = self;
         this.memberContext = memberContext;
         this.applied = applied;
@@ -131,7 +131,7 @@ public final class LedgerFollowerService {
                                 initialHeads.get(lane).stream().allMatch(end -> isApplied(session, lane, end))));
     }
 
-    static boolean isApplied(Session session, int lane, String transaction) {
+    static boolean isApplied(SqlSession session, int lane, String transaction) {
         return new CommittedChangeTable(session).isApplied(transaction)
                 || new LaneHeadTable(session)
                         .head(lane)

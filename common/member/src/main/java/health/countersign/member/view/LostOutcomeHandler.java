@@ -5,10 +5,10 @@ import health.countersign.ledger.Transaction;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.reviewer.ClockTickResponder;
 import health.countersign.member.reviewer.OutcomeRetentionPolicy;
-import health.countersign.member.runtime.MemberContext;
+import health.countersign.member.runtime.MemberServiceDependencies;
 import health.countersign.platform.log.Topic;
 import health.countersign.platform.log.TopicLane;
-import health.countersign.store.engine.Session;
+import health.countersign.store.engine.SqlSession;
 import health.countersign.store.proposal.Outbox;
 import health.countersign.store.proposal.ProposalTable;
 import health.countersign.store.proposal.StoredProposal.Summary;
@@ -59,13 +59,13 @@ public final class LostOutcomeHandler {
     }
 
     private final LocalMember self;
-    private final MemberContext memberContext;
+    private final MemberServiceDependencies memberContext;
     private final ClockTickResponder time;
     private final OutcomeRetentionPolicy retention;
     private long timer;
 
     public LostOutcomeHandler(
-            LocalMember self, MemberContext memberContext, ClockTickResponder time, OutcomeRetentionPolicy retention) {
+            LocalMember self, MemberServiceDependencies memberContext, ClockTickResponder time, OutcomeRetentionPolicy retention) {
         this.self = self;
         this.memberContext = memberContext;
         this.time = time;
@@ -148,7 +148,7 @@ public final class LostOutcomeHandler {
                 });
     }
 
-    private Set<ChangeId> endLost(Session session, int lane, LogTimes times) {
+    private Set<ChangeId> endLost(SqlSession session, int lane, LogTimes times) {
         retention.recordLedgerRead(lane, times.now());
         ProposalTable proposals = new ProposalTable(session);
         Stream<Summary> pastRetention = proposals.undecided(retention.cutoff(times.now())).stream()

@@ -8,14 +8,14 @@ import health.countersign.domain.Event.ProposalEndorsed;
 import health.countersign.domain.Event.ProposalExpired;
 import health.countersign.domain.Event.ProposalRejected;
 import health.countersign.domain.ReviewResponse;
-import health.countersign.member.reviewer.ExpiryClassifier;
-import health.countersign.member.runtime.ChangeWaiters;
+import health.countersign.member.reviewer.ProposalFailureClassifier;
+import health.countersign.member.runtime.ChangeUpdateNotifier;
 import health.countersign.member.runtime.LedgerCatchUpTrigger;
 import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.member.submit.Resubmitter;
 import health.countersign.member.submit.Submitter;
 import health.countersign.platform.log.RecordBatch;
-import health.countersign.store.engine.Session;
+import health.countersign.store.engine.SqlSession;
 import health.countersign.store.proposal.Outbox.OutboxRecord;
 import health.countersign.store.proposal.ProposalTable;
 import health.countersign.store.proposal.ReviewResponseTable;
@@ -32,7 +32,7 @@ import java.util.function.Function;
  */
 public record OutcomeHandler(
         StoreExecutor store,
-        ChangeWaiters waiters,
+        ChangeUpdateNotifier waiters,
         Resubmitter resubmitter,
         Submitter submitter,
         LedgerCatchUpTrigger ledger) {
@@ -82,12 +82,12 @@ public record OutcomeHandler(
         // immediately, and needs the new state.
         boolean overtaken = events.stream()
                 .anyMatch(event -> event instanceof ProposalRejected rejected
-                        && ExpiryClassifier.reportsLedgerChange(rejected.rejection()));
+                        && ProposalFailureClassifier.reportsLedgerChange(rejected.rejection()));
         return overtaken ? ledger.catchUp(poll.lane()).compose(v -> apply(events)) : apply(events);
     }
 
     private Future<Void> apply(List<Event> events) {
-        Function<Session, OutcomeEffects> update = session -> apply(session, events);
+        Function<SqlSession, OutcomeEffects> update = session -> apply(session, events);
         boolean onlyEndorsed = events.stream().allMatch(ProposalEndorsed.class::isInstance);
         return (onlyEndorsed ? store.writeDeferred(update) : store.write(update)).compose(effects -> {
             effects.endorsed().forEach(waiters::signal);
@@ -109,13 +109,13 @@ public record OutcomeHandler(
                 || event instanceof ProposalExpired;
     }
 
-    private OutcomeEffects apply(Session session, List<Event> events) {
+    private OutcomeEffects apply(SqlSession session, List<Event> events) {
         OutcomeEffects effects = new OutcomeEffects(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
         events.forEach(event -> apply(session, event, effects));
         return effects;
     }
 
-    private void apply(Session session, Event event, OutcomeEffects effects) {
+    private void apply(SqlSession session, Event event, OutcomeEffects effects) {
         ProposalTable proposals = new ProposalTable(session);
         if (event instanceof ProposalEndorsed endorsed) {
             proposals.markEndorsed(endorsed.subject().change());

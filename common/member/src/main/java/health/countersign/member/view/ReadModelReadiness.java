@@ -2,7 +2,7 @@ package health.countersign.member.view;
 
 import health.countersign.domain.OrganizationId;
 import health.countersign.member.runtime.StoreExecutor;
-import health.countersign.store.InitialSyncState;
+import health.countersign.store.InitialSyncTracker;
 import health.countersign.store.audit.AuditLogContinuityCheck;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -73,7 +73,7 @@ public final class ReadModelReadiness {
      */
     public Future<Void> start(Map<String, Supplier<Future<Boolean>>> checks) {
         checks.keySet().forEach(source -> sources.put(source, SourceState.NOT_READ));
-        return store.read(session -> new InitialSyncState(session).isComplete()).compose(filled -> {
+        return store.read(session -> new InitialSyncTracker(session).isComplete()).compose(filled -> {
             initialSyncDone = filled;
             checks.forEach(this::poll);
             return ready.future();
@@ -141,7 +141,7 @@ public final class ReadModelReadiness {
     }
 
     private void complete() {
-        store.update(session -> new InitialSyncState(session).markComplete())
+        store.update(session -> new InitialSyncTracker(session).markComplete())
                 .onSuccess(v -> transitionTo(State.CURRENT))
                 .onFailure(failure -> {
                     if (!stopped) {

@@ -34,8 +34,8 @@ class AttachmentSweepTest {
         try (InMemoryConsortium consortium = new InMemoryConsortium(directory)) {
             StoreExecutor executor = new StoreExecutor(
                     vertx, "sweep", consortium.member("clinic").database());
-            AttachmentFiles files =
-                    new AttachmentFiles(vertx, executor, Optional.of(server.settings()), InstantSource.fixed(NOW));
+            AttachmentFileService files =
+                    new AttachmentFileService(vertx, executor, Optional.of(server.settings()), InstantSource.fixed(NOW));
             List<Digest> erased =
                     List.of(storeDueFile(files, executor, "scan"), storeDueFile(files, executor, "letter"));
 
@@ -55,7 +55,7 @@ class AttachmentSweepTest {
         }
     }
 
-    private static Digest storeDueFile(AttachmentFiles files, StoreExecutor executor, String request) {
+    private static Digest storeDueFile(AttachmentFileService files, StoreExecutor executor, String request) {
         Digest file = files.store(new byte[] {1, 2, 3}, request).await().file();
         executor.update(session -> new OrphanFileTable(session).add(file, Instant.EPOCH))
                 .await();

@@ -10,10 +10,10 @@ import health.countersign.domain.OrganizationId;
 import health.countersign.member.InMemoryConsortium;
 import health.countersign.platform.operations.WallClock;
 import health.countersign.store.Database;
-import health.countersign.store.TestStores;
+import health.countersign.store.TestStoreFactory;
 import health.countersign.store.audit.AuditLogContinuityCheck;
 import health.countersign.store.engine.Durability;
-import health.countersign.store.engine.Session;
+import health.countersign.store.engine.SqlSession;
 import health.countersign.store.engine.StoreException;
 import health.countersign.store.engine.StoreSettings;
 import health.countersign.store.ledger.CommittedChange;
@@ -105,16 +105,16 @@ class AuditLogContinuityCheckTest {
         open(settings, AuditLogContinuityCheckTest::sealAndConfirm);
     }
 
-    private static void sealAndConfirm(Session session) {
+    private static void sealAndConfirm(SqlSession session) {
         seal(session);
         confirm(session);
     }
 
-    private static void confirm(Session session) {
+    private static void confirm(SqlSession session) {
         assertThat(new AuditLogContinuityCheck(session).confirm(CLINIC)).isEmpty();
     }
 
-    private static void seal(Session session) {
+    private static void seal(SqlSession session) {
         new CommittedChangeTable(session).addTransaction(new LedgerPosition(0, 1, "a".repeat(64), 7), Set.of(CLINIC));
     }
 
@@ -126,9 +126,9 @@ class AuditLogContinuityCheckTest {
         return WallClock.system().instant().toString().substring(0, "2031-05-04".length());
     }
 
-    private static void open(StoreSettings settings, Consumer<Session> work) throws Exception {
+    private static void open(StoreSettings settings, Consumer<SqlSession> work) throws Exception {
         try (Database database = Database.open(settings)) {
-            TestStores.run(database, session -> work.accept(session));
+            TestStoreFactory.run(database, session -> work.accept(session));
         }
     }
 }

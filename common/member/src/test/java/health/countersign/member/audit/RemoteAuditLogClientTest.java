@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import health.countersign.domain.CardId;
 import health.countersign.domain.OrganizationId;
-import health.countersign.platform.auth.MemberEndpoints;
-import health.countersign.platform.auth.OutboundContext;
+import health.countersign.platform.auth.MemberEndpointRegistry;
+import health.countersign.platform.auth.OutboundClientDependencies;
 import health.countersign.platform.auth.OutboundSettings;
 import health.countersign.platform.auth.OutboundSettings.Oauth;
 import health.countersign.platform.auth.SampleEpochs;
@@ -59,7 +59,7 @@ class RemoteAuditLogClientTest {
         request.response().setStatusCode(status).end(responseBody);
     }
 
-    private RedactedAccessLog ask(OrganizationId service) {
+    private RedactedAccessLogPage ask(OrganizationId service) {
         URI baseUri = URI.create("http://127.0.0.1:" + server.actualPort());
         OutboundSettings settings = new OutboundSettings(
                 Map.of("clinic", baseUri),
@@ -67,13 +67,13 @@ class RemoteAuditLogClientTest {
                 Optional.of(new Oauth(baseUri.resolve("/token"), "client", new Secret("secret"), "{scope}")),
                 Optional.empty(),
                 Duration.ofSeconds(3));
-        MemberEndpoints endpoints =
-                new MemberEndpoints(HOSPITAL, () -> SampleEpochs.first(HOSPITAL.value(), CLINIC.value()));
+        MemberEndpointRegistry endpoints =
+                new MemberEndpointRegistry(HOSPITAL, () -> SampleEpochs.first(HOSPITAL.value(), CLINIC.value()));
         return new RemoteAuditLogClient(
                         vertx,
-                        Optional.of(new OutboundContext(settings, endpoints, InstantSource.system())),
+                        Optional.of(new OutboundClientDependencies(settings, endpoints, InstantSource.system())),
                         "reads:read")
-                .fetch(service, CARD, new RedactedAccessLog.Page(Optional.of(7L), 5))
+                .fetch(service, CARD, new RedactedAccessLogPage.Page(Optional.of(7L), 5))
                 .await();
     }
 
@@ -84,7 +84,7 @@ class RemoteAuditLogClientTest {
                         + "\"earlier\":2,\"more\":{}}";
 
         assertThat(ask(CLINIC))
-                .isEqualTo(new RedactedAccessLog(
+                .isEqualTo(new RedactedAccessLogPage(
                         List.of(new RedactedAccessRecord(1, new OrganizationId("insurer"), Optional.of("other"))), 2));
         assertThat(requests).containsExactly("/v1/cards/" + CARD + "/reads/clinic?limit=5&earlier=7 Bearer t PATRQT");
     }

@@ -14,7 +14,7 @@ import health.countersign.domain.Parties;
 import health.countersign.domain.ReviewResponse;
 import health.countersign.member.InMemoryConsortium;
 import health.countersign.member.InMemoryConsortiumTestBase;
-import health.countersign.member.submit.HandoverReader;
+import health.countersign.member.submit.CardHandoverRequestParser;
 import health.countersign.store.content.Attachment;
 import java.util.List;
 import java.util.stream.Stream;
@@ -62,7 +62,7 @@ class CardAccessTest extends InMemoryConsortiumTestBase {
     @ValueSource(booleans = {true, false})
     void servesAnOldFileToANewPartyOnlyWithTheHistoryAndNeverToAFormerParty(boolean history) {
         String body = "{\"history\":%s,\"parties\":[\"%s\",\"%s\"]}".formatted(history, OUTSIDER, AUTHOR);
-        consortium.write(AUTHOR, HandoverReader.read(hospital.self(), card, body.getBytes(UTF_8)));
+        consortium.write(AUTHOR, CardHandoverRequestParser.read(hospital.self(), card, body.getBytes(UTF_8)));
 
         assertThat(fileReaders()).isEqualTo(history ? List.of(OUTSIDER, AUTHOR) : List.of(AUTHOR));
     }
@@ -100,7 +100,7 @@ class CardAccessTest extends InMemoryConsortiumTestBase {
     private List<String> fileReaders() {
         return hospital.read(session -> hospital.self().epoch().members().stream()
                 .filter(member ->
-                        new AttachmentAccess(hospital.self(), session).mayFetch(member, file, InMemoryConsortium.NOW))
+                        new AttachmentAccessPolicy(hospital.self(), session).mayFetch(member, file, InMemoryConsortium.NOW))
                 .map(OrganizationId::value)
                 .sorted()
                 .toList());

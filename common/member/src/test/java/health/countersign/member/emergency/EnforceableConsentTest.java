@@ -13,7 +13,7 @@ import health.countersign.domain.ProtocolFeature;
 import health.countersign.ledger.LedgerConsortiumFixture;
 import health.countersign.rules.resource.EnforceableConsent;
 import health.countersign.rules.resource.FhirJson;
-import health.countersign.rules.resource.MemberReference;
+import health.countersign.rules.resource.MemberReferenceResolver;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -147,7 +147,7 @@ class EnforceableConsentTest {
     @Test
     void enforcesEmergencyAccess() {
         Instant now = Instant.parse("2026-03-01T12:00:00Z");
-        JsonNode consent = new EmergencyAccess(LedgerConsortiumFixture.CLINIC, "unconscious", now)
+        JsonNode consent = new EmergencyAccessGrant(LedgerConsortiumFixture.CLINIC, "unconscious", now)
                 .submission(CardId.random(), "p1")
                 .resources()
                 .get(0);
@@ -170,6 +170,6 @@ class EnforceableConsentTest {
         String text = "{'status':'active','provision':{%s'type':'permit','actor':[{'reference':{'identifier':"
                 + "{'system':'%s','value':'clinic'}}}]}}";
         return FhirJson.read(
-                text.formatted(more, MemberReference.SYSTEM).replace('\'', '"').getBytes(UTF_8));
+                text.formatted(more, MemberReferenceResolver.SYSTEM).replace('\'', '"').getBytes(UTF_8));
     }
 }

@@ -14,7 +14,7 @@ import health.countersign.store.audit.AuditLogTable.AccessEvent;
 import health.countersign.store.audit.AuditLogVerifier;
 import health.countersign.store.engine.Durability;
 import health.countersign.store.engine.StoreSettings;
-import health.countersign.store.erased.Tombstones;
+import health.countersign.store.erased.ErasedDataRegistry;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -96,7 +96,7 @@ class AuditRedactionTest extends InMemoryConsortiumTestBase {
         PathUtils.cleanDirectory(directory.resolve("hospital-a/view"));
 
         try (Database rebuilt = Database.open(settings(HOSPITAL))) {
-            boolean remembered = rebuilt.read(session -> Tombstones.open(session)
+            boolean remembered = rebuilt.read(session -> ErasedDataRegistry.open(session)
                     .orElseThrow()
                     .cardsOfPerson(InMemoryConsortium.entry("Patient", "other", PATIENT)
                             .resource())

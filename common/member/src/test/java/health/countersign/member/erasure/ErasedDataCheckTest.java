@@ -10,7 +10,7 @@ import health.countersign.domain.Section;
 import health.countersign.member.InMemoryConsortium;
 import health.countersign.member.InMemoryConsortiumTestBase;
 import health.countersign.member.submit.ErasedDataCheck;
-import health.countersign.member.submit.Registration;
+import health.countersign.member.submit.ErasedDataCheckMode;
 import health.countersign.member.submit.Submission;
 import health.countersign.platform.http.ProblemException;
 import health.countersign.store.content.Content;
@@ -52,7 +52,7 @@ class ErasedDataCheckTest extends InMemoryConsortiumTestBase {
                 entry("Patient", uuid(), demographics("Örtel", "Wilma", "1961-04-09")));
         for (String holder : List.of("hospital-a", "clinic")) {
             assertThat(samePerson)
-                    .extracting(patient -> check(holder, opening(patient), Registration.EXISTING))
+                    .extracting(patient -> check(holder, opening(patient), ErasedDataCheckMode.EXISTING))
                     .containsOnly("patient-erased");
         }
     }
@@ -71,7 +71,7 @@ class ErasedDataCheckTest extends InMemoryConsortiumTestBase {
     @Test
     void newRegistrationAllowsUpdatesAndNewCareButNotTheErasedEntries() {
         ErasureFixture.erase(consortium, card, Section.IDENTITY);
-        assertThat(check("hospital-a", opening(PATIENT), Registration.NEW)).isEqualTo(ACCEPTED);
+        assertThat(check("hospital-a", opening(PATIENT), ErasedDataCheckMode.NEW)).isEqualTo(ACCEPTED);
         Submission opening = opening(PATIENT);
         hospital.sign(opening);
         CardId second = opening.card();
@@ -136,10 +136,10 @@ class ErasedDataCheckTest extends InMemoryConsortiumTestBase {
     }
 
     private String check(Submission submission) {
-        return check("hospital-a", submission, Registration.EXISTING);
+        return check("hospital-a", submission, ErasedDataCheckMode.EXISTING);
     }
 
-    private String check(String organization, Submission submission, Registration registration) {
+    private String check(String organization, Submission submission, ErasedDataCheckMode registration) {
         return consortium.member(organization).write(session -> {
             try {
                 new ErasedDataCheck(session).check(submission, registration);

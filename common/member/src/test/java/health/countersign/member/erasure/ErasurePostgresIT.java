@@ -10,7 +10,7 @@ import health.countersign.domain.Organization;
 import health.countersign.domain.Section;
 import health.countersign.member.InMemoryConsortium;
 import health.countersign.member.InMemoryConsortium.MemberNode;
-import health.countersign.store.Erasures;
+import health.countersign.store.ErasureTable;
 import health.countersign.store.PostgresTestServer;
 import health.countersign.store.engine.StoreSettings;
 import java.nio.file.Path;
@@ -48,8 +48,8 @@ class ErasurePostgresIT {
             reader.database().scrub().join();
 
             assertThat(List.of(entries(author), entries(reader))).containsOnly(0L);
-            assertThat(reader.<List<Erasures.PendingReceipt>>write(session -> {
-                        Erasures erasures = new Erasures(session);
+            assertThat(reader.<List<ErasureTable.PendingReceipt>>write(session -> {
+                        ErasureTable erasures = new ErasureTable(session);
                         erasures.unscrubbed().forEach(erasures::markScrubbed);
                         return session.inSavepoint(() -> erasures.unconfirmed(lab.id()));
                     }))

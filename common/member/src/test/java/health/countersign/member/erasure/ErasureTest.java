@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import health.countersign.consortium.keys.SectionKeys;
 import health.countersign.domain.CardId;
 import health.countersign.domain.Event.ProposalSubmitted;
-import health.countersign.domain.Finding;
+import health.countersign.domain.ReviewFinding;
 import health.countersign.domain.Header;
 import health.countersign.domain.Organization;
 import health.countersign.domain.ReviewResponse;
@@ -18,7 +18,7 @@ import health.countersign.member.InMemoryConsortium.MemberNode;
 import health.countersign.member.InMemoryConsortiumTestBase;
 import health.countersign.member.card.RefusalReason;
 import health.countersign.platform.http.ProblemException;
-import health.countersign.store.Erasures;
+import health.countersign.store.ErasureTable;
 import health.countersign.store.ledger.SectionKeyTable;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -57,7 +57,7 @@ class ErasureTest extends InMemoryConsortiumTestBase {
         ReviewResponse refusal = respond("clinic", erasure, Optional.of(LocalDate.of(2036, 12, 31)));
 
         assertThat(((ReviewResponse.Refusal) refusal).reasons())
-                .containsExactly(new Finding("must-keep", "/2036-12-31"));
+                .containsExactly(new ReviewFinding("must-keep", "/2036-12-31"));
         assertThatThrownBy(() -> respond("clinic", erasure, Optional.empty())).hasMessageContaining("already-answered");
         assertThatThrownBy(() -> respond("insurer", erasure, Optional.empty()))
                 .hasCauseInstanceOf(ProblemException.class);
@@ -124,7 +124,7 @@ class ErasureTest extends InMemoryConsortiumTestBase {
         assertThat(names("lab")).doesNotContain("Observation/shared");
         assertThat(consortium
                         .member("lab")
-                        .<List<Erasures.PendingReceipt>>write(session -> new Erasures(session).unscrubbed()))
+                        .<List<ErasureTable.PendingReceipt>>write(session -> new ErasureTable(session).unscrubbed()))
                 .hasSize(1);
     }
 

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.domain.CardId;
 import health.countersign.domain.Event.ProposalSubmitted;
-import health.countersign.domain.Finding;
+import health.countersign.domain.ReviewFinding;
 import health.countersign.domain.KeyRequest;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Parties;
@@ -18,14 +18,14 @@ import health.countersign.member.InMemoryConsortiumTestBase;
 import health.countersign.member.card.ParsedEntryCache;
 import health.countersign.member.reviewer.OutcomeRetentionPolicy;
 import health.countersign.member.reviewer.Reviewer;
-import health.countersign.member.submit.HandoverReader;
+import health.countersign.member.submit.CardHandoverRequestParser;
 import health.countersign.member.submit.Submission;
 import health.countersign.platform.log.LoggedEvents;
 import health.countersign.platform.log.Position;
 import health.countersign.platform.log.Topic;
 import health.countersign.rules.RuleSet;
 import health.countersign.rules.RuleSettings;
-import health.countersign.rules.rule.SharedRules;
+import health.countersign.rules.rule.SharedRuleCatalog;
 import health.countersign.store.content.Content;
 import java.time.Duration;
 import java.time.Instant;
@@ -63,7 +63,7 @@ class DeferredReviewTest extends InMemoryConsortiumTestBase {
         RuleSettings settings = RuleSettings.defaults();
         reviewer = new Reviewer(
                 node.self(),
-                RuleSet.of(settings, SharedRules.all(settings)),
+                RuleSet.of(settings, SharedRuleCatalog.all(settings)),
                 new ParsedEntryCache(),
                 new OutcomeRetentionPolicy(Duration.ZERO),
                 () -> now);
@@ -138,7 +138,7 @@ class DeferredReviewTest extends InMemoryConsortiumTestBase {
         assertThat(responses)
                 .hasSize(2)
                 .allSatisfy(response -> assertThat(((ReviewResponse.Approval) response).remarks())
-                        .containsExactly(Finding.of(Reviewer.HISTORY_INCOMPLETE)));
+                        .containsExactly(ReviewFinding.of(Reviewer.HISTORY_INCOMPLETE)));
         assertThat(review(hospital.sign(change(card, observation("lost", "amended")))))
                 .as("a correction of the missing entry is not refused")
                 .isEmpty();
@@ -164,7 +164,7 @@ class DeferredReviewTest extends InMemoryConsortiumTestBase {
         commitUnseen(InMemoryConsortium.opening(card, before, patient));
         commitUnseen(change(card, observation("old", "final")));
         String body = "{\"history\":%s,\"parties\":[\"clinic\",\"%s\",\"%s\"]}".formatted(history, AUTHOR, REVIEWER);
-        return consortium.propose(AUTHOR, HandoverReader.read(hospital.self(), card, body.getBytes(UTF_8)));
+        return consortium.propose(AUTHOR, CardHandoverRequestParser.read(hospital.self(), card, body.getBytes(UTF_8)));
     }
 
     /** Commits a change whose proposal the reviewer has not received. */
@@ -187,7 +187,7 @@ class DeferredReviewTest extends InMemoryConsortiumTestBase {
     }
 
     private void receiveMissingContent() {
-        PendingKeyRequests keyRequests = new PendingKeyRequests(node.self());
+        KeyRequestScheduler keyRequests = new KeyRequestScheduler(node.self());
         node.write(keyRequests::dueRequests);
         for (KeyRequest request : node.write(keyRequests::dueRequests)) {
             KeyRecoveryResponder.RecoveryPayload recoveryPayload = hospital.write(
@@ -212,7 +212,7 @@ class DeferredReviewTest extends InMemoryConsortiumTestBase {
                 .isInstanceOfSatisfying(
                         ReviewResponse.Refusal.class,
                         refusal -> assertThat(refusal.reasons())
-                                .extracting(Finding::code)
+                                .extracting(ReviewFinding::code)
                                 .containsExactly("patient-foreign"));
     }
 }

@@ -35,20 +35,20 @@ import health.countersign.member.InMemoryConsortium;
 import health.countersign.member.InMemoryConsortium.MemberNode;
 import health.countersign.member.InMemoryConsortiumTestBase;
 import health.countersign.member.card.RefusalReason;
-import health.countersign.member.submit.HandoverReader;
+import health.countersign.member.submit.CardHandoverRequestParser;
 import health.countersign.member.submit.Submission;
-import health.countersign.member.view.CardReport;
+import health.countersign.member.view.CardJsonRenderer;
 import health.countersign.member.view.FindingCatalog;
-import health.countersign.member.view.ProposalReport;
+import health.countersign.member.view.ProposalStatusRenderer;
 import health.countersign.platform.http.ProblemException;
 import health.countersign.platform.log.LoggedEvents;
 import health.countersign.platform.log.Position;
 import health.countersign.platform.log.Topic;
-import health.countersign.store.engine.Session;
-import health.countersign.store.ledger.MissingContents;
+import health.countersign.store.engine.SqlSession;
+import health.countersign.store.ledger.MissingContentTable;
 import health.countersign.store.ledger.SectionKeyTable;
 import health.countersign.store.proposal.ReviewResponseTable;
-import health.countersign.store.proposal.VersionTable;
+import health.countersign.store.proposal.TouchVersionTable;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -104,7 +104,7 @@ class EntitledReadersTest extends InMemoryConsortiumTestBase {
         assertThat(names(LAB, card)).contains("Patient/p1", "Observation/old", "Observation/under-the-second-key");
         assertThat(consortium
                         .member(LAB)
-                        .<List<MissingContents.MissingContent>>write(session -> new MissingContents(session).of(card)))
+                        .<List<MissingContentTable.MissingContent>>write(session -> new MissingContentTable(session).of(card)))
                 .isEmpty();
     }
 
@@ -292,7 +292,7 @@ class EntitledReadersTest extends InMemoryConsortiumTestBase {
      * Builds a proposal in which a former party tries to introduce its own section key. It wraps that key for the
      * correct readers, together with the real index key (the key for touches), which it still has.
      */
-    private ProposalSubmitted plantKeys(MemberNode former, Session session, Parties parties) {
+    private ProposalSubmitted plantKeys(MemberNode former, SqlSession session, Parties parties) {
         Epoch epoch = former.self().epoch();
         KeyWrapper wrapper = new KeyWrapper(
                 epoch.document().version(), former.self().id(), former.keys().approval());
@@ -311,7 +311,7 @@ class EntitledReadersTest extends InMemoryConsortiumTestBase {
                 Section.MEDICAL,
                 former.self().id(),
                 parties,
-                List.of(new Touch(keys, new VersionTable(session).current(card, keys))),
+                List.of(new Touch(keys, new TouchVersionTable(session).current(card, keys))),
                 List.of(),
                 nothing.digest(),
                 new ContentReference(nothing.digest(), newKeys.keys().sectionKeyId()),
@@ -357,7 +357,7 @@ class EntitledReadersTest extends InMemoryConsortiumTestBase {
 
     private Submission handover(boolean history, String... parties) {
         String body = "{\"history\":%s,\"parties\":[\"%s\"]}".formatted(history, String.join("\",\"", parties));
-        return HandoverReader.read(consortium.member(AUTHOR).self(), card, body.getBytes(UTF_8));
+        return CardHandoverRequestParser.read(consortium.member(AUTHOR).self(), card, body.getBytes(UTF_8));
     }
 
     private void handOver(boolean history, String... parties) {
@@ -376,7 +376,7 @@ class EntitledReadersTest extends InMemoryConsortiumTestBase {
 
     private void recoverKeys() {
         MemberNode lab = consortium.member(LAB);
-        PendingKeyRequests keyRequests = new PendingKeyRequests(lab.self());
+        KeyRequestScheduler keyRequests = new KeyRequestScheduler(lab.self());
         lab.write(keyRequests::dueRequests);
         for (KeyRequest request : lab.write(keyRequests::dueRequests)) {
             KeyRecoveryResponder.RecoveryPayload recoveryPayload =
@@ -410,7 +410,7 @@ class EntitledReadersTest extends InMemoryConsortiumTestBase {
 
     private List<String> flags(String organization) {
         MemberNode node = consortium.member(organization);
-        CardReport report = new CardReport(node.self(), new ProposalReport(node.self(), new FindingCatalog(Map.of())));
+        CardJsonRenderer report = new CardJsonRenderer(node.self(), new ProposalStatusRenderer(node.self(), new FindingCatalog(Map.of())));
         return node.write(session ->
                 report.card(session, card).orElseThrow().path("flags").findValuesAsText("code"));
     }

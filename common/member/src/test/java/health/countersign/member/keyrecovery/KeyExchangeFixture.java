@@ -22,7 +22,7 @@ public final class KeyExchangeFixture {
      */
     public static void exchange(List<MemberNode> organizations) {
         for (MemberNode requester : organizations) {
-            PendingKeyRequests keyRequests = new PendingKeyRequests(requester.self());
+            KeyRequestScheduler keyRequests = new KeyRequestScheduler(requester.self());
             // The first call only records which keys are missing. The second call returns the requests for them.
             requester.read(keyRequests::dueRequests);
             for (KeyRequest request : requester.read(keyRequests::dueRequests)) {

@@ -28,7 +28,7 @@ import health.countersign.member.keyrecovery.KeyRecoveryResponder.RecoveryPayloa
 import health.countersign.platform.log.LoggedEvents;
 import health.countersign.platform.log.Position;
 import health.countersign.platform.log.Topic;
-import health.countersign.store.ledger.MissingContents;
+import health.countersign.store.ledger.MissingContentTable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -229,7 +229,7 @@ class KeyRecoveryTest extends InMemoryConsortiumTestBase {
      * Polls twice for missing keys and returns the resulting key requests. The first poll only records what is missing.
      */
     private List<KeyRequest> dueRequests() {
-        PendingKeyRequests keyRequests = new PendingKeyRequests(requester.self());
+        KeyRequestScheduler keyRequests = new KeyRequestScheduler(requester.self());
         assertThat(requester.write(keyRequests::dueRequests)).isEmpty();
         return requester.write(keyRequests::dueRequests);
     }
@@ -281,7 +281,7 @@ class KeyRecoveryTest extends InMemoryConsortiumTestBase {
         return node.write(session -> new KeyRecoveryReceiver(node.self(), session).importData(record, node.reviewer()));
     }
 
-    private List<MissingContents.MissingContent> missing() {
-        return requester.write(session -> new MissingContents(session).of(card));
+    private List<MissingContentTable.MissingContent> missing() {
+        return requester.write(session -> new MissingContentTable(session).of(card));
     }
 }

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Event.ProposalSubmitted;
-import health.countersign.domain.Finding;
+import health.countersign.domain.ReviewFinding;
 import health.countersign.domain.Header;
 import health.countersign.domain.ReviewResponse;
 import health.countersign.domain.ReviewResponse.Approval;
@@ -92,7 +92,7 @@ class DeadlineReviewTest extends InMemoryConsortiumTestBase {
                 .isInstanceOfSatisfying(
                         Refusal.class,
                         refusal -> assertThat(refusal.reasons())
-                                .extracting(Finding::code)
+                                .extracting(ReviewFinding::code)
                                 .containsExactly(code));
     }
 

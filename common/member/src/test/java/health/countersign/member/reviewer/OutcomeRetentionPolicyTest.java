@@ -4,7 +4,7 @@ import static health.countersign.member.InMemoryConsortium.change;
 import static health.countersign.member.InMemoryConsortium.observation;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import health.countersign.domain.Basis;
+import health.countersign.domain.ReviewScope;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Event.ProposalSubmitted;
@@ -17,10 +17,10 @@ import health.countersign.member.InMemoryConsortiumTestBase;
 import health.countersign.member.card.ParsedEntryCache;
 import health.countersign.rules.RuleSet;
 import health.countersign.rules.RuleSettings;
-import health.countersign.rules.rule.SharedRules;
+import health.countersign.rules.rule.SharedRuleCatalog;
 import health.countersign.store.proposal.ProposalState;
 import health.countersign.store.proposal.ProposalTable;
-import health.countersign.store.proposal.VersionTable;
+import health.countersign.store.proposal.TouchVersionTable;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -89,7 +89,7 @@ class OutcomeRetentionPolicyTest extends InMemoryConsortiumTestBase {
                 .get()
                 .isInstanceOfSatisfying(
                         ReviewResponse.Approval.class,
-                        approval -> assertThat(approval.basis()).isEqualTo(Basis.HEADER));
+                        approval -> assertThat(approval.basis()).isEqualTo(ReviewScope.HEADER));
     }
 
     @Test
@@ -120,7 +120,7 @@ class OutcomeRetentionPolicyTest extends InMemoryConsortiumTestBase {
 
     private Reviewer reviewer(MemberNode node) {
         RuleSettings settings = RuleSettings.defaults();
-        RuleSet rules = RuleSet.of(settings, SharedRules.all(settings));
+        RuleSet rules = RuleSet.of(settings, SharedRuleCatalog.all(settings));
         return new Reviewer(
                 node.self(), rules, new ParsedEntryCache(), policy, InstantSource.fixed(InMemoryConsortium.NOW));
     }
@@ -140,6 +140,6 @@ class OutcomeRetentionPolicyTest extends InMemoryConsortiumTestBase {
                 .findFirst()
                 .orElseThrow();
         return clinic.write(session ->
-                new VersionTable(session).latest(old.proposal().header().card(), key));
+                new TouchVersionTable(session).latest(old.proposal().header().card(), key));
     }
 }

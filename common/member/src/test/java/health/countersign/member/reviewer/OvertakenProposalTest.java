@@ -19,7 +19,7 @@ import health.countersign.domain.Rejection;
 import health.countersign.domain.ReviewResponse;
 import health.countersign.member.InMemoryConsortium.MemberNode;
 import health.countersign.member.InMemoryConsortiumTestBase;
-import health.countersign.member.submit.HandoverReader;
+import health.countersign.member.submit.CardHandoverRequestParser;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -64,7 +64,7 @@ class OvertakenProposalTest extends InMemoryConsortiumTestBase {
         ProposalSubmitted open = propose();
         rotateKeys("hospital-a");
 
-        assertThat(new ProposalIntegrity(consortium.member("clinic").self())
+        assertThat(new ProposalIntegrityCheck(consortium.member("clinic").self())
                         .violation(open, hospital.self().lane(card)))
                 .isEmpty();
         assertThat(consortium.deliver(open)).isEmpty();
@@ -90,7 +90,7 @@ class OvertakenProposalTest extends InMemoryConsortiumTestBase {
         ProposalSubmitted open = propose();
         byte[] body = "{\"parties\":[\"clinic\",\"hospital-a\"],\"history\":true}".getBytes(UTF_8);
         consortium.write(
-                "clinic", HandoverReader.read(consortium.member("clinic").self(), card, body));
+                "clinic", CardHandoverRequestParser.read(consortium.member("clinic").self(), card, body));
 
         assertThat(consortium.deliver(open)).isEmpty();
         ProposalSubmitted again = reject(open, new Rejection.Unsealable(BatchCondition.PARTIES, List.of()))

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.domain.CardId;
 import health.countersign.domain.Event.ProposalSubmitted;
-import health.countersign.domain.Finding;
+import health.countersign.domain.ReviewFinding;
 import health.countersign.domain.Organization;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Parties;
@@ -54,6 +54,6 @@ class PartiesReviewTest extends InMemoryConsortiumTestBase {
 
     private static List<String> codes(Optional<ReviewResponse> response) {
         return ((Refusal) response.orElseThrow())
-                .reasons().stream().map(Finding::code).toList();
+                .reasons().stream().map(ReviewFinding::code).toList();
     }
 }

@@ -5,13 +5,13 @@ import static health.countersign.member.InMemoryConsortium.entry;
 import static health.countersign.member.InMemoryConsortium.observation;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import health.countersign.domain.Basis;
+import health.countersign.domain.ReviewScope;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.ChangeRef;
 import health.countersign.domain.Event;
 import health.countersign.domain.Event.ProposalSubmitted;
-import health.countersign.domain.Finding;
+import health.countersign.domain.ReviewFinding;
 import health.countersign.domain.Rejection;
 import health.countersign.domain.ReviewResponse;
 import health.countersign.domain.ReviewResponse.Approval;
@@ -52,10 +52,10 @@ class ReviewerTest extends InMemoryConsortiumTestBase {
         Map<String, ReviewResponse> responses =
                 consortium.deliver(author.sign(change(card, observation("o1", "final"))));
 
-        assertThat(basis(responses.get("clinic"))).isEqualTo(Basis.CONTENT);
-        assertThat(basis(responses.get("hospital-b"))).isEqualTo(Basis.CONTENT);
-        assertThat(basis(responses.get("insurer"))).isEqualTo(Basis.HEADER);
-        assertThat(basis(responses.get("billing-office"))).isEqualTo(Basis.HEADER);
+        assertThat(basis(responses.get("clinic"))).isEqualTo(ReviewScope.CONTENT);
+        assertThat(basis(responses.get("hospital-b"))).isEqualTo(ReviewScope.CONTENT);
+        assertThat(basis(responses.get("insurer"))).isEqualTo(ReviewScope.HEADER);
+        assertThat(basis(responses.get("billing-office"))).isEqualTo(ReviewScope.HEADER);
     }
 
     @Test
@@ -229,12 +229,12 @@ class ReviewerTest extends InMemoryConsortiumTestBase {
                                 .toList()));
     }
 
-    private static Basis basis(ReviewResponse response) {
+    private static ReviewScope basis(ReviewResponse response) {
         return ((Approval) response).basis();
     }
 
     private static List<String> codes(Optional<ReviewResponse> response) {
         return ((Refusal) response.orElseThrow())
-                .reasons().stream().map(Finding::code).toList();
+                .reasons().stream().map(ReviewFinding::code).toList();
     }
 }

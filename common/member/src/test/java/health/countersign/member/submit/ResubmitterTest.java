@@ -17,7 +17,7 @@ import health.countersign.member.InMemoryConsortium;
 import health.countersign.member.InMemoryConsortium.MemberNode;
 import health.countersign.member.InMemoryConsortiumTestBase;
 import health.countersign.store.Database;
-import health.countersign.store.TestStores;
+import health.countersign.store.TestStoreFactory;
 import health.countersign.store.entry.EntryTable;
 import health.countersign.store.entry.EntryTable.EntryVersion;
 import health.countersign.store.proposal.Outbox.OutboxRecord;
@@ -211,7 +211,7 @@ class ResubmitterTest extends InMemoryConsortiumTestBase {
                 ChangeRef.of(second.proposal()),
                 new Rejection.Stale(first.proposal().id()));
 
-        try (Database rebuilt = Database.open(TestStores.in(directory.resolve("anew")))) {
+        try (Database rebuilt = Database.open(TestStoreFactory.in(directory.resolve("anew")))) {
             Optional<OutboxRecord> again = rebuilt.write(session -> {
                         List.of(opening, first, second)
                                 .forEach(known ->

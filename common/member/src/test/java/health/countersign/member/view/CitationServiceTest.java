@@ -9,7 +9,7 @@ import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Citation;
 import health.countersign.domain.Event.ProposalSubmitted;
-import health.countersign.domain.LeafField;
+import health.countersign.domain.DisclosableField;
 import health.countersign.domain.OrganizationId;
 import health.countersign.fhir.value.FhirReference;
 import health.countersign.member.InMemoryConsortiumTestBase;
@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests which organizations can get citations (selected fields with proofs) of a hospital's medical change. */
 class CitationServiceTest extends InMemoryConsortiumTestBase {
-    private static final Set<LeafField> CODE = Set.of(LeafField.CODE);
+    private static final Set<DisclosableField> CODE = Set.of(DisclosableField.CODE);
 
     private CardId card;
     private ChangeId change;

@@ -7,7 +7,7 @@ import health.countersign.domain.ChangeId;
 import health.countersign.member.InMemoryConsortium;
 import health.countersign.rules.resource.FhirJson;
 import health.countersign.store.content.Content;
-import health.countersign.store.content.ContentLeaves;
+import health.countersign.store.content.ContentMerkleTree;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -41,7 +41,7 @@ class CitedContentCacheTest {
         assertThat(get(1)).isPresent();
     }
 
-    private Optional<ContentLeaves> get(int number) {
+    private Optional<ContentMerkleTree> get(int number) {
         return contents.of(change(number), () -> {
             loaded.add(change(number));
             return Optional.of(leaves());
@@ -52,9 +52,9 @@ class CitedContentCacheTest {
         return new ChangeId("%064x".formatted(number));
     }
 
-    private static ContentLeaves leaves() {
+    private static ContentMerkleTree leaves() {
         Content.Entry entry = InMemoryConsortium.observation("o1", "final");
         Content content = new Content(Bytes.of(new byte[32]), "test", List.of(entry), List.of(), List.of());
-        return ContentLeaves.of(content, List.of(FhirJson.read(entry.body().array())));
+        return ContentMerkleTree.of(content, List.of(FhirJson.read(entry.body().array())));
     }
 }

@@ -15,9 +15,9 @@ import health.countersign.ledger.UnsignedTransaction;
 import health.countersign.member.InMemoryConsortium;
 import health.countersign.member.InMemoryConsortiumTestBase;
 import health.countersign.member.identity.LocalMember;
-import health.countersign.member.runtime.ChangeWaiters;
+import health.countersign.member.runtime.ChangeUpdateNotifier;
 import health.countersign.member.runtime.StoreExecutor;
-import health.countersign.member.seal.AppliedLanes;
+import health.countersign.member.seal.LaneStateProvider;
 import health.countersign.store.ledger.LaneHeadTable;
 import health.countersign.store.ledger.LaneHeadTable.Head;
 import io.vertx.core.Future;
@@ -56,11 +56,11 @@ class LaneApplierTest extends InMemoryConsortiumTestBase {
         int lane = clinic.self().lane(card);
         String genesis = clinic.self().consortium().lanes().get(lane);
         clinic.run(session -> new LaneHeadTable(session).begin(lane, new Head(genesis, 0, 0)));
-        ChangeWaiters waiters = new ChangeWaiters(vertx, () -> Future.succeededFuture(List.of()));
+        ChangeUpdateNotifier waiters = new ChangeUpdateNotifier(vertx, () -> Future.succeededFuture(List.of()));
         Future<Void> waiting = waiters.awaitUpdate(opening.id(), FOREVER);
         Transaction tx = transaction(opening, lane, genesis);
 
-        await(replica(new ChangeWaiters(vertx, () -> Future.succeededFuture(List.of())), lane)
+        await(replica(new ChangeUpdateNotifier(vertx, () -> Future.succeededFuture(List.of())), lane)
                 .apply(tx, 1));
         await(replica(waiters, lane).apply(tx, 1));
 
@@ -70,9 +70,9 @@ class LaneApplierTest extends InMemoryConsortiumTestBase {
                 .isEqualTo(1);
     }
 
-    private LaneApplier replica(ChangeWaiters waiters, int lane) {
+    private LaneApplier replica(ChangeUpdateNotifier waiters, int lane) {
         StoreExecutor executor = new StoreExecutor(vertx, "clinic", clinic.database());
-        AppliedLanes lanes = new AppliedLanes(executor, clinic.self().document().lanes());
+        LaneStateProvider lanes = new LaneStateProvider(executor, clinic.self().document().lanes());
         return new LaneApplier(clinic.self(), executor, lanes, waiters, new RecordingEpochListener(), lane);
     }
 

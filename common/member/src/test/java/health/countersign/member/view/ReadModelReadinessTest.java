@@ -8,8 +8,8 @@ import health.countersign.domain.OrganizationId;
 import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.member.view.ReadModelReadiness.State;
 import health.countersign.store.Database;
-import health.countersign.store.InitialSyncState;
-import health.countersign.store.TestStores;
+import health.countersign.store.InitialSyncTracker;
+import health.countersign.store.TestStoreFactory;
 import health.countersign.store.audit.AuditLogContinuityCheck;
 import health.countersign.store.ledger.CommittedChangeTable;
 import io.vertx.core.Future;
@@ -37,7 +37,7 @@ class ReadModelReadinessTest {
 
     @BeforeEach
     void open() throws Exception {
-        database = Database.open(TestStores.in(directory));
+        database = Database.open(TestStoreFactory.in(directory));
         readiness = new ReadModelReadiness(vertx, new StoreExecutor(vertx, "test", database), CLINIC);
     }
 
@@ -62,7 +62,7 @@ class ReadModelReadinessTest {
 
         until(ready::succeeded);
         assertThat(readiness.state()).isEqualTo(State.CURRENT);
-        boolean filled = database.read(session -> new InitialSyncState(session).isComplete());
+        boolean filled = database.read(session -> new InitialSyncTracker(session).isComplete());
         assertThat(filled).isTrue();
     }
 
@@ -99,7 +99,7 @@ class ReadModelReadinessTest {
     }
 
     private void seal() {
-        TestStores.run(
+        TestStoreFactory.run(
                 database,
                 session -> new CommittedChangeTable(session)
                         .addTransaction(new LedgerPosition(0, 1, "a".repeat(64), 7), Set.of(CLINIC)));
@@ -107,7 +107,7 @@ class ReadModelReadinessTest {
 
     @Test
     void syncedReadModelServesStaleDataWhileLogIsUnavailable() {
-        TestStores.run(database, session -> new InitialSyncState(session).markComplete());
+        TestStoreFactory.run(database, session -> new InitialSyncTracker(session).markComplete());
         log = Future.failedFuture("no broker");
         Future<Void> ready = start();
 

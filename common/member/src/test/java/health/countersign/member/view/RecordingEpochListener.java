@@ -1,6 +1,6 @@
 package health.countersign.member.view;
 
-import health.countersign.store.engine.Session;
+import health.countersign.store.engine.SqlSession;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
@@ -10,7 +10,7 @@ final class RecordingEpochListener implements EpochListener {
     final List<Integer> entered = new CopyOnWriteArrayList<>();
 
     @Override
-    public void onEntering(Session session, int lane) {
+    public void onEntering(SqlSession session, int lane) {
         entering.add(lane);
     }
 

@@ -29,7 +29,7 @@ import org.apache.kafka.common.resource.ResourceType;
  * @param application the validators' {@code streams.application}, which is the prefix of their groups, transactional
  *     ids and internal topics
  */
-public record AccessPlan(List<Grant> grants, String application) {
+public record AccessPlan(List<KafkaAclGrant> grants, String application) {
     /**
      * The name prefix of the Kafka topics, groups and transactional ids that this plan manages. Those of the
      * validators' Kafka Streams application have their own prefix.
@@ -37,7 +37,7 @@ public record AccessPlan(List<Grant> grants, String application) {
     static final String PREFIX = "countersign";
 
     public AccessPlan {
-        grants = grants.stream().sorted(Grant.ORDER).toList();
+        grants = grants.stream().sorted(KafkaAclGrant.ORDER).toList();
     }
 
     /** Builds the plan for the given principals. Brokers and operators need no ACLs. */
@@ -102,12 +102,12 @@ public record AccessPlan(List<Grant> grants, String application) {
         return name.startsWith(PREFIX) || name.startsWith(application);
     }
 
-    private static Stream<Grant> grants(Principal principal, String application) {
+    private static Stream<KafkaAclGrant> grants(Principal principal, String application) {
         return switch (principal.component()) {
             case MEMBER ->
                 Stream.concat(
                         topics(principal),
-                        Stream.of(Grant.prefixed(
+                        Stream.of(KafkaAclGrant.prefixed(
                                 principal, ResourceType.GROUP, PREFIX + "." + principal.name() + ".", READ, DESCRIBE)));
             case VALIDATOR -> Stream.concat(topics(principal), streams(principal, application));
             case NOTIFICATION -> Stream.concat(topics(principal), table(principal));
@@ -119,7 +119,7 @@ public record AccessPlan(List<Grant> grants, String application) {
      * Returns a principal's topic grants. Every principal may describe all topics, because programs check the topic
      * configuration at startup and refuse to start if it is wrong.
      */
-    private static Stream<Grant> topics(Principal principal) {
+    private static Stream<KafkaAclGrant> topics(Principal principal) {
         Set<Topic> reads = reads(principal.component());
         Set<Topic> writes = writes(principal.component());
         return Stream.of(Topic.values()).map(topic -> {
@@ -130,7 +130,7 @@ public record AccessPlan(List<Grant> grants, String application) {
             if (writes.contains(topic)) {
                 operations.add(WRITE);
             }
-            return Grant.literal(principal, ResourceType.TOPIC, topic.wire(), operations.toArray(AclOperation[]::new));
+            return KafkaAclGrant.literal(principal, ResourceType.TOPIC, topic.wire(), operations.toArray(AclOperation[]::new));
         });
     }
 
@@ -138,24 +138,24 @@ public record AccessPlan(List<Grant> grants, String application) {
      * Returns the grants for a notification service's subscriptions topic. The service creates that topic itself, and
      * no other service may access it.
      */
-    private static Stream<Grant> table(Principal principal) {
+    private static Stream<KafkaAclGrant> table(Principal principal) {
         String name = subscriptions(principal.name());
         return Stream.of(
-                Grant.literal(principal, ResourceType.GROUP, name, READ, DESCRIBE),
-                Grant.literal(principal, ResourceType.TRANSACTIONAL_ID, name, WRITE, DESCRIBE),
-                Grant.literal(principal, ResourceType.TOPIC, name, CREATE, READ, WRITE, DESCRIBE, DESCRIBE_CONFIGS));
+                KafkaAclGrant.literal(principal, ResourceType.GROUP, name, READ, DESCRIBE),
+                KafkaAclGrant.literal(principal, ResourceType.TRANSACTIONAL_ID, name, WRITE, DESCRIBE),
+                KafkaAclGrant.literal(principal, ResourceType.TOPIC, name, CREATE, READ, WRITE, DESCRIBE, DESCRIBE_CONFIGS));
     }
 
     /**
      * Returns the grants for Kafka Streams. It names its groups, transactional ids and changelog topics after its
      * application, and creates the changelog topics itself.
      */
-    private static Stream<Grant> streams(Principal principal, String application) {
+    private static Stream<KafkaAclGrant> streams(Principal principal, String application) {
         String prefix = application + "-";
         return Stream.of(
-                Grant.literal(principal, ResourceType.GROUP, application, READ, DESCRIBE),
-                Grant.prefixed(principal, ResourceType.GROUP, prefix, READ, DESCRIBE),
-                Grant.prefixed(principal, ResourceType.TRANSACTIONAL_ID, prefix, WRITE, DESCRIBE),
-                Grant.prefixed(principal, ResourceType.TOPIC, prefix, CREATE, READ, WRITE, DESCRIBE, DESCRIBE_CONFIGS));
+                KafkaAclGrant.literal(principal, ResourceType.GROUP, application, READ, DESCRIBE),
+                KafkaAclGrant.prefixed(principal, ResourceType.GROUP, prefix, READ, DESCRIBE),
+                KafkaAclGrant.prefixed(principal, ResourceType.TRANSACTIONAL_ID, prefix, WRITE, DESCRIBE),
+                KafkaAclGrant.prefixed(principal, ResourceType.TOPIC, prefix, CREATE, READ, WRITE, DESCRIBE, DESCRIBE_CONFIGS));
     }
 }

@@ -47,10 +47,10 @@ public final class AccessRights {
         static Difference of(AccessPlan plan, Collection<AclBinding> current, Set<String> restored) {
             Set<AclBinding> missing = new HashSet<>(plan.bindings());
             current.forEach(missing::remove);
-            ExistingAcls existing = new ExistingAcls(current);
+            AclHistoryAnalyzer existing = new AclHistoryAnalyzer(current);
             Set<AclBinding> revoked = missing.stream()
                     .filter(existing::wasRevoked)
-                    .filter(binding -> !restored.contains(ExistingAcls.organization(binding)))
+                    .filter(binding -> !restored.contains(AclHistoryAnalyzer.organization(binding)))
                     .collect(Collectors.toSet());
             missing.removeAll(revoked);
             Set<AclBinding> surplus = current.stream()
@@ -96,8 +96,8 @@ public final class AccessRights {
     }
 
     /** Returns the ACLs that the brokers currently have. */
-    public static Future<ExistingAcls> given(Vertx vertx, KafkaSettings operator) {
-        return KafkaAdmin.with(vertx, operator, AccessRights::known).map(ExistingAcls::new);
+    public static Future<AclHistoryAnalyzer> given(Vertx vertx, KafkaSettings operator) {
+        return KafkaAdmin.with(vertx, operator, AccessRights::known).map(AclHistoryAnalyzer::new);
     }
 
     private static Future<Collection<AclBinding>> known(KafkaAdmin admin) {

@@ -53,7 +53,7 @@ public final class Authenticator {
     private final InstantSource clock;
     private final Map<String, TrustedIssuer> issuers = new HashMap<>();
     private final Map<String, CachedCaller> cache = BoundedMap.lru(CACHE_SIZE);
-    private volatile Optional<MemberEndpoints> endpoints = Optional.empty();
+    private volatile Optional<MemberEndpointRegistry> endpoints = Optional.empty();
 
     private Authenticator(Vertx vertx, AuthSettings settings, InstantSource clock) {
         this.audience = settings.audience();
@@ -93,7 +93,7 @@ public final class Authenticator {
      * Makes authentication follow changes to the consortium's membership (amendments). It then accepts the token keys
      * that members publish in amendments, and rejects organizations that have left.
      */
-    public void followAmendments(MemberEndpoints members) {
+    public void followAmendments(MemberEndpointRegistry members) {
         endpoints = Optional.of(members);
     }
 
@@ -110,7 +110,7 @@ public final class Authenticator {
 
     /** Returns the caller that the token identifies. Fails with {@link TokenException} if the token is invalid. */
     public Future<Caller> authenticate(String token) {
-        long version = endpoints.map(MemberEndpoints::version).orElse(0L);
+        long version = endpoints.map(MemberEndpointRegistry::version).orElse(0L);
         Optional<CachedCaller> cached = findCached(token).filter(seen -> seen.version() == version);
         if (cached.isPresent()) {
             return Future.succeededFuture(cached.get().caller());

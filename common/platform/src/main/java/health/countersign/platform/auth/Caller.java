@@ -35,7 +35,7 @@ public record Caller(OrganizationId organization, Set<String> scopes, String sub
         return scopes.contains(scope)
                 || (CARD_SCOPES.containsKey(scope)
                         && CARD_SCOPES.get(scope).stream()
-                                .allMatch(permission -> access(permission, EVERY_TYPE) == FhirAccess.ALL));
+                                .allMatch(permission -> access(permission, EVERY_TYPE) == FhirAccessLevel.ALL));
     }
 
     /** Returns whether the token grants read or write access to any FHIR resource. */
@@ -46,21 +46,21 @@ public record Caller(OrganizationId organization, Set<String> scopes, String sub
     }
 
     /**
-     * Returns the extent of the token's access to a resource type. If the result is {@link FhirAccess#PATIENT}, then
+     * Returns the extent of the token's access to a resource type. If the result is {@link FhirAccessLevel#PATIENT}, then
      * {@link #patient} is present and the request must be restricted to that patient.
      *
      * @param type the resource type, such as {@code Observation}
      */
-    public FhirAccess access(Permission permission, String type) {
+    public FhirAccessLevel access(Permission permission, String type) {
         if (CARD_SCOPES.entrySet().stream()
                 .anyMatch(own -> own.getValue().contains(permission) && scopes.contains(own.getKey()))) {
-            return FhirAccess.ALL;
+            return FhirAccessLevel.ALL;
         }
         return scopes.stream()
                 .flatMap(scope -> SmartScope.parse(scope).stream())
                 .map(scope -> scope.access(permission, type))
-                .filter(access -> access != FhirAccess.PATIENT || patient.isPresent())
+                .filter(access -> access != FhirAccessLevel.PATIENT || patient.isPresent())
                 .max(Comparator.naturalOrder())
-                .orElse(FhirAccess.NONE);
+                .orElse(FhirAccessLevel.NONE);
     }
 }

@@ -6,7 +6,7 @@ import com.nimbusds.jose.jwk.Curve;
 import com.nimbusds.jose.jwk.ECKey;
 import com.nimbusds.jose.jwk.KeyUse;
 import health.countersign.domain.Base64Url;
-import health.countersign.platform.settings.SecretFile;
+import health.countersign.platform.settings.SecretFilePermissionCheck;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -44,7 +44,7 @@ record IssuerKey(PrivateKey privateKey, ECPublicKey publicKey) {
     }
 
     private static IssuerKey read(Path file) throws IOException, GeneralSecurityException {
-        if (!SecretFile.isPrivate(file)) {
+        if (!SecretFilePermissionCheck.isPrivate(file)) {
             throw new IOException("other users can read the issuer key in " + file + "; run chmod 600 on the file");
         }
         List<String> lines = Files.readAllLines(file, StandardCharsets.US_ASCII);

@@ -1,6 +1,6 @@
 package health.countersign.platform.auth;
 
-import health.countersign.platform.client.BoundedClient;
+import health.countersign.platform.client.BoundedHttpClient;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -20,7 +20,7 @@ final class JwksFetcher {
      * @param timeout the time limit for the complete response
      */
     static Future<Buffer> get(Vertx vertx, String address, Duration timeout) {
-        BoundedClient client = new BoundedClient(vertx, timeout, MAX_BYTES);
+        BoundedHttpClient client = new BoundedHttpClient(vertx, timeout, MAX_BYTES);
         return client.get(address, Map.of())
                 .recover(failure -> Future.failedFuture(
                         failure instanceof TimeoutException

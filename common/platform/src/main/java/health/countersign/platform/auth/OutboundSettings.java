@@ -62,7 +62,7 @@ public record OutboundSettings(
         }
     }
 
-    /** The private key of a {@link LocalIssuer}, and the {@code iss} of its tokens. */
+    /** The private key of a {@link LocalTokenIssuer}, and the {@code iss} of its tokens. */
     public record Local(String issuer, Path key) {}
 
     String audienceOf(OrganizationId service) {

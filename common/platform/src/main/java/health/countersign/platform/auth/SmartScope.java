@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
  * A SMART App Launch scope for FHIR resources, in the syntax of version 1 ({@code system/Observation.read}) or version
  * 2 ({@code system/Observation.rs}).
  */
-record SmartScope(FhirAccess access, String type, Set<Permission> permissions) {
+record SmartScope(FhirAccessLevel access, String type, Set<Permission> permissions) {
     /**
      * The syntax of a SMART scope. Each permission letter is optional, but their order is fixed. Scopes with a query
      * part do not match.
@@ -26,7 +26,7 @@ record SmartScope(FhirAccess access, String type, Set<Permission> permissions) {
         Matcher matcher = SYNTAX.matcher(scope);
         return matcher.matches()
                 ? Optional.of(new SmartScope(
-                        matcher.group(1).equals("patient") ? FhirAccess.PATIENT : FhirAccess.ALL,
+                        matcher.group(1).equals("patient") ? FhirAccessLevel.PATIENT : FhirAccessLevel.ALL,
                         matcher.group(2),
                         permissions(matcher.group(3))))
                 : Optional.empty();
@@ -47,9 +47,9 @@ record SmartScope(FhirAccess access, String type, Set<Permission> permissions) {
     /**
      * Returns the access that this scope alone grants for an operation on a resource type, or on all types ({@code *}).
      */
-    FhirAccess access(Permission permission, String requestedType) {
+    FhirAccessLevel access(Permission permission, String requestedType) {
         return permissions.contains(permission) && (type.equals(ANY) || type.equals(requestedType))
                 ? access
-                : FhirAccess.NONE;
+                : FhirAccessLevel.NONE;
     }
 }

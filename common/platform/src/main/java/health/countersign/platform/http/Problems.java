@@ -123,7 +123,7 @@ public final class Problems {
                         "too-large",
                         "Request too large",
                         "The request line or the total size of the headers exceeds the limit of "
-                                + HttpApi.MAX_HEAD_BYTES + " bytes.");
+                                + HttpServerFactory.MAX_HEAD_BYTES + " bytes.");
             case 415 ->
                 new ProblemException(
                         415,

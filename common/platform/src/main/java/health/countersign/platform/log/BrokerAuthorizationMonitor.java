@@ -21,7 +21,7 @@ public final class BrokerAuthorizationMonitor {
     private static final Logger LOG = LoggerFactory.getLogger(BrokerAuthorizationMonitor.class);
 
     /** The last denial, with the {@code System.nanoTime()} at which it was observed and last logged. */
-    private record LastDenial(AccessDenial denial, long observedAt, long loggedAt) {}
+    private record LastDenial(KafkaAccessDenial denial, long observedAt, long loggedAt) {}
 
     private final KafkaSettings settings;
     private Optional<LastDenial> last = Optional.empty();
@@ -40,12 +40,12 @@ public final class BrokerAuthorizationMonitor {
      * caller need not.
      */
     public synchronized boolean recordFailure(Throwable failure) {
-        Optional<AccessDenial> denial = AccessDenial.of(failure, settings);
+        Optional<KafkaAccessDenial> denial = KafkaAccessDenial.of(failure, settings);
         denial.ifPresent(this::recordDenial);
         return denial.isPresent();
     }
 
-    private void recordDenial(AccessDenial denial) {
+    private void recordDenial(KafkaAccessDenial denial) {
         long now = System.nanoTime();
         boolean alreadyLogged = last.filter(before -> before.denial().equals(denial))
                 .filter(before -> now - before.loggedAt() < LOG_INTERVAL.toNanos())

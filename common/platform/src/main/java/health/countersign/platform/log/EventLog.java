@@ -208,7 +208,7 @@ public final class EventLog {
 
     private Future<RecordMetadata> produce(ProducerRecord<String, byte[]> record) {
         if (SENDER_TIMED_TOPICS.contains(record.topic())) {
-            SenderClock.write(record.headers(), WallClock.system().instant());
+            SenderTimeHeader.write(record.headers(), WallClock.system().instant());
         }
         return producer.send(record).onSuccess(this::onAppended).recover(failure -> {
             authorizationMonitor.recordFailure(failure);
@@ -252,7 +252,7 @@ public final class EventLog {
 
     private RecordConsumer consumer(Map<String, Object> config) {
         return fetchCache
-                .<RecordConsumer>map(cache -> new TailConsumer(config, settings.gather(), cache))
+                .<RecordConsumer>map(cache -> new SharedCacheConsumer(config, settings.gather(), cache))
                 .orElseGet(() -> new RecordConsumer(config, settings.gather()));
     }
 

@@ -1,6 +1,6 @@
 package health.countersign.platform.log;
 
-import health.countersign.platform.operations.FatalErrors;
+import health.countersign.platform.operations.FatalErrorHandler;
 import health.countersign.platform.operations.WallClock;
 import java.time.Duration;
 import java.time.Instant;
@@ -75,7 +75,7 @@ class RecordConsumer extends BatchingConsumer<String, FetchedRecord.Decoded> {
             seekToBeginning(lanes);
             return ConsumerRecords.empty();
         } catch (Error error) {
-            FatalErrors.escalate(error);
+            FatalErrorHandler.escalate(error);
             throw new KafkaException("Kafka poll failed with " + error, error);
         }
     }

@@ -1,6 +1,6 @@
 package health.countersign.platform.log;
 
-import health.countersign.platform.operations.FatalErrors;
+import health.countersign.platform.operations.FatalErrorHandler;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -169,7 +169,7 @@ final class SharedFetchCache {
 
         } catch (Error error) {
             stop();
-            FatalErrors.escalate(error);
+            FatalErrorHandler.escalate(error);
         }
     }
 

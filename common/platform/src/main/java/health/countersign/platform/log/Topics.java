@@ -59,7 +59,7 @@ public final class Topics {
                     Topics topics = new Topics(vertx, admin, TopicPlan.of(settings, lanes));
                     return topics.createMissing().compose(v -> topics.settle(MAX_RETRIES));
                 })
-                .recover(failure -> Future.failedFuture(AccessDenial.of(failure, settings)
+                .recover(failure -> Future.failedFuture(KafkaAccessDenial.of(failure, settings)
                         .<Throwable>map(denial -> new IllegalStateException(denial.sentence(), failure))
                         .orElse(failure)));
     }

@@ -29,7 +29,7 @@ public final class ManagementServer {
 
     /** Starts the server. Fails if the port is in use. */
     public static Future<ManagementServer> start(
-            Vertx vertx, ManagementSettings settings, Health health, PrometheusMeterRegistry metrics) {
+            Vertx vertx, ManagementSettings settings, HealthCheckRegistry health, PrometheusMeterRegistry metrics) {
         Map<String, Handler<HttpServerResponse>> endpoints = new TreeMap<>();
         endpoints.put("/livez", response -> json(response, 200, new JsonObject().put("status", "up")));
         endpoints.put("/readyz", response -> health.check().onSuccess(report -> sendReadiness(response, report)));
@@ -76,7 +76,7 @@ public final class ManagementServer {
                 .put("forms", new JsonArray(ProtocolFeature.supportedNames()));
     }
 
-    private static void sendReadiness(HttpServerResponse response, Health.Report report) {
+    private static void sendReadiness(HttpServerResponse response, HealthCheckRegistry.Report report) {
         JsonObject parts = new JsonObject();
         report.up().forEach((name, up) -> parts.put(name, up ? "up" : "down"));
         JsonObject body =

@@ -76,7 +76,7 @@ class AuthenticatorTest extends TokenFixture {
     void acceptsNewKeyFromFileAndRejectsRemovedKey() throws Exception {
         Authenticator authenticator = authenticator();
         String old = validToken();
-        LocalIssuer next = LocalIssuer.loadOrCreate(directory.resolve("next.key"), ISSUER, clock);
+        LocalTokenIssuer next = LocalTokenIssuer.loadOrCreate(directory.resolve("next.key"), ISSUER, clock);
         next.publish(jwks);
         String fresh = next.issue(AUDIENCE, LAB, "x", Set.of());
 
@@ -92,7 +92,7 @@ class AuthenticatorTest extends TokenFixture {
 
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r-----"));
 
-        assertThat(catchThrowable(() -> LocalIssuer.loadOrCreate(file, ISSUER, clock)))
+        assertThat(catchThrowable(() -> LocalTokenIssuer.loadOrCreate(file, ISSUER, clock)))
                 .hasMessageContaining("chmod 600");
     }
 }

@@ -1,6 +1,6 @@
 package health.countersign.platform.auth;
 
-import static health.countersign.platform.http.JsonText.objectAt;
+import static health.countersign.platform.http.JsonTemplates.objectAt;
 import static health.countersign.processes.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

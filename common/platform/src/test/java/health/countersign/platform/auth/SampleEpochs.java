@@ -14,7 +14,7 @@ import health.countersign.domain.PolicyParser;
 import health.countersign.domain.PublicKey;
 import health.countersign.domain.Role;
 import health.countersign.domain.Section;
-import health.countersign.domain.SectionTerms;
+import health.countersign.domain.SectionAccessRules;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -45,7 +45,7 @@ public final class SampleEpochs {
                         .sorted()
                         .map(id -> new Organization(new OrganizationId(id), id, roles, keys(id)))
                         .toList(),
-                Map.of(Section.IDENTITY, new SectionTerms(roles, roles, PolicyParser.parse("any(role:medical)"))),
+                Map.of(Section.IDENTITY, new SectionAccessRules(roles, roles, PolicyParser.parse("any(role:medical)"))),
                 PolicyParser.parse("2 of (role:medical)"),
                 "embedded",
                 Map.of());

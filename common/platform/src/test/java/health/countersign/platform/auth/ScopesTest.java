@@ -44,7 +44,7 @@ class ScopesTest extends TokenFixture {
             SYSTEM/*.read system/observation.read         |            | NONE    | NONE    | NONE    | NONE
             """)
     void scopesGrantTheExpectedAccess(
-            String scopes, String cards, FhirAccess read, FhirAccess search, FhirAccess create, FhirAccess delete) {
+            String scopes, String cards, FhirAccessLevel read, FhirAccessLevel search, FhirAccessLevel create, FhirAccessLevel delete) {
         Caller caller = new Caller(LAB, Set.copyOf(Arrays.asList(scopes.split(" "))), "x", Optional.of("patient-1"));
 
         assertThat(List.of(
@@ -65,7 +65,7 @@ class ScopesTest extends TokenFixture {
     void patientScopesGrantNothingWithoutPatientClaim() {
         Caller caller = new Caller(LAB, Set.of("patient/*.read"), "x");
 
-        assertThat(caller.access(Permission.READ, "Observation")).isEqualTo(FhirAccess.NONE);
+        assertThat(caller.access(Permission.READ, "Observation")).isEqualTo(FhirAccessLevel.NONE);
     }
 
     @Test

@@ -32,7 +32,7 @@ abstract class TokenFixture {
     @TempDir
     Path directory;
 
-    LocalIssuer issuer;
+    LocalTokenIssuer issuer;
     IssuerKey key;
     Path jwks;
     Instant now = Instant.parse("2031-05-04T03:02:01Z");
@@ -46,7 +46,7 @@ abstract class TokenFixture {
     @BeforeEach
     final void createIssuer() throws Exception {
         Path file = directory.resolve("keys/issuer.key");
-        issuer = LocalIssuer.loadOrCreate(file, ISSUER, clock);
+        issuer = LocalTokenIssuer.loadOrCreate(file, ISSUER, clock);
         key = IssuerKey.loadOrCreate(file);
         jwks = directory.resolve("jwks.json");
         issuer.publish(jwks);

@@ -3,7 +3,7 @@ package health.countersign.platform.http;
 import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.processes.CommandRunner;
 import health.countersign.processes.ExecutableLocator;
-import health.countersign.processes.ExternalDependency;
+import health.countersign.processes.TestPrerequisiteCheck;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -19,7 +19,7 @@ public final class ApiLinter {
      * @param directory an empty working directory
      */
     public static void assertValid(JsonNode document, Path directory) throws IOException {
-        Path npx = ExternalDependency.require(() -> ExecutableLocator.require("npx", "apt-get install npm"));
+        Path npx = TestPrerequisiteCheck.require(() -> ExecutableLocator.require("npx", "apt-get install npm"));
         Files.writeString(directory.resolve("openapi.json"), document.toPrettyString());
         try (InputStream rules = ApiLinter.class.getResourceAsStream("spectral.yaml")) {
             Files.copy(rules, directory.resolve("spectral.yaml"));

@@ -8,7 +8,7 @@ import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Playwright;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import health.countersign.processes.ExecutableLocator;
-import health.countersign.processes.ExternalDependency;
+import health.countersign.processes.TestPrerequisiteCheck;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
@@ -60,7 +60,7 @@ public final class Chromium implements AutoCloseable {
      */
     public static Chromium start() {
         Path program =
-                ExternalDependency.require(() -> ExecutableLocator.require("chromium", "apt-get install chromium"));
+                TestPrerequisiteCheck.require(() -> ExecutableLocator.require("chromium", "apt-get install chromium"));
         PlaywrightAssertions.setDefaultAssertionTimeout(TIMEOUT_MS);
         Playwright playwright = Playwright.create(
                 new Playwright.CreateOptions().setEnv(Map.of("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1")));

@@ -33,9 +33,9 @@ class GracefulStopTest {
     @Test
     void finishesInFlightRequestBeforeStopping() throws Exception {
         AtomicReference<RoutingContext> inFlight = new AtomicReference<>();
-        Router router = HttpApi.router(vertx, Settings.of(HttpSettings.class, Map.of("port", 0)));
+        Router router = HttpServerFactory.router(vertx, Settings.of(HttpSettings.class, Map.of("port", 0)));
         router.get("/slow").handler(inFlight::set);
-        HttpServer server = HttpApi.serve(vertx, router, Settings.of(HttpSettings.class, Map.of("port", 0)))
+        HttpServer server = HttpServerFactory.serve(vertx, router, Settings.of(HttpSettings.class, Map.of("port", 0)))
                 .await();
         int port = server.actualPort();
         CompletableFuture<HttpResponse<String>> response = HttpClient.newHttpClient()
@@ -45,7 +45,7 @@ class GracefulStopTest {
                         HttpResponse.BodyHandlers.ofString());
         until(() -> inFlight.get() != null);
 
-        Future<Void> stopped = HttpApi.stop(server);
+        Future<Void> stopped = HttpServerFactory.stop(server);
         eventually(() -> assertThatThrownBy(() -> new Socket(InetAddress.getLoopbackAddress(), port).close())
                 .isInstanceOf(IOException.class));
         until(() -> ConnectionLimiter.isShuttingDown(

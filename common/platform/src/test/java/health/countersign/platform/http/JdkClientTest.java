@@ -32,11 +32,11 @@ class JdkClientTest {
     @BeforeEach
     void startApi() {
         HttpSettings settings = Settings.of(HttpSettings.class, Map.of("port", 0));
-        Router router = HttpApi.router(vertx, settings);
+        Router router = HttpServerFactory.router(vertx, settings);
         router.post("/json")
                 .handler(context ->
                         context.response().end("read " + context.body().buffer().length()));
-        port = HttpApi.serve(vertx, router, settings).await().actualPort();
+        port = HttpServerFactory.serve(vertx, router, settings).await().actualPort();
     }
 
     @Test

@@ -55,16 +55,16 @@ class RawRequestTest {
                 Duration.ofSeconds(3),
                 Optional.empty(),
                 Optional.empty());
-        Router router = HttpApi.router(vertx, settings);
+        Router router = HttpServerFactory.router(vertx, settings);
         router.post("/v1/cards/:card/changes")
-                .handler(context -> JsonBody.fields(context)
+                .handler(context -> JsonBodyParser.fields(context)
                         .onSuccess(fields -> context.response().end("read"))
                         .onFailure(context::fail));
         router.get("/v1/stream").handler(context -> {
-            HttpApi.disableTimeout(context);
+            HttpServerFactory.disableTimeout(context);
             context.request().toWebSocket().onFailure(context::fail);
         });
-        port = HttpApi.serve(vertx, router, settings).await().actualPort();
+        port = HttpServerFactory.serve(vertx, router, settings).await().actualPort();
     }
 
     @Test

@@ -46,7 +46,7 @@ final class LogFixture implements AutoCloseable {
     LogFixture(Path directory, boolean shareClients) {
         broker = EmbeddedBroker.start(BrokerSettings.in(directory));
         settings = KafkaSettings.at(broker.bootstrapServers());
-        EventLogs logs = shareClients ? EventLogs.shared() : EventLogs.separate();
+        EventLogFactory logs = shareClients ? EventLogFactory.shared() : EventLogFactory.separate();
         log = logs.open(vertx, settings, metrics);
         neighbor = logs.open(vertx, settings, new SimpleMeterRegistry());
         await(Topics.create(vertx, settings, LANES));

@@ -1,9 +1,9 @@
 package health.countersign.platform.log;
 
 import health.countersign.domain.Amendment;
-import health.countersign.domain.Basis;
+import health.countersign.domain.ReviewScope;
 import health.countersign.domain.BatchCondition;
-import health.countersign.domain.BatchPosition;
+import health.countersign.domain.BatchDraftId;
 import health.countersign.domain.Bytes;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
@@ -13,10 +13,10 @@ import health.countersign.domain.ConsortiumDocument;
 import health.countersign.domain.ConsortiumVersion;
 import health.countersign.domain.ContentReference;
 import health.countersign.domain.Digest;
-import health.countersign.domain.EpochWitness;
+import health.countersign.domain.EpochStartAttestation;
 import health.countersign.domain.ErasureReceipt;
 import health.countersign.domain.Event;
-import health.countersign.domain.Finding;
+import health.countersign.domain.ReviewFinding;
 import health.countersign.domain.Header;
 import health.countersign.domain.HeaderExtensions;
 import health.countersign.domain.KeyId;
@@ -37,7 +37,7 @@ import health.countersign.domain.ReviewResponse.Refusal;
 import health.countersign.domain.Role;
 import health.countersign.domain.Seal;
 import health.countersign.domain.Section;
-import health.countersign.domain.SectionTerms;
+import health.countersign.domain.SectionAccessRules;
 import health.countersign.domain.Signature;
 import health.countersign.domain.Touch;
 import health.countersign.domain.TouchKey;
@@ -78,7 +78,7 @@ final class SampleEvents {
 
     /** Returns a large event: a reviewer's refusal of a change, with the maximum number of reasons. */
     static Event longRefusal(int number) {
-        Finding finding = new Finding("outside-encounter", "/entries/0/" + "element-with-a-name/".repeat(8) + "x");
+        ReviewFinding finding = new ReviewFinding("outside-encounter", "/entries/0/" + "element-with-a-name/".repeat(8) + "x");
         return new Event.ApprovalRefused(new Refusal(
                 new ChangeId("%064x".formatted(number)),
                 INSURER,
@@ -96,18 +96,18 @@ final class SampleEvents {
         return Future.succeededFuture();
     }
 
-    static BatchPosition batch() {
-        return new BatchPosition(2, 7, 1, new Digest("55".repeat(32)));
+    static BatchDraftId batch() {
+        return new BatchDraftId(2, 7, 1, new Digest("55".repeat(32)));
     }
 
     static List<Event> oneOfEach() {
         Proposal proposal = new Proposal(header(), signature(1));
         ChangeRef changeRef = ChangeRef.of(proposal);
         LedgerPosition position = new LedgerPosition(2, 7, "66".repeat(32), 9);
-        List<Finding> findings = List.of(new Finding("outside-encounter", "/entries/0/effectiveDateTime"));
+        List<ReviewFinding> findings = List.of(new ReviewFinding("outside-encounter", "/entries/0/effectiveDateTime"));
         return List.of(
                 new Event.ProposalSubmitted(proposal, bytes(1, 2, 255), List.of(wrap())),
-                new Event.ApprovalGiven(new Approval(CHANGE, CLINIC, Basis.CONTENT, findings, signature(2))),
+                new Event.ApprovalGiven(new Approval(CHANGE, CLINIC, ReviewScope.CONTENT, findings, signature(2))),
                 new Event.ApprovalRefused(new Refusal(CHANGE, INSURER, findings, signature(3))),
                 new Event.TimeAsked(3),
                 new Event.Ticked(3),
@@ -127,7 +127,7 @@ final class SampleEvents {
                 new Event.ContentGiven(CHANGE, bytes(1, 2, 255)),
                 new Event.AmendmentSigned(amendment()),
                 new Event.EpochAsked(amendment()),
-                new Event.EpochEntered(new EpochWitness(2, new Digest("77".repeat(32)), CLINIC, signature(8))),
+                new Event.EpochEntered(new EpochStartAttestation(2, new Digest("77".repeat(32)), CLINIC, signature(8))),
                 new Event.ErasureConfirmed(new ErasureReceipt(new ChangeId("77".repeat(32)), CLINIC, signature(8))));
     }
 
@@ -145,7 +145,7 @@ final class SampleEvents {
                 Optional.of(new Digest("88".repeat(32))),
                 4,
                 List.of(clinic),
-                Map.of(Section.BILLING, new SectionTerms(Set.of(), Set.of(), PolicyParser.parse("clinic"))),
+                Map.of(Section.BILLING, new SectionAccessRules(Set.of(), Set.of(), PolicyParser.parse("clinic"))),
                 PolicyParser.parse("clinic"),
                 "embedded",
                 Map.of());

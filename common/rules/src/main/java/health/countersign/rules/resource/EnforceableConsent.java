@@ -8,7 +8,7 @@ import health.countersign.domain.OrganizationId;
 import health.countersign.domain.ProtocolFeature;
 import health.countersign.domain.Role;
 import health.countersign.domain.Section;
-import health.countersign.domain.SectionTerms;
+import health.countersign.domain.SectionAccessRules;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -54,9 +54,9 @@ public record EnforceableConsent(List<OrganizationId> readers, Instant from, Ins
      */
     public static Optional<EnforceableConsent> of(JsonNode consent, Optional<Amendment> amendment) {
         return amendment
-                .filter(latest -> ConsentTerms.areEnforceable(consent) && areEnforced(latest))
+                .filter(latest -> ConsentEnforceabilityCheck.areEnforceable(consent) && areEnforced(latest))
                 .flatMap(latest -> read(consent.path("provision"), latest.document()))
-                .filter(enforceableConsent -> !ConsentTerms.areEmergencyOnly(consent)
+                .filter(enforceableConsent -> !ConsentEnforceabilityCheck.areEmergencyOnly(consent)
                         || Duration.between(enforceableConsent.from, enforceableConsent.until)
                                         .compareTo(MAX_EMERGENCY)
                                 <= 0);
@@ -75,7 +75,7 @@ public record EnforceableConsent(List<OrganizationId> readers, Instant from, Ins
     public static boolean areEnforced(Amendment latest) {
         Set<Role> readerRoles = latest.document()
                 .terms(Section.CONSENT)
-                .map(SectionTerms::readers)
+                .map(SectionAccessRules::readers)
                 .orElse(Set.of());
         return latest.forms().contains(ProtocolFeature.CONSENT.wire())
                 && latest.document().organizations().stream()
@@ -86,7 +86,7 @@ public record EnforceableConsent(List<OrganizationId> readers, Instant from, Ins
         List<OrganizationId> readers = provision
                 .path("actor")
                 .valueStream()
-                .flatMap(actor -> MemberReference.of(actor.path("reference"), document).stream())
+                .flatMap(actor -> MemberReferenceResolver.of(actor.path("reference"), document).stream())
                 .map(Organization::id)
                 .distinct()
                 .sorted()

@@ -23,23 +23,23 @@ public record EntrySummary(String type, String id, String code, String period, S
     /**
      * Extracts the summary of a resource for use by the review rules.
      *
-     * @throws SectionTable.UnsupportedTypeException if the section table does not list the resource's type
+     * @throws ResourceSectionTable.UnsupportedTypeException if the section table does not list the resource's type
      */
     public static EntrySummary of(JsonNode resource) {
-        return of(resource, SectionTable.r4().row(type(resource)).paths());
+        return of(resource, ResourceSectionTable.r4().row(type(resource)).paths());
     }
 
     /**
      * Extracts the values that go into a change's content hash under version 1 of the content format. The result must
      * never change for any resource, or stored content would no longer match its signed hash.
      *
-     * @throws SectionTable.UnsupportedTypeException if version 1 does not support the type
+     * @throws ResourceSectionTable.UnsupportedTypeException if version 1 does not support the type
      */
     public static EntrySummary forCommitment(JsonNode resource) {
-        return of(resource, EntryPaths.ofContentVersion1(type(resource)));
+        return of(resource, EntryFieldPaths.ofContentVersion1(type(resource)));
     }
 
-    private static EntrySummary of(JsonNode resource, EntryPaths paths) {
+    private static EntrySummary of(JsonNode resource, EntryFieldPaths paths) {
         String type = type(resource);
         String id = resource.path("id").asText("");
         String patient = type.equals(PATIENT) ? PATIENT + "/" + id : localReference(paths.patient(), resource, PATIENT);

@@ -110,7 +110,7 @@ public final class EntryVersionMatcher {
         return paths(resource).when().first(resource);
     }
 
-    private static EntryPaths paths(JsonNode resource) {
-        return SectionTable.r4().row(resource.path("resourceType").asText("")).paths();
+    private static EntryFieldPaths paths(JsonNode resource) {
+        return ResourceSectionTable.r4().row(resource.path("resourceType").asText("")).paths();
     }
 }

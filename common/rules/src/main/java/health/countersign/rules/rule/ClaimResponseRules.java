@@ -7,7 +7,7 @@ import health.countersign.fhir.value.FieldPath;
 import health.countersign.fhir.value.FoundReference;
 import health.countersign.fhir.value.Money;
 import health.countersign.rules.CardEntry;
-import health.countersign.rules.CardState;
+import health.countersign.rules.ReviewerCardView;
 import health.countersign.rules.ProposedChange;
 import health.countersign.rules.ReviewRule;
 import health.countersign.rules.RuleSettings;
@@ -102,11 +102,11 @@ public final class ClaimResponseRules {
     }
 
     private static Stream<String> field(CardEntry entry) {
-        return RESPONSE_TYPES.contains(entry.type()) ? ClaimReference.field(entry).stream() : Stream.empty();
+        return RESPONSE_TYPES.contains(entry.type()) ? ClaimReferenceResolver.field(entry).stream() : Stream.empty();
     }
 
-    private static Optional<CardEntry> claim(CardEntry response, ProposedChange change, CardState card) {
-        return ClaimReference.of(response, change, card)
+    private static Optional<CardEntry> claim(CardEntry response, ProposedChange change, ReviewerCardView card) {
+        return ClaimReferenceResolver.of(response, change, card)
                 .filter(entry -> entry.type().equals(CLAIM));
     }
 

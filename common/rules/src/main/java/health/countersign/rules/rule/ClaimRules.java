@@ -9,10 +9,10 @@ import health.countersign.fhir.value.FieldPath;
 import health.countersign.fhir.value.FoundReference;
 import health.countersign.fhir.value.TimeRange;
 import health.countersign.rules.CardEntry;
-import health.countersign.rules.CardState;
+import health.countersign.rules.ReviewerCardView;
 import health.countersign.rules.ProposedChange;
 import health.countersign.rules.ReviewRule;
-import health.countersign.rules.resource.CareCitations;
+import health.countersign.rules.resource.RequiredCitationFinder;
 import health.countersign.rules.resource.CitedEntry;
 import java.time.Duration;
 import java.util.List;
@@ -45,7 +45,7 @@ public final class ClaimRules {
                 "claim-without-care",
                 "The claim does not bill for any care that is recorded on this card.",
                 (claim, change, card) -> DuplicateClaimDetector.isBill(claim.resource())
-                                && UniquenessKeys.of(claim, change).isEmpty()
+                                && UniquenessKeyBuilder.of(claim, change).isEmpty()
                         ? Stream.of("")
                         : Stream.empty());
     }
@@ -84,7 +84,7 @@ public final class ClaimRules {
         return claimRule(
                 "care-withdrawn",
                 "The claim cites care that is marked as entered in error.",
-                (claim, change, card) -> CareCitations.requiredBy(claim.resource())
+                (claim, change, card) -> RequiredCitationFinder.requiredBy(claim.resource())
                         .filter(found -> card.find(found.reference())
                                 .filter(care -> care.resource()
                                         .path("status")
@@ -102,7 +102,7 @@ public final class ClaimRules {
         return claimRule(
                 "citation-outdated",
                 "The care that the claim cites has been corrected since it was cited.",
-                (claim, change, card) -> CareCitations.requiredBy(claim.resource())
+                (claim, change, card) -> RequiredCitationFinder.requiredBy(claim.resource())
                         .filter(found -> isOutdated(found.reference(), change, card))
                         .map(FoundReference::pointer));
     }
@@ -131,10 +131,10 @@ public final class ClaimRules {
                 "care-of-another-visit",
                 "The cited care belongs to a different encounter than the claim.",
                 (claim, change, card) -> {
-                    Set<String> visits = CareCitations.at(claim.resource(), VISITS)
+                    Set<String> visits = RequiredCitationFinder.at(claim.resource(), VISITS)
                             .map(found -> found.reference().id())
                             .collect(Collectors.toSet());
-                    return CareCitations.at(claim.resource(), BILLED)
+                    return RequiredCitationFinder.at(claim.resource(), BILLED)
                             .filter(found -> change.findCitation(found.reference())
                                     .flatMap(CitedEntry::encounter)
                                     .filter(visit -> !visits.isEmpty()
@@ -149,7 +149,7 @@ public final class ClaimRules {
         return claimRule(
                 "claim-period-differs",
                 "The encounter that the claim cites is outside the claim's billable period.",
-                (claim, change, card) -> CareCitations.at(claim.resource(), VISITS)
+                (claim, change, card) -> RequiredCitationFinder.at(claim.resource(), VISITS)
                         .filter(found -> change.findCitation(found.reference())
                                 .filter(visit -> isOutsideBillablePeriod(claim, visit))
                                 .isPresent())
@@ -161,9 +161,9 @@ public final class ClaimRules {
         return claimRule(
                 "replaces-foreign-claim",
                 "The claim replaces a claim from a different provider.",
-                (claim, change, card) -> ClaimReplacement.priors(claim.resource())
-                        .filter(prior -> ClaimReference.find(prior.node(), change, card)
-                                .filter(earlier -> !ClaimReplacement.sameProvider(claim.resource(), earlier.resource()))
+                (claim, change, card) -> ClaimReplacementFinder.priors(claim.resource())
+                        .filter(prior -> ClaimReferenceResolver.find(prior.node(), change, card)
+                                .filter(earlier -> !ClaimReplacementFinder.sameProvider(claim.resource(), earlier.resource()))
                                 .isPresent())
                         .map(FieldPath.LocatedNode::pointer));
     }
@@ -177,8 +177,8 @@ public final class ClaimRules {
                         : Stream.empty());
     }
 
-    private static Stream<FoundReference> uncited(CardEntry claim, ProposedChange change, CardState card) {
-        return CareCitations.requiredBy(claim.resource())
+    private static Stream<FoundReference> uncited(CardEntry claim, ProposedChange change, ReviewerCardView card) {
+        return RequiredCitationFinder.requiredBy(claim.resource())
                 .filter(found -> change.findCitation(found.reference()).isEmpty())
                 .filter(found -> !needsNoCitation(found.reference(), change, card));
     }
@@ -190,20 +190,20 @@ public final class ClaimRules {
     private static boolean isBilled(FoundReference found, CardEntry claim) {
         return DuplicateClaimDetector.isBill(claim.resource())
                 && !found.pointer().startsWith("/diagnosis")
-                && found.reference().type().map(UniquenessKeys::isBillable).orElse(true);
+                && found.reference().type().map(UniquenessKeyBuilder::isBillable).orElse(true);
     }
 
     /**
      * Returns whether the reference points to a resource outside the medical section. The claim's reviewers can read
      * such a resource themselves, so they need no proof that it exists.
      */
-    private static boolean needsNoCitation(FhirReference reference, ProposedChange change, CardState card) {
+    private static boolean needsNoCitation(FhirReference reference, ProposedChange change, ReviewerCardView card) {
         return change.resolve(reference, card)
                 .filter(entry -> entry.section() != Section.MEDICAL)
                 .isPresent();
     }
 
-    private static boolean isOutdated(FhirReference reference, ProposedChange change, CardState card) {
+    private static boolean isOutdated(FhirReference reference, ProposedChange change, ReviewerCardView card) {
         return card.find(reference)
                 .flatMap(CardEntry::version)
                 .flatMap(current -> change.findCitation(reference)

@@ -4,7 +4,7 @@ import static health.countersign.rules.ReviewRule.perEntry;
 
 import health.countersign.fhir.value.FhirReference;
 import health.countersign.rules.CardEntry;
-import health.countersign.rules.CardState;
+import health.countersign.rules.ReviewerCardView;
 import health.countersign.rules.ReviewRule;
 import java.util.stream.Stream;
 
@@ -32,7 +32,7 @@ public final class CorrectionRules {
                                 : Stream.empty());
     }
 
-    private static boolean isOnCard(CardEntry entry, CardState card) {
+    private static boolean isOnCard(CardEntry entry, ReviewerCardView card) {
         return card.findInBase(FhirReference.of(entry.name())).isPresent();
     }
 }

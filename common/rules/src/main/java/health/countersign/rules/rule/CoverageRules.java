@@ -9,10 +9,10 @@ import health.countersign.fhir.value.FieldPath;
 import health.countersign.fhir.value.FoundReference;
 import health.countersign.fhir.value.TimeRange;
 import health.countersign.rules.CardEntry;
-import health.countersign.rules.CardState;
+import health.countersign.rules.ReviewerCardView;
 import health.countersign.rules.ProposedChange;
 import health.countersign.rules.ReviewRule;
-import health.countersign.rules.rule.CardPatient.Referent;
+import health.countersign.rules.rule.CardPatientMatcher.Referent;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -58,7 +58,7 @@ public final class CoverageRules {
      * Returns the Coverage resources that a claim or claim response references, if they are contained in it or are on
      * the card. Coverages that are described only in text are skipped.
      */
-    private static Stream<ReferencedCoverage> coverages(CardEntry entry, ProposedChange change, CardState card) {
+    private static Stream<ReferencedCoverage> coverages(CardEntry entry, ProposedChange change, ReviewerCardView card) {
         if (!INSURED.contains(entry.type()) || entry.isWithdrawn()) {
             return Stream.empty();
         }
@@ -69,7 +69,7 @@ public final class CoverageRules {
     }
 
     private static Optional<JsonNode> coverage(
-            FhirReference reference, CardEntry entry, ProposedChange change, CardState card) {
+            FhirReference reference, CardEntry entry, ProposedChange change, ReviewerCardView card) {
         Optional<JsonNode> known = reference.kind() == Kind.FRAGMENT
                 ? FieldPath.contained(entry.resource(), reference.id())
                 : change.resolve(reference, card).map(CardEntry::resource);
@@ -89,12 +89,12 @@ public final class CoverageRules {
                                         covered.get().distance(serviceDate).isZero()));
     }
 
-    private static boolean isOtherPerson(JsonNode beneficiary, CardEntry entry, ProposedChange change, CardState card) {
+    private static boolean isOtherPerson(JsonNode beneficiary, CardEntry entry, ProposedChange change, ReviewerCardView card) {
         boolean asInEntry = beneficiary
                 .path("reference")
                 .equals(entry.resource().path("patient").path("reference"));
         return !asInEntry
-                && CardPatient.of(change, card)
+                && CardPatientMatcher.of(change, card)
                         .filter(person -> person.classify(beneficiary) == Referent.ANOTHER)
                         .isPresent();
     }

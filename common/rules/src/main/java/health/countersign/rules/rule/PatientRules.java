@@ -3,18 +3,18 @@ package health.countersign.rules.rule;
 import static health.countersign.rules.ReviewRule.perEntry;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import health.countersign.fhir.identity.PatientIdentity;
-import health.countersign.fhir.identity.PatientUpdates;
+import health.countersign.fhir.identity.PatientIdentityComparator;
+import health.countersign.fhir.identity.PatientUpdatePolicy;
 import health.countersign.fhir.value.FhirReference;
 import health.countersign.fhir.value.FieldPath;
 import health.countersign.fhir.value.FoundReference;
 import health.countersign.rules.CardEntry;
-import health.countersign.rules.CardState;
+import health.countersign.rules.ReviewerCardView;
 import health.countersign.rules.ProposedChange;
 import health.countersign.rules.ReviewRule;
 import health.countersign.rules.resource.CitedEntry;
-import health.countersign.rules.resource.SectionTable;
-import health.countersign.rules.rule.CardPatient.Referent;
+import health.countersign.rules.resource.ResourceSectionTable;
+import health.countersign.rules.rule.CardPatientMatcher.Referent;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 
 /**
  * Review rules that check that a card is about a single patient. Only a resource's subject reference, as defined in
- * {@code SectionTable}, must point to that patient. Other references may point to a mother, a donor or a policy holder.
+ * {@code ResourceSectionTable}, must point to that patient. Other references may point to a mother, a donor or a policy holder.
  */
 final class PatientRules {
     private static final String PATIENT = "Patient";
@@ -37,7 +37,7 @@ final class PatientRules {
         return perEntry(
                 "patient-foreign",
                 "The entry, or the care that it cites, is about someone other than the card's patient.",
-                (entry, change, card) -> CardPatient.of(change, card).stream()
+                (entry, change, card) -> CardPatientMatcher.of(change, card).stream()
                         .flatMap(person -> Stream.concat(
                                 subjects(entry, change, card, person, Referent.ANOTHER),
                                 foreignCitations(entry, change, person))));
@@ -51,7 +51,7 @@ final class PatientRules {
         return perEntry(
                 "patient-uncertain",
                 "The entry's subject cannot be confirmed to be the card's patient.",
-                (entry, change, card) -> CardPatient.of(change, card).stream()
+                (entry, change, card) -> CardPatientMatcher.of(change, card).stream()
                         .flatMap(person -> Stream.of(Referent.UNKNOWN, Referent.PROBABLY)
                                 .flatMap(referent -> subjects(entry, change, card, person, referent))));
     }
@@ -69,14 +69,14 @@ final class PatientRules {
                         : Stream.empty());
     }
 
-    private static boolean isOtherPerson(CardEntry entry, ProposedChange change, CardState card) {
+    private static boolean isOtherPerson(CardEntry entry, ProposedChange change, ReviewerCardView card) {
         List<CardEntry> known = Stream.concat(
                         card.entries(PATIENT),
                         change.entries().stream()
                                 .takeWhile(earlier -> !earlier.name().equals(entry.name())))
                 .filter(other -> other.type().equals(PATIENT))
                 .toList();
-        return known.stream().anyMatch(other -> !PatientIdentity.isBlank(other.resource()))
+        return known.stream().anyMatch(other -> !PatientIdentityComparator.isBlank(other.resource()))
                 && known.stream().noneMatch(other -> vouchesFor(other, entry, known));
     }
 
@@ -88,17 +88,17 @@ final class PatientRules {
     private static boolean vouchesFor(CardEntry witness, CardEntry entry, List<CardEntry> known) {
         JsonNode patient = entry.resource();
         boolean fits = witness.name().equals(entry.name())
-                ? PatientUpdates.isNextVersion(witness.resource(), patient)
-                : PatientIdentity.compare(witness.resource(), patient).isSame();
+                ? PatientUpdatePolicy.isNextVersion(witness.resource(), patient)
+                : PatientIdentityComparator.compare(witness.resource(), patient).isSame();
         boolean anonymous =
-                PatientIdentity.isBlank(witness.resource()) || PatientIdentity.isUnidentified(witness.resource());
+                PatientIdentityComparator.isBlank(witness.resource()) || PatientIdentityComparator.isUnidentified(witness.resource());
         return fits
                 && (!anonymous
                         || known.stream()
                                 .map(CardEntry::resource)
-                                .filter(other -> !PatientIdentity.isUnidentified(other))
+                                .filter(other -> !PatientIdentityComparator.isUnidentified(other))
                                 .noneMatch(other ->
-                                        PatientIdentity.compare(other, patient).contradicts()));
+                                        PatientIdentityComparator.compare(other, patient).contradicts()));
     }
 
     /**
@@ -106,8 +106,8 @@ final class PatientRules {
      * person" or "unknown".
      */
     private static Stream<String> subjects(
-            CardEntry entry, ProposedChange change, CardState card, CardPatient person, Referent referent) {
-        return SectionTable.r4()
+            CardEntry entry, ProposedChange change, ReviewerCardView card, CardPatientMatcher person, Referent referent) {
+        return ResourceSectionTable.r4()
                 .row(entry.type())
                 .paths()
                 .patient()
@@ -122,7 +122,7 @@ final class PatientRules {
      * location or a device.
      */
     private static Optional<Referent> classify(
-            JsonNode subject, CardEntry entry, ProposedChange change, CardState card, CardPatient person) {
+            JsonNode subject, CardEntry entry, ProposedChange change, ReviewerCardView card, CardPatientMatcher person) {
         FhirReference reference = FhirReference.of(subject.path("reference").asText(""));
         if (reference.kind() == FhirReference.Kind.FRAGMENT) {
             return FieldPath.contained(entry.resource(), reference.id()).flatMap(target -> classify(target, person));
@@ -137,13 +137,13 @@ final class PatientRules {
                 : Optional.of(person.classify(subject));
     }
 
-    private static Optional<Referent> classify(JsonNode contained, CardPatient person) {
+    private static Optional<Referent> classify(JsonNode contained, CardPatientMatcher person) {
         return contained.path("resourceType").asText("").equals(PATIENT)
                 ? Optional.of(person.classifyContained(contained))
                 : Optional.empty();
     }
 
-    private static Stream<String> foreignCitations(CardEntry entry, ProposedChange change, CardPatient person) {
+    private static Stream<String> foreignCitations(CardEntry entry, ProposedChange change, CardPatientMatcher person) {
         if (change.citations().isEmpty()) {
             return Stream.empty();
         }

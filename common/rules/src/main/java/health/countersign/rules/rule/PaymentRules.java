@@ -7,7 +7,7 @@ import health.countersign.fhir.value.FieldPath;
 import health.countersign.fhir.value.Money;
 import health.countersign.fhir.value.TimeRange;
 import health.countersign.rules.CardEntry;
-import health.countersign.rules.CardState;
+import health.countersign.rules.ReviewerCardView;
 import health.countersign.rules.ProposedChange;
 import health.countersign.rules.ReviewRule;
 import health.countersign.rules.RuleSettings;
@@ -76,8 +76,8 @@ public final class PaymentRules {
                         : PAYMENT_FIELDS
                                 .get(entry.type())
                                 .in(entry.resource())
-                                .filter(request -> ClaimReference.find(request.node(), change, card)
-                                        .flatMap(claim -> ClaimReplacement.of(claim, change, card))
+                                .filter(request -> ClaimReferenceResolver.find(request.node(), change, card)
+                                        .flatMap(claim -> ClaimReplacementFinder.of(claim, change, card))
                                         .filter(later -> !isBefore(entry.resource(), later.resource()))
                                         .isPresent())
                                 .map(FieldPath.LocatedNode::pointer));
@@ -141,7 +141,7 @@ public final class PaymentRules {
                         : Stream.empty());
     }
 
-    private static Stream<String> unresolvedClaims(CardEntry entry, ProposedChange change, CardState card) {
+    private static Stream<String> unresolvedClaims(CardEntry entry, ProposedChange change, ReviewerCardView card) {
         if (entry.type().equals(NOTICE)) {
             return isKnown(entry.resource().path("request"), change, card) ? Stream.empty() : Stream.of("/request");
         }
@@ -153,15 +153,15 @@ public final class PaymentRules {
                 : Stream.empty();
     }
 
-    private static boolean isKnown(JsonNode request, ProposedChange change, CardState card) {
-        return ClaimReference.find(request, change, card).isPresent();
+    private static boolean isKnown(JsonNode request, ProposedChange change, ReviewerCardView card) {
+        return ClaimReferenceResolver.find(request, change, card).isPresent();
     }
 
     /** Returns the other active payments of the same claim. */
-    private static Stream<CardEntry> otherPayments(CardEntry notice, ProposedChange change, CardState card) {
-        Optional<String> bill = ClaimReference.id(notice, change, card);
+    private static Stream<CardEntry> otherPayments(CardEntry notice, ProposedChange change, ReviewerCardView card) {
+        Optional<String> bill = ClaimReferenceResolver.id(notice, change, card);
         return change.activeSiblings(notice, card)
-                .filter(other -> bill.isPresent() && bill.equals(ClaimReference.id(other, change, card)));
+                .filter(other -> bill.isPresent() && bill.equals(ClaimReferenceResolver.id(other, change, card)));
     }
 
     /**
@@ -189,7 +189,7 @@ public final class PaymentRules {
                 && one.resource().path("paymentDate").equals(other.resource().path("paymentDate"));
     }
 
-    private static boolean exceeds(CardEntry notice, ProposedChange change, CardState card, RuleSettings settings) {
+    private static boolean exceeds(CardEntry notice, ProposedChange change, ReviewerCardView card, RuleSettings settings) {
         Optional<Money> total = total(notice, change, card);
         Optional<Money> own = amount(notice).filter(paid -> paid.value().signum() > 0);
         if (total.isEmpty() || own.filter(total.get()::isComparable).isEmpty()) {
@@ -207,8 +207,8 @@ public final class PaymentRules {
         return Money.of(notice.resource().path("amount"));
     }
 
-    private static Optional<Money> total(CardEntry notice, ProposedChange change, CardState card) {
-        return ClaimReference.of(notice, change, card)
+    private static Optional<Money> total(CardEntry notice, ProposedChange change, ReviewerCardView card) {
+        return ClaimReferenceResolver.of(notice, change, card)
                 .flatMap(bill -> Money.of(bill.resource().path("total")));
     }
 }

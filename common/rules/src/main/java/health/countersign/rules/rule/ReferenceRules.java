@@ -9,10 +9,10 @@ import health.countersign.fhir.value.FhirReference.Kind;
 import health.countersign.fhir.value.FieldPath;
 import health.countersign.fhir.value.FoundReference;
 import health.countersign.rules.CardEntry;
-import health.countersign.rules.CardState;
+import health.countersign.rules.ReviewerCardView;
 import health.countersign.rules.ProposedChange;
 import health.countersign.rules.ReviewRule;
-import health.countersign.rules.resource.SectionTable;
+import health.countersign.rules.resource.ResourceSectionTable;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -66,7 +66,7 @@ public final class ReferenceRules {
                         .map(FoundReference::pointer));
     }
 
-    private static boolean isDangling(FhirReference reference, CardEntry entry, ProposedChange change, CardState card) {
+    private static boolean isDangling(FhirReference reference, CardEntry entry, ProposedChange change, ReviewerCardView card) {
         if (reference.kind() == Kind.FRAGMENT) {
             return !reference.id().isEmpty() && !contains(entry, reference.id());
         }
@@ -82,9 +82,9 @@ public final class ReferenceRules {
      * Returns whether this organization could read the reference's target if it existed, judging by the section of the
      * target's type.
      */
-    private static boolean wouldBeVisible(FhirReference reference, CardState card) {
+    private static boolean wouldBeVisible(FhirReference reference, ReviewerCardView card) {
         Optional<Section> section =
-                reference.type().filter(SectionTable.r4()::supports).map(SectionTable.r4()::sectionOf);
+                reference.type().filter(ResourceSectionTable.r4()::supports).map(ResourceSectionTable.r4()::sectionOf);
         return section.map(card::canRead).orElseGet(() -> reference.type().isPresent() || card.canReadAll());
     }
 
@@ -92,8 +92,8 @@ public final class ReferenceRules {
         return FieldPath.of("contained.id").all(entry.resource()).anyMatch(node -> id.equals(node.asText()));
     }
 
-    private static boolean isPerson(JsonNode reference, ProposedChange change, CardState card) {
-        return CardPatient.of(change, card)
+    private static boolean isPerson(JsonNode reference, ProposedChange change, ReviewerCardView card) {
+        return CardPatientMatcher.of(change, card)
                 .filter(person -> person.isReferencedBy(reference))
                 .isPresent();
     }
@@ -107,7 +107,7 @@ public final class ReferenceRules {
      * Organization and Medication do not.
      */
     private static boolean isPatientSpecific(FhirReference reference) {
-        return reference.type().filter(SectionTable.r4()::supports).map(SectionTable.r4()::row).stream()
+        return reference.type().filter(ResourceSectionTable.r4()::supports).map(ResourceSectionTable.r4()::row).stream()
                         .anyMatch(row -> !row.paths().patient().alternatives().isEmpty())
                 || reference.type().equals(Optional.of(PATIENT));
     }
@@ -121,8 +121,8 @@ public final class ReferenceRules {
                 && !isPatientSpecific(reference)
                 && reference
                         .type()
-                        .map(type -> !SectionTable.r4().supports(type)
-                                || SectionTable.r4().sectionOf(type) == Section.IDENTITY)
+                        .map(type -> !ResourceSectionTable.r4().supports(type)
+                                || ResourceSectionTable.r4().sectionOf(type) == Section.IDENTITY)
                         .orElse(false);
     }
 }

@@ -2,10 +2,10 @@ package health.countersign.rules.rule;
 
 import static health.countersign.rules.ReviewRule.perEntry;
 
-import health.countersign.domain.Finding;
+import health.countersign.domain.ReviewFinding;
 import health.countersign.domain.TouchKey;
 import health.countersign.rules.CardEntry;
-import health.countersign.rules.CardState;
+import health.countersign.rules.ReviewerCardView;
 import health.countersign.rules.ProposedChange;
 import health.countersign.rules.ReviewRule;
 import java.util.Collections;
@@ -51,7 +51,7 @@ public final class UniquenessRules {
                     return change.touches().keySet().stream()
                                     .allMatch(name -> justified.contains(name) || isStructural(name))
                             ? Stream.empty()
-                            : Stream.of(Finding.of(code));
+                            : Stream.of(ReviewFinding.of(code));
                 });
     }
 
@@ -81,7 +81,7 @@ public final class UniquenessRules {
                 (entry, change, card) -> entry.type().equals(TYPE_BY_FACT.get(kind))
                                 && !entry.isWithdrawn()
                                 && !DuplicateClaimDetector.isRefund(entry)
-                                && ClaimReplacement.of(entry, change, card).isEmpty()
+                                && ClaimReplacementFinder.of(entry, change, card).isEmpty()
                                 && isDuplicate(entry, change, card)
                         ? Stream.of("")
                         : Stream.empty());
@@ -91,11 +91,11 @@ public final class UniquenessRules {
      * Returns whether a claim or claim response duplicates an active one on the card or in the change. Each reversal (a
      * resource with a negative amount) cancels out one duplicate.
      */
-    private static boolean isDuplicate(CardEntry entry, ProposedChange change, CardState card) {
+    private static boolean isDuplicate(CardEntry entry, ProposedChange change, ReviewerCardView card) {
         Predicate<CardEntry> sameFact = sameFact(entry, change, card);
         List<CardEntry> others = change.activeSiblings(entry, card)
                 .filter(sameFact)
-                .filter(other -> ClaimReplacement.of(other, change, card).isEmpty())
+                .filter(other -> ClaimReplacementFinder.of(other, change, card).isEmpty())
                 .toList();
         long reversals =
                 others.stream().filter(DuplicateClaimDetector::isRefund).count();
@@ -110,19 +110,19 @@ public final class UniquenessRules {
      * Returns a predicate that matches claims for the same care as the given claim, or responses to the same claim as
      * the given response. A claim that references no care on the card matches only its exact copies.
      */
-    private static Predicate<CardEntry> sameFact(CardEntry entry, ProposedChange change, CardState card) {
+    private static Predicate<CardEntry> sameFact(CardEntry entry, ProposedChange change, ReviewerCardView card) {
         if (!entry.type().equals("Claim")) {
-            Optional<String> bill = ClaimReference.id(entry, change, card);
-            return other -> bill.isPresent() && bill.equals(ClaimReference.id(other, change, card));
+            Optional<String> bill = ClaimReferenceResolver.id(entry, change, card);
+            return other -> bill.isPresent() && bill.equals(ClaimReferenceResolver.id(other, change, card));
         }
-        Set<String> billed = UniquenessKeys.of(entry, change);
+        Set<String> billed = UniquenessKeyBuilder.of(entry, change);
         return billed.isEmpty()
                 ? other -> DuplicateClaimDetector.isCopy(entry, other)
-                : other -> !Collections.disjoint(UniquenessKeys.of(other, change), billed);
+                : other -> !Collections.disjoint(UniquenessKeyBuilder.of(other, change), billed);
     }
 
     private static Set<String> requiredTouches(CardEntry entry, ProposedChange change) {
-        Set<String> needed = new HashSet<>(UniquenessKeys.of(entry, change));
+        Set<String> needed = new HashSet<>(UniquenessKeyBuilder.of(entry, change));
         needed.add(entry.name());
         return needed;
     }

@@ -1,2 +1,2 @@
-/** The review rules that several kinds of organization apply. {@code SharedRules} lists them. */
+/** The review rules that several kinds of organization apply. {@code SharedRuleCatalog} lists them. */
 package health.countersign.rules.rule;

@@ -2,7 +2,7 @@ package health.countersign.rules.resource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import health.countersign.fhir.value.SafeJsonPointers;
+import health.countersign.fhir.value.JsonPointerSanitizer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -21,11 +21,11 @@ class SafeJsonPointersTest {
         "/item/x~1y, /item"
     })
     void truncatesPointerAtFirstNonFhirName(String pointer, String expected) {
-        assertThat(SafeJsonPointers.safePrefix(pointer)).isEqualTo(expected);
+        assertThat(JsonPointerSanitizer.safePrefix(pointer)).isEqualTo(expected);
     }
 
     @Test
     void limitsPointerToSixteenSegments() {
-        assertThat(SafeJsonPointers.safePrefix("/item".repeat(20))).isEqualTo("/item".repeat(16));
+        assertThat(JsonPointerSanitizer.safePrefix("/item".repeat(20))).isEqualTo("/item".repeat(16));
     }
 }

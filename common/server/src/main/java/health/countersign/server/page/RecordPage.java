@@ -1,7 +1,7 @@
 package health.countersign.server.page;
 
 import health.countersign.domain.OrganizationId;
-import health.countersign.platform.auth.PageSignIn;
+import health.countersign.platform.auth.BrowserSignInConfiguration;
 import health.countersign.platform.auth.SmartConfiguration;
 import health.countersign.platform.http.ApiResponse;
 import health.countersign.platform.http.WebJar;
@@ -72,11 +72,11 @@ public final class RecordPage {
      * @param smart the sign-in configuration; if empty, users must supply a token
      */
     public RecordPage(OrganizationId organization, Optional<SmartConfiguration> smart) {
-        Optional<PageSignIn> signIn = PageSignIn.of(smart);
-        this.files = signIn.map(PageSignIn::tokenOrigin).map(FILES::allowOrigin).orElse(FILES);
+        Optional<BrowserSignInConfiguration> signIn = BrowserSignInConfiguration.of(smart);
+        this.files = signIn.map(BrowserSignInConfiguration::tokenOrigin).map(FILES::allowOrigin).orElse(FILES);
         this.settings = new JsonObject()
                 .put("organization", organization.value())
-                .put("signIn", signIn.map(PageSignIn::toJson).orElseGet(JsonObject::new));
+                .put("signIn", signIn.map(BrowserSignInConfiguration::toJson).orElseGet(JsonObject::new));
     }
 
     public void mount(Router router) {

@@ -23,9 +23,9 @@ import health.countersign.fhirapi.search.SearchWarning;
 import health.countersign.member.InMemoryConsortium;
 import health.countersign.member.InMemoryConsortium.MemberNode;
 import health.countersign.member.keyrecovery.KeyExchangeFixture;
-import health.countersign.member.link.LinkedConsents;
+import health.countersign.member.link.ConsentCopyPlanner;
 import health.countersign.member.submit.ErasedDataCheck;
-import health.countersign.member.submit.Registration;
+import health.countersign.member.submit.ErasedDataCheckMode;
 import health.countersign.member.submit.Submission;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.auth.Permission;
@@ -69,7 +69,7 @@ record ConsortiumDriver(InMemoryConsortium consortium) {
     int sendBundle(String organization, List<JsonNode> resources) {
         MemberNode node = consortium.member(organization);
         Sender sender = new Sender(
-                staff(organization), BASE_URL, Optional.empty(), 0, Optional.empty(), "", false, Registration.EXISTING);
+                staff(organization), BASE_URL, Optional.empty(), 0, Optional.empty(), "", false, ErasedDataCheckMode.EXISTING);
         BundleRequest request = BundleRequest.read(sender, batch(resources));
         BundlePlan plan = node.read(session -> new BundlePlanner(session, request, type -> true).plan());
         Set<CardId> notOpened = new HashSet<>();
@@ -105,7 +105,7 @@ record ConsortiumDriver(InMemoryConsortium consortium) {
     private static boolean passesErasureCheck(MemberNode node, Submission submission) {
         try {
             return node.read(session -> {
-                new ErasedDataCheck(session).check(submission, Registration.EXISTING);
+                new ErasedDataCheck(session).check(submission, ErasedDataCheckMode.EXISTING);
                 return true;
             });
         } catch (ProblemException refused) {
@@ -129,7 +129,7 @@ record ConsortiumDriver(InMemoryConsortium consortium) {
     private boolean copyConsents(String organization, List<CardId> cards) {
         MemberNode node = consortium.member(organization);
         List<Submission> changes = node.read(session -> cards.stream()
-                .map(card -> new LinkedConsents(node.self(), session).requiredChanges(card, InMemoryConsortium.NOW))
+                .map(card -> new ConsentCopyPlanner(node.self(), session).requiredChanges(card, InMemoryConsortium.NOW))
                 .filter(missing -> !missing.isEmpty())
                 .findFirst()
                 .orElse(List.of()));

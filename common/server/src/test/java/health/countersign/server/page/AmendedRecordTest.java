@@ -27,7 +27,7 @@ import health.countersign.ledger.AmendmentSignatureCounter;
 import health.countersign.ledger.LedgerConsortiumFixture;
 import health.countersign.ledger.LedgerVerifier;
 import health.countersign.ledger.TestEpoch;
-import health.countersign.ledger.TestLane;
+import health.countersign.ledger.TestLaneBuilder;
 import health.countersign.ledger.TransactionVerdict;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -100,8 +100,8 @@ class AmendedRecordTest {
      * Builds a lane with six changes. The first two were made before card sequence numbers were enabled, and the second
      * is in the medical section. The fifth is a handover, which gives the card different parties.
      */
-    private TestLane handedOver(boolean history) {
-        TestLane lane = new TestLane(FIRST, 1).add(FIRST.endorsed(opening)).add(FIRST.endorsed(medical()));
+    private TestLaneBuilder handedOver(boolean history) {
+        TestLaneBuilder lane = new TestLaneBuilder(FIRST, 1).add(FIRST.endorsed(opening)).add(FIRST.endorsed(medical()));
         lane.enter(SECOND.amendment()).add(addition(SECOND, HOSPITAL_B)).enter(THIRD.amendment());
         Batch waited = lane.batch(THIRD.endorsed(FIRST.addition(card, Parties.ALL, CLINIC)));
         lane.add(lane.batch(waited.changes(), List.of(THIRD.refusal(opening, CLINIC)), waited.numbers(), null));
@@ -122,8 +122,8 @@ class AmendedRecordTest {
         return Header.of(tree);
     }
 
-    private TestLane dishonest() {
-        TestLane lane = new TestLane(FIRST, 1).add(FIRST.endorsed(opening));
+    private TestLaneBuilder dishonest() {
+        TestLaneBuilder lane = new TestLaneBuilder(FIRST, 1).add(FIRST.endorsed(opening));
         lane.add(FIRST.seal(FIRST.draft(lane.batch(FIRST.endorsed(FIRST.handover(opening, CLINIC, CLINIC))))));
         lane.add(lane.sealed(
                 lane.batch(List.of(), List.of(), List.of(), FIRST.amend().unsigned())
@@ -141,8 +141,8 @@ class AmendedRecordTest {
         return lane.add(good.get(0));
     }
 
-    private TestLane rival() {
-        return new TestLane(FIRST, 1)
+    private TestLaneBuilder rival() {
+        return new TestLaneBuilder(FIRST, 1)
                 .enter(SECOND.amendment(), SECOND.amend().rotatingKeys(INSURER).agreed());
     }
 
@@ -157,7 +157,7 @@ class AmendedRecordTest {
                         THIRD.epoch(), amendment, FIRST.fixture().ed25519()));
     }
 
-    private static Object withVerdicts(TestLane lane) {
+    private static Object withVerdicts(TestLaneBuilder lane) {
         return withVerdicts(lane, THIRD);
     }
 
@@ -165,7 +165,7 @@ class AmendedRecordTest {
      * Returns the transactions of a lane, together with the ids of the invalid ones. The verifier that finds them knows
      * all epochs up to the given one.
      */
-    static Map<String, Object> withVerdicts(TestLane lane, TestEpoch latest) {
+    static Map<String, Object> withVerdicts(TestLaneBuilder lane, TestEpoch latest) {
         LedgerVerifier verifier =
                 new LedgerVerifier(FIRST.consortium(), FIRST.fixture().ed25519());
         latest.epoch().amendments().forEach(verifier.epochs()::enter);

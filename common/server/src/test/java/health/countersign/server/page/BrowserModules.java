@@ -3,7 +3,7 @@ package health.countersign.server.page;
 import health.countersign.platform.http.WebFile;
 import health.countersign.processes.CommandRunner;
 import health.countersign.processes.ExecutableLocator;
-import health.countersign.processes.ExternalDependency;
+import health.countersign.processes.TestPrerequisiteCheck;
 import health.countersign.processes.ProcessFailedException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -52,7 +52,7 @@ public record BrowserModules(Path directory) {
      * @throws ProcessFailedException if the script fails; the message gives the details
      */
     public String run(String script, List<String> arguments) {
-        Path node = ExternalDependency.require(
+        Path node = TestPrerequisiteCheck.require(
                 () -> ExecutableLocator.require("node", "Node 20 or newer (https://nodejs.org)"));
         List<String> command = new ArrayList<>(List.of(node.toString(), script));
         command.addAll(arguments);

@@ -22,7 +22,7 @@ import health.countersign.domain.Section;
 import health.countersign.domain.TouchKey;
 import health.countersign.ledger.LedgerConsortiumFixture;
 import health.countersign.ledger.TestEpoch;
-import health.countersign.ledger.TestLane;
+import health.countersign.ledger.TestLaneBuilder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -72,7 +72,7 @@ class ErasedRecordTest {
      * Builds a valid lane. After two initial changes, it has a change that the clinic may read by patient consent, a
      * data erasure, a change that depends on that erasure, and an atomic group of two changes.
      */
-    private TestLane honest() {
+    private TestLaneBuilder honest() {
         EndorsedChange erasure = erasure("medical", false, CLINIC, HOSPITAL_B);
         return startLane(SECOND)
                 .add(change(MEDICAL, READ))
@@ -84,10 +84,10 @@ class ErasedRecordTest {
     /**
      * Builds a lane that starts with valid batches, continues with a series of invalid ones, and ends with a valid one.
      */
-    private TestLane dishonest() {
+    private TestLaneBuilder dishonest() {
         Map<String, Object> lost =
                 Map.of("requires", List.of(ChangeId.of(change().header()).hex()));
-        TestLane lane = addInvalidBatches(
+        TestLaneBuilder lane = addInvalidBatches(
                 startLane(SECOND),
                 List.of(
                         List.of(erasure("medical", false, HOSPITAL_B)),
@@ -102,7 +102,7 @@ class ErasedRecordTest {
         return lane.add(change(starting(Section.CONSENT)));
     }
 
-    private TestLane switchedOff() {
+    private TestLaneBuilder switchedOff() {
         return addInvalidBatches(
                 startLane(LIMITED_EPOCH),
                 List.of(
@@ -111,11 +111,11 @@ class ErasedRecordTest {
                         List.of(erasure("medical", false, CLINIC, HOSPITAL_B))));
     }
 
-    private TestLane startLane(TestEpoch epoch) {
-        return new TestLane(FIRST, 1).add(opening).add(medical).enter(epoch.amendment());
+    private TestLaneBuilder startLane(TestEpoch epoch) {
+        return new TestLaneBuilder(FIRST, 1).add(opening).add(medical).enter(epoch.amendment());
     }
 
-    private static TestLane addInvalidBatches(TestLane lane, List<List<EndorsedChange>> batches) {
+    private static TestLaneBuilder addInvalidBatches(TestLaneBuilder lane, List<List<EndorsedChange>> batches) {
         TestEpoch epoch = lane.epoch();
         batches.forEach(batch -> lane.add(epoch.seal(epoch.draft(lane.batch(batch.toArray(EndorsedChange[]::new))))));
         return lane;
@@ -159,7 +159,7 @@ class ErasedRecordTest {
                 List.of());
     }
 
-    private static Object withVerdicts(TestLane lane) {
+    private static Object withVerdicts(TestLaneBuilder lane) {
         Map<String, Object> input = new HashMap<>(AmendedRecordTest.withVerdicts(lane, lane.epoch()));
         input.put("amendment", lane.epoch().amendment().tree());
         return input;

@@ -1,13 +1,13 @@
 package health.countersign.server.page;
 
-import static health.countersign.platform.http.JsonText.json;
+import static health.countersign.platform.http.JsonTemplates.json;
 import static health.countersign.processes.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.domain.OrganizationId;
 import health.countersign.platform.auth.SmartConfiguration;
 import health.countersign.platform.auth.SmartSettings;
-import health.countersign.platform.http.HttpApi;
+import health.countersign.platform.http.HttpServerFactory;
 import health.countersign.platform.http.HttpSettings;
 import health.countersign.platform.settings.Settings;
 import io.vertx.core.Vertx;
@@ -115,7 +115,7 @@ class RecordPageTest {
     }
 
     private void serve(Vertx vertx, Optional<SmartConfiguration> smart) throws Exception {
-        Router router = HttpApi.router(vertx, Settings.of(HttpSettings.class, Map.of("port", 0)));
+        Router router = HttpServerFactory.router(vertx, Settings.of(HttpSettings.class, Map.of("port", 0)));
         new RecordPage(CLINIC, smart).mount(router);
         HttpServer server =
                 await(vertx.createHttpServer().requestHandler(router).listen(0, "127.0.0.1"));

@@ -2,10 +2,10 @@ package health.countersign.store.audit;
 
 import health.countersign.domain.EndorsedChange;
 import health.countersign.domain.OrganizationId;
-import health.countersign.store.engine.JsonColumn;
+import health.countersign.store.engine.JsonColumnCodec;
 import health.countersign.store.engine.PostgresConnections;
 import health.countersign.store.engine.PostgresSettings;
-import health.countersign.store.engine.Session;
+import health.countersign.store.engine.SqlSession;
 import health.countersign.store.engine.StoreException;
 import health.countersign.store.engine.StoreMetadata;
 import health.countersign.store.engine.StoreSettings;
@@ -21,7 +21,7 @@ import java.util.Optional;
  * service that starts on a different disk, path or database must therefore not start a second log unless it is
  * configured to.
  */
-public record AuditLogContinuityCheck(Session session) {
+public record AuditLogContinuityCheck(SqlSession session) {
     /**
      * The metadata key that marks a new audit log as unconfirmed. It is removed once the ledger shows that the
      * organization had no earlier audit log.
@@ -68,7 +68,7 @@ public record AuditLogContinuityCheck(Session session) {
         if (!isNonEmpty(settings.file())) {
             return new StoreState(false, false, hasAuditLog, auditFile.toString());
         }
-        try (Session hasReadModel = new Session(DriverManager.getConnection("jdbc:sqlite:" + settings.file()))) {
+        try (SqlSession hasReadModel = new SqlSession(DriverManager.getConnection("jdbc:sqlite:" + settings.file()))) {
             return new StoreState(
                     hasReadModel.hasTable("meta"),
                     hasReadModel.hasTable(MARKER_TABLE),
@@ -84,7 +84,7 @@ public record AuditLogContinuityCheck(Session session) {
     private static StoreState readState(PostgresSettings settings, Duration lockTimeout) throws SQLException {
         PostgresConnections connections = new PostgresConnections(settings, lockTimeout);
         connections.awaitServer();
-        try (Session server = new Session(connections.migrator().getConnection())) {
+        try (SqlSession server = new SqlSession(connections.migrator().getConnection())) {
             return new StoreState(
                     hasTable(server, settings.schema(), "meta"),
                     hasTable(server, settings.schema(), MARKER_TABLE),
@@ -93,7 +93,7 @@ public record AuditLogContinuityCheck(Session session) {
         }
     }
 
-    private static boolean hasTable(Session server, String schema, String table) {
+    private static boolean hasTable(SqlSession server, String schema, String table) {
         return server.exists("SELECT 1 FROM pg_tables WHERE schemaname = ? AND tablename = ?", schema, table);
     }
 
@@ -134,7 +134,7 @@ public record AuditLogContinuityCheck(Session session) {
 
     private boolean hasSealed(OrganizationId self) {
         return session.list("SELECT DISTINCT sealed_by FROM transactions", row -> row.getBytes(1)).stream()
-                .anyMatch(organizations -> ((List<?>) JsonColumn.read(organizations)).contains(self.value()));
+                .anyMatch(organizations -> ((List<?>) JsonColumnCodec.read(organizations)).contains(self.value()));
     }
 
     /**
@@ -145,7 +145,7 @@ public record AuditLogContinuityCheck(Session session) {
         return session
                 .list(
                         "SELECT evidence FROM changes ORDER BY change_id LIMIT ?",
-                        row -> EndorsedChange.of(JsonColumn.read(row.getBytes(1))),
+                        row -> EndorsedChange.of(JsonColumnCodec.read(row.getBytes(1))),
                         SAMPLE_SIZE)
                 .stream()
                 .anyMatch(change -> change.header().author().equals(self)

@@ -1,10 +1,10 @@
 package health.countersign.store.audit;
 
 import health.countersign.domain.CardId;
-import health.countersign.domain.HashChain;
+import health.countersign.domain.HashChainPosition;
 import health.countersign.domain.HashChainVerifier;
 import health.countersign.domain.OrganizationId;
-import health.countersign.store.engine.Session;
+import health.countersign.store.engine.SqlSession;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -15,8 +15,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The access audit log. Rows are only appended, and are modified only by {@link Redactions}. */
-public record AuditLogTable(Session session) {
+/** The access audit log. Rows are only appended, and are modified only by {@link AuditLogRedactor}. */
+public record AuditLogTable(SqlSession session) {
     /** The placeholder card for a patient search that found no patient. */
     public static final CardId NO_PATIENT = new CardId("00000000-0000-0000-0000-000000000000");
 
@@ -54,9 +54,9 @@ public record AuditLogTable(Session session) {
      *
      * @param position the entry's sequence number and hash
      */
-    public record LoggedAccess(HashChain position, AccessEvent event) {
+    public record LoggedAccess(HashChainPosition position, AccessEvent event) {
         boolean verify(HashChainVerifier verifier, Set<String> redactionNotices) {
-            return Redactions.isRedacted(verifier.verdict().end(), this, redactionNotices)
+            return AuditLogRedactor.isRedacted(verifier.verdict().end(), this, redactionNotices)
                     ? verifier.acceptRedacted(position)
                     : verifier.accept(position, event.row());
         }
@@ -71,7 +71,7 @@ public record AuditLogTable(Session session) {
      * concurrently.
      */
     public void add(List<AccessEvent> events) {
-        HashChain position = last();
+        HashChainPosition position = last();
         List<Object[]> rows = new ArrayList<>();
         for (AccessEvent accessEvent : events) {
             List<Object> row = accessEvent.row();
@@ -152,24 +152,24 @@ public record AuditLogTable(Session session) {
     }
 
     /** Returns the length and head of the audit log's hash chain just before the given entry was added. */
-    HashChain before(LoggedAccess entry) {
+    HashChainPosition before(LoggedAccess entry) {
         return session.one(
                         "SELECT number, hash FROM read_records WHERE number = ?",
-                        row -> new HashChain(row.getLong(1), row.getString(2)),
+                        row -> new HashChainPosition(row.getLong(1), row.getString(2)),
                         entry.position().length() - 1)
-                .orElse(HashChain.EMPTY);
+                .orElse(HashChainPosition.EMPTY);
     }
 
-    private HashChain last() {
+    private HashChainPosition last() {
         return session.one(
                         "SELECT number, hash FROM read_records ORDER BY number DESC LIMIT 1",
-                        row -> new HashChain(row.getLong(1), row.getString(2)))
-                .orElse(HashChain.EMPTY);
+                        row -> new HashChainPosition(row.getLong(1), row.getString(2)))
+                .orElse(HashChainPosition.EMPTY);
     }
 
     private static LoggedAccess mapRow(ResultSet row) throws SQLException {
         return new LoggedAccess(
-                new HashChain(row.getLong(1), row.getString(2)),
+                new HashChainPosition(row.getLong(1), row.getString(2)),
                 new AccessEvent(
                         row.getLong(3),
                         new OrganizationId(row.getString(4)),

@@ -4,7 +4,7 @@ import health.countersign.domain.HashChainVerifier;
 import health.countersign.domain.HashChainVerifier.AuditVerdict;
 import health.countersign.store.audit.AuditLogTable.LoggedAccess;
 import health.countersign.store.engine.PostgresConnections;
-import health.countersign.store.engine.Session;
+import health.countersign.store.engine.SqlSession;
 import health.countersign.store.engine.StoreException;
 import health.countersign.store.engine.StoreSettings;
 import java.nio.file.Path;
@@ -44,16 +44,16 @@ public final class AuditLogVerifier {
 
     private static AuditVerdict of(DataSource source, Optional<String> expectedHash) {
 
-        try (Session session = new Session(source.getConnection())) {
+        try (SqlSession session = new SqlSession(source.getConnection())) {
             return session.inSnapshot(snapshot -> verifyChain(snapshot, new HashChainVerifier(expectedHash)));
         } catch (SQLException e) {
             throw new StoreException("cannot open the access audit log", e);
         }
     }
 
-    private static AuditVerdict verifyChain(Session session, HashChainVerifier verifier) {
+    private static AuditVerdict verifyChain(SqlSession session, HashChainVerifier verifier) {
         AuditLogTable auditLog = new AuditLogTable(session);
-        Set<String> notices = new Redactions(session).notices();
+        Set<String> notices = new AuditLogRedactor(session).notices();
         List<LoggedAccess> page = auditLog.after(0, PAGE_SIZE);
         while (!page.isEmpty() && page.stream().allMatch(next -> next.verify(verifier, notices))) {
             page = auditLog.after(page.get(page.size() - 1).position().length(), PAGE_SIZE);

@@ -3,7 +3,7 @@ package health.countersign.store.audit;
 import health.countersign.domain.CardId;
 import health.countersign.domain.OrganizationId;
 import health.countersign.store.audit.AuditLogTable.AccessEvent;
-import health.countersign.store.engine.Session;
+import health.countersign.store.engine.SqlSession;
 import health.countersign.store.engine.StoreMetadata;
 import java.util.HashMap;
 import java.util.List;
@@ -15,7 +15,7 @@ import java.util.Optional;
  * access audit log. Entries that are already in the log are skipped, so the migration can be interrupted and restarted
  * at any point.
  */
-public record LegacyAuditLogMigration(Session session) {
+public record LegacyAuditLogMigration(SqlSession session) {
     private static final String MIGRATED_COUNT_KEY = "reads taken over";
 
     /** Returns whether the read model has entries that may not have been migrated. */

@@ -12,7 +12,7 @@ final class CommitMark {
     private long transactions;
 
     /** Writes the marker. Call this as the last statement of a transaction. */
-    void write(Session writer) {
+    void write(SqlSession writer) {
         new StoreMetadata(writer).put(name, ++transactions);
     }
 
@@ -20,12 +20,12 @@ final class CommitMark {
      * Returns whether the last transaction was committed. Call this only when that transaction can no longer be in
      * progress.
      */
-    boolean isCommitted(Session session) {
+    boolean isCommitted(SqlSession session) {
         return new StoreMetadata(session).get(name).equals(Optional.of(String.valueOf(transactions)));
     }
 
     /** Deletes the marker when it is no longer needed. */
-    void remove(Session writer) {
+    void remove(SqlSession writer) {
         new StoreMetadata(writer).remove(name);
     }
 }

@@ -12,13 +12,13 @@ public interface DatabaseDialect extends AutoCloseable {
     void migrate() throws IOException, SQLException;
 
     /** Returns the session for the single writer thread. Blocks. */
-    Session writer();
+    SqlSession writer();
 
     /** Returns a read-only session that sees a consistent snapshot. Blocks until one is free. */
-    Session reader();
+    SqlSession reader();
 
     /** Releases a session, regardless of its state. */
-    void release(Session session);
+    void release(SqlSession session);
 
     /**
      * Begins a group of writes that become durable together. No other transaction can write meanwhile, in any process
@@ -26,7 +26,7 @@ public interface DatabaseDialect extends AutoCloseable {
      *
      * @return whether {@link #rollback} would roll back only this group
      */
-    boolean begin(Session writer);
+    boolean begin(SqlSession writer);
 
     /**
      * Makes the current group of writes durable before returning. A failure means that none of these writes is stored,
@@ -37,10 +37,10 @@ public interface DatabaseDialect extends AutoCloseable {
      *     retried
      * @return how many milliseconds readers and other writers may be left waiting; 0 if the writes are already visible
      */
-    long persist(Session writer, boolean visible, Runnable onUnknown);
+    long persist(SqlSession writer, boolean visible, Runnable onUnknown);
 
     /** Rolls back the current group of writes and ends the transaction. */
-    void rollback(Session writer);
+    void rollback(SqlSession writer);
 
     /**
      * Removes the leftover bytes of deleted rows from the store's files, as far as the database permits. Call this

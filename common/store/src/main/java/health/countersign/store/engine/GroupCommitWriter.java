@@ -40,13 +40,13 @@ public final class GroupCommitWriter implements AutoCloseable {
     }
 
     private static final class Work<T> {
-        private final Function<Session, T> task;
+        private final Function<SqlSession, T> task;
         private final CompletionLevel level;
         private final CompletableFuture<T> done = new CompletableFuture<>();
         private T result;
         private RuntimeException failure;
 
-        Work(Function<Session, T> task, CompletionLevel level) {
+        Work(Function<SqlSession, T> task, CompletionLevel level) {
             this.task = task;
             this.level = level;
         }
@@ -56,7 +56,7 @@ public final class GroupCommitWriter implements AutoCloseable {
         }
 
         /** Runs the task as the only work in its transaction. Returns false if the transaction must be rolled back. */
-        boolean runAlone(Session session) {
+        boolean runAlone(SqlSession session) {
             try {
                 result = task.apply(session);
             } catch (StoreException e) {
@@ -67,7 +67,7 @@ public final class GroupCommitWriter implements AutoCloseable {
             return failure == null;
         }
 
-        void run(Session session) {
+        void run(SqlSession session) {
             int before = session.pendingWrites().size();
             session.control("SAVEPOINT work");
             try {
@@ -84,7 +84,7 @@ public final class GroupCommitWriter implements AutoCloseable {
          * Rolls back to the savepoint. Some failures, such as a full disk, abort the whole transaction; the original
          * failure is then reported.
          */
-        private static void rollBackToSavepoint(Session session, RuntimeException cause) {
+        private static void rollBackToSavepoint(SqlSession session, RuntimeException cause) {
             try {
                 session.control("ROLLBACK TO work");
             } catch (StoreException ended) {
@@ -125,12 +125,12 @@ public final class GroupCommitWriter implements AutoCloseable {
         this.thread.start();
     }
 
-    public <T> CompletableFuture<T> submit(Function<Session, T> task) {
+    public <T> CompletableFuture<T> submit(Function<SqlSession, T> task) {
         return submit(new Work<>(task, CompletionLevel.DURABLE));
     }
 
     /** Queues background work, which may be delayed to share a transaction with urgent work. */
-    public <T> CompletableFuture<T> submitBackground(Function<Session, T> task) {
+    public <T> CompletableFuture<T> submitBackground(Function<SqlSession, T> task) {
         return submit(new Work<>(task, CompletionLevel.DONE_SOMETIME));
     }
 
@@ -249,7 +249,7 @@ public final class GroupCommitWriter implements AutoCloseable {
 
     private void commit(List<Work<?>> group) {
         try {
-            Session session = engine.writer();
+            SqlSession session = engine.writer();
             try {
                 commit(session, group);
             } finally {
@@ -278,7 +278,7 @@ public final class GroupCommitWriter implements AutoCloseable {
         work.complete();
     }
 
-    private void commit(Session session, List<Work<?>> group) {
+    private void commit(SqlSession session, List<Work<?>> group) {
         try {
             boolean alone = begin(session) && group.size() == 1;
             if (!alone) {
@@ -302,7 +302,7 @@ public final class GroupCommitWriter implements AutoCloseable {
      * Begins a group commit. If the database's write lock cannot be acquired, also fails all queued writes, which would
      * otherwise run into the same timeout.
      */
-    private boolean begin(Session session) {
+    private boolean begin(SqlSession session) {
         try {
             return engine.begin(session);
         } catch (StoreUnavailableException busy) {

@@ -26,7 +26,7 @@ final class JournaledTransaction {
      */
     private static final String ACQUIRE_LOCK = "DELETE FROM meta WHERE name IS NULL";
 
-    private final Session session;
+    private final SqlSession session;
     private final WriteJournal journal;
     private boolean open;
     private long startNanos;
@@ -35,7 +35,7 @@ final class JournaledTransaction {
 
     private long sharedUntil = System.nanoTime();
 
-    JournaledTransaction(Session session, WriteJournal journal) {
+    JournaledTransaction(SqlSession session, WriteJournal journal) {
         this.session = session;
         this.journal = journal;
     }

@@ -77,29 +77,29 @@ public final class PostgresEngine implements DatabaseDialect {
     }
 
     @Override
-    public Session writer() {
+    public SqlSession writer() {
         return session(writer);
     }
 
     @Override
-    public Session reader() {
+    public SqlSession reader() {
         return session(readers);
     }
 
     @Override
-    public void release(Session session) {
+    public void release(SqlSession session) {
         session.close();
     }
 
     @Override
-    public boolean begin(Session session) {
+    public boolean begin(SqlSession session) {
         session.control("BEGIN ISOLATION LEVEL READ COMMITTED READ WRITE");
         session.exists(ACQUIRE_LOCK);
         return true;
     }
 
     @Override
-    public long persist(Session session, boolean visible, Runnable onUnknown) {
+    public long persist(SqlSession session, boolean visible, Runnable onUnknown) {
         mark.write(session);
         try {
             session.control("COMMIT");
@@ -114,7 +114,7 @@ public final class PostgresEngine implements DatabaseDialect {
 
     /** Rolls back by closing the connection, which works whatever the connection is doing. */
     @Override
-    public void rollback(Session session) {
+    public void rollback(SqlSession session) {
         writer.evictConnection(session.connection());
         session.close();
     }
@@ -133,7 +133,7 @@ public final class PostgresEngine implements DatabaseDialect {
     @Override
     public void close() {
         try {
-            Session session = writer();
+            SqlSession session = writer();
             mark.remove(session);
             release(session);
         } catch (StoreException unavailable) {
@@ -162,7 +162,7 @@ public final class PostgresEngine implements DatabaseDialect {
      * lock first, which guarantees that this transaction has ended.
      */
     private boolean checkCommitMark() {
-        Session session = writer();
+        SqlSession session = writer();
         try {
             begin(session);
             return mark.isCommitted(session);
@@ -171,9 +171,9 @@ public final class PostgresEngine implements DatabaseDialect {
         }
     }
 
-    private static Session session(HikariDataSource pool) {
+    private static SqlSession session(HikariDataSource pool) {
         try {
-            return new Session(pool.getConnection());
+            return new SqlSession(pool.getConnection());
         } catch (SQLException e) {
             throw new StoreUnavailableException("cannot connect to the database: SQL state " + e.getSQLState(), e);
         }

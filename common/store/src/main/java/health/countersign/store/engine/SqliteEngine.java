@@ -1,6 +1,6 @@
 package health.countersign.store.engine;
 
-import health.countersign.consortium.keys.PrivateFiles;
+import health.countersign.consortium.keys.OwnerOnlyFileWriter;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
@@ -31,18 +31,18 @@ public final class SqliteEngine implements DatabaseDialect {
     private final SQLiteDataSource source;
     private final SQLiteDataSource auditLog;
     private final Path file;
-    private final Session writer;
+    private final SqlSession writer;
     private final WriteJournal journal;
     private final JournaledTransaction transaction;
-    private final BlockingQueue<Session> idle = new ArrayBlockingQueue<>(READERS);
+    private final BlockingQueue<SqlSession> idle = new ArrayBlockingQueue<>(READERS);
 
     private SqliteEngine(
             SQLiteDataSource source,
             SQLiteDataSource auditLog,
             Path file,
-            Session writer,
+            SqlSession writer,
             WriteJournal journal,
-            List<Session> readers) {
+            List<SqlSession> readers) {
         this.source = source;
         this.auditLog = auditLog;
         this.file = file;
@@ -55,20 +55,20 @@ public final class SqliteEngine implements DatabaseDialect {
     public static SqliteEngine open(StoreSettings.File settings, Duration lockTimeout)
             throws IOException, SQLException {
         Path file = settings.file();
-        PrivateFiles.createDirectory(file.toAbsolutePath().getParent());
+        OwnerOnlyFileWriter.createDirectory(file.toAbsolutePath().getParent());
         Path auditFile = settings.auditLogFile();
-        PrivateFiles.createFile(file);
-        PrivateFiles.createFile(auditFile);
+        OwnerOnlyFileWriter.createFile(file);
+        OwnerOnlyFileWriter.createFile(auditFile);
         SQLiteDataSource auditLog = source(auditFile, settings.durability(), lockTimeout);
         migrate(file, Migrations.SQLITE.auditLog(auditLog));
         SQLiteDataSource source = source(file, settings.durability(), lockTimeout);
-        List<Session> readers = new ArrayList<>();
+        List<SqlSession> readers = new ArrayList<>();
         for (int i = 0; i < READERS; i++) {
-            readers.add(new Session(connection(source, auditFile, settings.durability(), "query_only = true")));
+            readers.add(new SqlSession(connection(source, auditFile, settings.durability(), "query_only = true")));
         }
-        Session writer = new Session(writer(auditLog, settings), new PendingWrites(true));
+        SqlSession writer = new SqlSession(writer(auditLog, settings), new PendingWrites(true));
         Path journalFile = file.resolveSibling(file.getFileName() + "-latest");
-        PrivateFiles.createFile(journalFile);
+        OwnerOnlyFileWriter.createFile(journalFile);
         WriteJournal journal = WriteJournal.open(journalFile, settings.durability());
         return new SqliteEngine(source, auditLog, file, writer, journal, readers);
     }
@@ -84,7 +84,7 @@ public final class SqliteEngine implements DatabaseDialect {
     }
 
     private boolean hasTables() {
-        Session session = reader();
+        SqlSession session = reader();
         try {
             return session.hasTable("meta");
         } finally {
@@ -105,12 +105,12 @@ public final class SqliteEngine implements DatabaseDialect {
     }
 
     @Override
-    public Session writer() {
+    public SqlSession writer() {
         return writer;
     }
 
     @Override
-    public Session reader() {
+    public SqlSession reader() {
         try {
             return idle.take();
         } catch (InterruptedException e) {
@@ -120,24 +120,24 @@ public final class SqliteEngine implements DatabaseDialect {
     }
 
     @Override
-    public void release(Session session) {
+    public void release(SqlSession session) {
         if (session != writer) {
             idle.add(session);
         }
     }
 
     @Override
-    public boolean begin(Session session) {
+    public boolean begin(SqlSession session) {
         return transaction.begin();
     }
 
     @Override
-    public long persist(Session session, boolean visible, Runnable onUnknown) {
+    public long persist(SqlSession session, boolean visible, Runnable onUnknown) {
         return transaction.persist(visible);
     }
 
     @Override
-    public void rollback(Session session) {
+    public void rollback(SqlSession session) {
         transaction.rollback();
     }
 

@@ -3,7 +3,7 @@ package health.countersign.store.engine;
 import java.util.Optional;
 
 /** Named values that a store records about itself. */
-public record StoreMetadata(Session session) {
+public record StoreMetadata(SqlSession session) {
     public Optional<String> get(String name) {
         return session.one("SELECT value FROM meta WHERE name = ?", row -> row.getString(1), name);
     }

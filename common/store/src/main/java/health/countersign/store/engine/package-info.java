@@ -1,2 +1,2 @@
-/** SQLite and PostgreSQL behind one {@code Session}: connections, transactions, the journal and migrations. */
+/** SQLite and PostgreSQL behind one {@code SqlSession}: connections, transactions, the journal and migrations. */
 package health.countersign.store.engine;

@@ -6,7 +6,7 @@ import health.countersign.domain.Digest;
 import health.countersign.domain.Proposal;
 import health.countersign.store.content.Attachment;
 import health.countersign.store.content.Content;
-import health.countersign.store.engine.Session;
+import health.countersign.store.engine.SqlSession;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Locale;
 
 /** Stores the files that entries reference, and whether this organization has verified its own copy. */
-public record AttachmentTable(Session session) {
+public record AttachmentTable(SqlSession session) {
     private static final String SELECT = "SELECT p.change_id, p.card, a.place, a.attachment, a.tries"
             + " FROM attachments a JOIN proposals p ON p.ord = a.ord ";
     private static final String WHERE_ROW =

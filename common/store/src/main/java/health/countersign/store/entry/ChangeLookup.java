@@ -4,12 +4,12 @@ import health.countersign.domain.Bytes;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Section;
-import health.countersign.store.engine.Session;
+import health.countersign.store.engine.SqlSession;
 import java.util.List;
 import java.util.Optional;
 
 /** Finds changes by the data that a user typically has: a transaction id, or an entry and its content. */
-public record ChangeLookup(Session session) {
+public record ChangeLookup(SqlSession session) {
     private static final String UNCOMMITTED = "SELECT p.ord, p.change_id, p.section, e.body FROM proposals p"
             + " LEFT JOIN entries e ON e.ord = p.ord WHERE ";
     private static final String LATEST = " ORDER BY p.ord DESC, e.place LIMIT ?";

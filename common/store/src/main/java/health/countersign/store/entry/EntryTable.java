@@ -8,7 +8,7 @@ import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Proposal;
 import health.countersign.domain.Section;
 import health.countersign.store.content.Content;
-import health.countersign.store.engine.Session;
+import health.countersign.store.engine.SqlSession;
 import health.countersign.store.proposal.ProposalState;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Stores every version of the card entries that this organization can read. */
-public record EntryTable(Session session) {
+public record EntryTable(SqlSession session) {
     private static final String COLUMNS = "p.change_id, e.place, e.section, e.type, e.id, e.body";
     static final String SELECT = "SELECT " + COLUMNS + " FROM entries e JOIN proposals p ON p.ord = e.ord";
     private static final String CURRENT = "SELECT " + COLUMNS + " FROM current_entries c JOIN entries e"

@@ -5,10 +5,10 @@ import health.countersign.domain.CardId;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Section;
 import health.countersign.fhir.identity.IdentityDecision;
-import health.countersign.fhir.identity.PatientIdentity;
-import health.countersign.store.entry.CardIdentity.Statement;
+import health.countersign.fhir.identity.PatientIdentityComparator;
+import health.countersign.store.entry.CardPatientReader.Statement;
 import health.countersign.store.entry.CardLink.State;
-import health.countersign.store.ledger.MissingContents;
+import health.countersign.store.ledger.MissingContentTable;
 import health.countersign.store.proposal.ContentState;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -43,7 +43,7 @@ final class LinkGraph {
             CardId card, CardId other, Set<OrganizationId> authors, boolean confirmed, boolean exempt, long height) {}
 
     private final ResourceRepository resources;
-    private final Map<CardId, CardIdentity> identities = new HashMap<>();
+    private final Map<CardId, CardPatientReader> identities = new HashMap<>();
     private final Map<CardId, List<JsonNode>> descriptions = new HashMap<>();
     private final Map<CardId, SortedSet<CardId>> people = new HashMap<>();
     private final List<CardLink> links = new ArrayList<>();
@@ -68,13 +68,13 @@ final class LinkGraph {
         return links;
     }
 
-    CardIdentity identity(CardId card) {
-        return identities.computeIfAbsent(card, id -> new CardIdentity(resources, id));
+    CardPatientReader identity(CardId card) {
+        return identities.computeIfAbsent(card, id -> new CardPatientReader(resources, id));
     }
 
     /** Returns whether committed Patient entries of a card may not have reached this organization yet. */
     boolean isIncomplete(CardId card) {
-        return new MissingContents(resources.session())
+        return new MissingContentTable(resources.session())
                 .of(card).stream()
                         .anyMatch(missing ->
                                 missing.section() == Section.IDENTITY && missing.reason() != ContentState.DAMAGED);
@@ -94,7 +94,7 @@ final class LinkGraph {
     private List<String> conflicts(Set<CardId> one, Set<CardId> other) {
         List<JsonNode> others = describe(other).toList();
         return describe(one)
-                .flatMap(patient -> others.stream().map(theirs -> PatientIdentity.compare(patient, theirs)))
+                .flatMap(patient -> others.stream().map(theirs -> PatientIdentityComparator.compare(patient, theirs)))
                 .filter(IdentityDecision::contradicts)
                 .map(IdentityDecision::describeDiscrepancies)
                 .distinct()

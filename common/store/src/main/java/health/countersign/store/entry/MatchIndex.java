@@ -2,12 +2,12 @@ package health.countersign.store.entry;
 
 import health.countersign.domain.Bytes;
 import health.countersign.domain.Digest;
-import health.countersign.fhir.identity.BlockingKeys;
+import health.countersign.fhir.identity.PatientBlockingKeyBuilder;
 import health.countersign.fhir.identity.MatchGrade;
-import health.countersign.fhir.identity.MatchProfile;
+import health.countersign.fhir.identity.NormalizedPatientProfile;
 import health.countersign.fhir.identity.PatientMatch;
 import health.countersign.fhir.identity.PatientMatcher;
-import health.countersign.store.engine.Session;
+import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.StoredResource.Version;
 import java.nio.charset.StandardCharsets;
 import java.sql.ResultSet;
@@ -19,10 +19,10 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Finds similar Patients by their {@link BlockingKeys}, and keeps {@link DuplicateCandidates} current. A lookup
+ * Finds similar Patients by their {@link PatientBlockingKeyBuilder}, and keeps {@link DuplicateCandidateTable} current. A lookup
  * compares a bounded number of Patients, regardless of how many are stored.
  */
-public record MatchIndex(Session session) {
+public record MatchIndex(SqlSession session) {
     /**
      * The maximum number of Patients that may share a lookup key. A more common key, such as the birth date January 1,
      * does not narrow the search and is skipped.
@@ -38,7 +38,7 @@ public record MatchIndex(Session session) {
     public record Hit(StoredResource patient, PatientMatch match) {}
 
     /** Returns the committed Patients that may match the given demographics, best match first. */
-    public List<Hit> find(MatchProfile wanted) {
+    public List<Hit> find(NormalizedPatientProfile wanted) {
         return candidates(wanted).stream()
                 .flatMap(version -> compare(wanted, version).stream())
                 .filter(hit -> hit.match().grade() != MatchGrade.CERTAINLY_NOT)
@@ -49,7 +49,7 @@ public record MatchIndex(Session session) {
     }
 
     /** Returns the Patients that a lookup compares. The rarest keys are the most selective, so they are used first. */
-    Set<Version> candidates(MatchProfile wanted) {
+    Set<Version> candidates(NormalizedPatientProfile wanted) {
         Set<Version> candidates = new LinkedHashSet<>();
         digests(wanted).stream()
                 .map(digest -> session.list(
@@ -66,7 +66,7 @@ public record MatchIndex(Session session) {
         return candidates;
     }
 
-    private Optional<Hit> compare(MatchProfile wanted, Version version) {
+    private Optional<Hit> compare(NormalizedPatientProfile wanted, Version version) {
         return session.one(
                 "SELECT " + StoredResource.COLUMNS + ", e.body FROM resources r"
                         + " JOIN entries e ON e.ord = r.ord AND e.place = r.place WHERE r.ord = ? AND r.place = ?",
@@ -80,9 +80,9 @@ public record MatchIndex(Session session) {
     /** Indexes the current version of a Patient, and stores its possible duplicates on other cards. */
     void add(StoredResource patient) {
         Version version = patient.version();
-        MatchProfile profile =
+        NormalizedPatientProfile profile =
                 profile(new ResourceRepository(session).content(patient).body());
-        DuplicateCandidates pairs = new DuplicateCandidates(session);
+        DuplicateCandidateTable pairs = new DuplicateCandidateTable(session);
         find(profile).stream()
                 .filter(hit -> !hit.patient().card().equals(patient.card()))
                 .forEach(hit -> pairs.add(patient, hit.patient(), hit.match().score()));
@@ -91,7 +91,7 @@ public record MatchIndex(Session session) {
                 "UPDATE resources SET match_indexed = 1 WHERE ord = ? AND place = ?", version.ord(), version.place());
     }
 
-    void addKeys(Version version, MatchProfile profile) {
+    void addKeys(Version version, NormalizedPatientProfile profile) {
         session.updateEach(
                 "INSERT INTO match_keys (digest, ord, place) VALUES (?, ?, ?) ON CONFLICT DO NOTHING",
                 digests(profile).stream()
@@ -102,7 +102,7 @@ public record MatchIndex(Session session) {
     /** Removes the lookup keys and the possible duplicates of a Patient version that is no longer current. */
     void remove(Version patient) {
         session.update("DELETE FROM match_keys WHERE ord = ? AND place = ?", patient.ord(), patient.place());
-        new DuplicateCandidates(session).remove(patient);
+        new DuplicateCandidateTable(session).remove(patient);
     }
 
     /**
@@ -131,12 +131,12 @@ public record MatchIndex(Session session) {
         return false;
     }
 
-    private static MatchProfile profile(Bytes body) {
-        return MatchProfile.of(ResourceIndex.read(body));
+    private static NormalizedPatientProfile profile(Bytes body) {
+        return NormalizedPatientProfile.of(ResourceIndex.read(body));
     }
 
-    private static List<String> digests(MatchProfile profile) {
-        return BlockingKeys.of(profile).stream()
+    private static List<String> digests(NormalizedPatientProfile profile) {
+        return PatientBlockingKeyBuilder.of(profile).stream()
                 .map(key ->
                         Digest.of(key.getBytes(StandardCharsets.UTF_8)).hex().substring(0, DIGEST_LENGTH))
                 .toList();

@@ -2,7 +2,7 @@ package health.countersign.store.entry;
 
 import health.countersign.domain.Digest;
 import health.countersign.store.content.Attachment;
-import health.countersign.store.engine.Session;
+import health.countersign.store.engine.SqlSession;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -11,7 +11,7 @@ import java.util.Optional;
  * Tracks attachment files that possibly no entry references. Only files listed here are ever deleted. Deleting all
  * unreferenced files would be unsafe, because a read model that is being rebuilt lacks most references.
  */
-public record OrphanFileTable(Session session) {
+public record OrphanFileTable(SqlSession session) {
     private static final String DUE = " ON CONFLICT (file) DO UPDATE SET keep_until = 0, attachment = NULL,"
             + " content_type = NULL, sender = NULL";
 

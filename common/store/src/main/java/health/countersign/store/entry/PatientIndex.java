@@ -3,13 +3,13 @@ package health.countersign.store.entry;
 import health.countersign.domain.Bytes;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
-import health.countersign.store.engine.Session;
+import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.EntryTable.EntryVersion;
 import java.util.List;
 import java.util.Optional;
 
 /** Finds cards by their Patient entries, regardless of which organization wrote them. */
-public record PatientIndex(Session session) {
+public record PatientIndex(SqlSession session) {
     static final String TYPE = "Patient";
 
     private static final int BATCH_SIZE = 500;

@@ -4,8 +4,8 @@ import health.countersign.domain.Bytes;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Section;
-import health.countersign.fhir.search.SearchValues;
-import health.countersign.store.engine.Session;
+import health.countersign.fhir.search.IndexedSearchValues;
+import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.StoredResource.Version;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Queries the entries of uncommitted changes in the form that searches use. */
-public record PendingEntryTable(Session session) {
+public record PendingEntryTable(SqlSession session) {
     private static final String COLUMNS = "SELECT p.change_id, p.card, p.ord, e.place, e.type, e.id, e.body";
     private static final String SELECT = COLUMNS + " FROM proposals p LEFT JOIN entries e ON e.ord = p.ord"
             + " WHERE p.state IN ('submitted', 'pending', 'endorsed') AND p.section = ? AND p.ord IN ";
@@ -41,7 +41,7 @@ public record PendingEntryTable(Session session) {
                 return new PendingEntry(new ChangeId(row.getString(1)), card, Optional.empty());
             }
             String id = row.getString(6);
-            SearchValues values = SearchValues.of(ResourceIndex.read(Bytes.of(row.getBytes(7))));
+            IndexedSearchValues values = IndexedSearchValues.of(ResourceIndex.read(Bytes.of(row.getBytes(7))));
             Version version = new Version(row.getLong(3), row.getInt(4));
             return new PendingEntry(
                     new ChangeId(row.getString(1)),

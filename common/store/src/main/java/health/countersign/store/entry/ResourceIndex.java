@@ -6,12 +6,12 @@ import health.countersign.domain.Bytes;
 import health.countersign.domain.CardId;
 import health.countersign.domain.Digest;
 import health.countersign.domain.OrganizationId;
-import health.countersign.fhir.search.GlobalIndexKeys;
-import health.countersign.fhir.search.PatientIndexKeys;
-import health.countersign.fhir.search.SearchValues;
+import health.countersign.fhir.search.GlobalIndexKeyBuilder;
+import health.countersign.fhir.search.PatientIndexKeyBuilder;
+import health.countersign.fhir.search.IndexedSearchValues;
 import health.countersign.fhir.value.FhirReference;
 import health.countersign.rules.resource.FhirJson;
-import health.countersign.store.engine.Session;
+import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.EntryTable.EntryVersion;
 import java.nio.charset.StandardCharsets;
 import java.sql.ResultSet;
@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  * <p>If two entries claim one id, the first on the ledger keeps it. Every other entry gets an id derived from its card,
  * type and own id, so that the id is the same after the read model is rebuilt.
  */
-public record ResourceIndex(Session session, OrganizationId self) {
+public record ResourceIndex(SqlSession session, OrganizationId self) {
     private static final int ID_LENGTH = 32;
     private static final int BATCH_SIZE = 500;
 
@@ -69,7 +69,7 @@ public record ResourceIndex(Session session, OrganizationId self) {
                         entry.id(),
                         entry.type())
                 .orElseGet(() -> assignName(entry.type(), preferredName(card, entry)));
-        SearchValues values = SearchValues.of(read(entry.body()));
+        IndexedSearchValues values = IndexedSearchValues.of(read(entry.body()));
         session.update(
                 "DELETE FROM resources WHERE card = ? AND id = ? AND type = ?", card.value(), entry.id(), entry.type());
         session.update(
@@ -93,11 +93,11 @@ public record ResourceIndex(Session session, OrganizationId self) {
                         .toList());
     }
 
-    private static Stream<String> keys(CardId card, String type, SearchValues values) {
+    private static Stream<String> keys(CardId card, String type, IndexedSearchValues values) {
         return Stream.of(
-                        GlobalIndexKeys.of(type, values),
-                        PatientIndexKeys.of(card.value(), type, values),
-                        GlobalIndexKeys.crossCard(values))
+                        GlobalIndexKeyBuilder.of(type, values),
+                        PatientIndexKeyBuilder.of(card.value(), type, values),
+                        GlobalIndexKeyBuilder.crossCard(values))
                 .flatMap(keys -> keys);
     }
 
@@ -207,8 +207,8 @@ public record ResourceIndex(Session session, OrganizationId self) {
         List<Object[]> rows = new ArrayList<>();
         for (StoredResource resource : batch) {
             StoredResource.Version version = resource.version();
-            SearchValues values =
-                    SearchValues.of(read(resources.content(resource).body()));
+            IndexedSearchValues values =
+                    IndexedSearchValues.of(read(resources.content(resource).body()));
             keys(resource.card(), resource.type(), values)
                     .forEach(key -> keys.add(new Object[] {key, version.ord(), version.place()}));
             String globalId = globalId(resource.card(), resource.type(), resource.id());

@@ -7,13 +7,13 @@ import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.OrganizationId;
 import health.countersign.fhir.search.Criterion;
-import health.countersign.fhir.search.GlobalIndexKeys;
+import health.countersign.fhir.search.GlobalIndexKeyBuilder;
 import health.countersign.fhir.value.FhirReference;
 import health.countersign.rules.resource.FhirJson;
-import health.countersign.store.engine.Session;
+import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.StoredResource.Version;
 import health.countersign.store.ledger.EpochTable;
-import health.countersign.store.ledger.PartialCards;
+import health.countersign.store.ledger.PartialCardTable;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -23,7 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Queries the committed entries as FHIR resources. */
-public record ResourceRepository(Session session) {
+public record ResourceRepository(SqlSession session) {
     private static final int MAX_PER_IDENTIFIER = 100;
     private static final String SELECT = "SELECT " + StoredResource.COLUMNS + " FROM resources r ";
 
@@ -46,7 +46,7 @@ public record ResourceRepository(Session session) {
     public List<StoredResource> findByIdentifier(String type, String identifier) {
         String value = identifier.replace("\\", "\\\\").replace(",", "\\,");
         return Criterion.of(type, "identifier", value)
-                .flatMap(criterion -> GlobalIndexKeys.of(type, criterion)
+                .flatMap(criterion -> GlobalIndexKeyBuilder.of(type, criterion)
                         .map(ranges -> findInRanges(ranges, MAX_PER_IDENTIFIER).stream()
                                 .filter(found -> found.matches(criterion))
                                 .toList()))
@@ -55,10 +55,10 @@ public record ResourceRepository(Session session) {
 
     /** Returns whether this organization holds a card without being a party, and therefore must not write to it. */
     public boolean isReadOnly(CardId card) {
-        return new PartialCards(session)
+        return new PartialCardTable(session)
                 .of(card).stream()
                         .anyMatch(cause ->
-                                cause == PartialCards.Cause.READER_ONLY || cause == PartialCards.Cause.NO_LONGER_PARTY);
+                                cause == PartialCardTable.Cause.READER_ONLY || cause == PartialCardTable.Cause.NO_LONGER_PARTY);
     }
 
     /**
@@ -73,7 +73,7 @@ public record ResourceRepository(Session session) {
     /** Returns the entries of other cards that refer to the given entry. */
     public List<StoredResource> findReferrers(StoredResource target) {
         String name = ResourceIndex.globalId(target.card(), target.type(), target.id());
-        return findInRanges(List.of(GlobalIndexKeys.crossCard(target.type() + "/" + name)), Integer.MAX_VALUE);
+        return findInRanges(List.of(GlobalIndexKeyBuilder.crossCard(target.type() + "/" + name)), Integer.MAX_VALUE);
     }
 
     /**
@@ -191,7 +191,7 @@ public record ResourceRepository(Session session) {
      * @param startKey the key at which to start; at this key, only versions later than {@code after} are returned
      */
     public List<StoredResource> sorted(
-            GlobalIndexKeys.Range range, boolean descending, String startKey, Version after, int limit) {
+            GlobalIndexKeyBuilder.Range range, boolean descending, String startKey, Version after, int limit) {
         String sql = "FROM resource_keys k CROSS JOIN resources r WHERE r.ord = k.ord AND r.place = k.place"
                 + " AND k.key >= ? AND k.key <= ? AND (k.key %s ? OR (k.ord, k.place) > (?, ?))"
                 + " ORDER BY k.key%s, k.ord, k.place LIMIT ?";
@@ -212,9 +212,9 @@ public record ResourceRepository(Session session) {
      *
      * @param limit the maximum number of entries per range
      */
-    public List<StoredResource> findInRanges(List<GlobalIndexKeys.Range> ranges, int limit) {
+    public List<StoredResource> findInRanges(List<GlobalIndexKeyBuilder.Range> ranges, int limit) {
         Map<Version, StoredResource> found = new LinkedHashMap<>();
-        for (GlobalIndexKeys.Range range : ranges) {
+        for (GlobalIndexKeyBuilder.Range range : ranges) {
             session.list(
                             SELECT + "JOIN resource_keys k ON k.ord = r.ord AND k.place = r.place"
                                     + " WHERE k.key >= ? AND k.key < ? LIMIT ?",

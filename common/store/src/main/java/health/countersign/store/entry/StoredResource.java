@@ -3,7 +3,7 @@ package health.countersign.store.entry;
 import health.countersign.domain.CardId;
 import health.countersign.fhir.search.Criterion;
 import health.countersign.fhir.search.SearchParameter;
-import health.countersign.fhir.search.SearchValues;
+import health.countersign.fhir.search.IndexedSearchValues;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 
@@ -16,7 +16,7 @@ import java.sql.SQLException;
  * @param changed when this version arrived at this organization, in epoch milliseconds
  */
 public record StoredResource(
-        Version version, String type, String name, CardId card, String id, long changed, SearchValues search) {
+        Version version, String type, String name, CardId card, String id, long changed, IndexedSearchValues search) {
     static final String COLUMNS = "r.ord, r.place, r.type, r.name, r.card, r.id, r.changed, r.search";
 
     /** Identifies a version by the ordinal of its proposal in this store and the entry's index in that proposal. */
@@ -45,8 +45,8 @@ public record StoredResource(
         return values(parameter).minSortKey(parameter);
     }
 
-    private SearchValues values(SearchParameter parameter) {
-        return parameter.isCommon() ? SearchValues.ofMetadata(name, changed) : search;
+    private IndexedSearchValues values(SearchParameter parameter) {
+        return parameter.isCommon() ? IndexedSearchValues.ofMetadata(name, changed) : search;
     }
 
     static StoredResource row(ResultSet row) throws SQLException {
@@ -57,6 +57,6 @@ public record StoredResource(
                 new CardId(row.getString(5)),
                 row.getString(6),
                 row.getLong(7),
-                new SearchValues(row.getString(8)));
+                new IndexedSearchValues(row.getString(8)));
     }
 }

@@ -1,13 +1,13 @@
 package health.countersign.store.erased;
 
 import health.countersign.domain.CardId;
-import health.countersign.store.engine.Session;
+import health.countersign.store.engine.SqlSession;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Stores which cards were linked when one of them was erased, because the erasure deletes the links themselves. */
-public record ErasureScopeTable(Session session) {
+public record ErasureScopeTable(SqlSession session) {
 
     /**
      * The linked cards of one patient, all of which an erasure must cover.

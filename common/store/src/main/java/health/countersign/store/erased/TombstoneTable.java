@@ -2,7 +2,7 @@ package health.countersign.store.erased;
 
 import health.countersign.domain.Bytes;
 import health.countersign.domain.CardId;
-import health.countersign.store.engine.Session;
+import health.countersign.store.engine.SqlSession;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.util.Collection;
@@ -22,10 +22,10 @@ final class TombstoneTable {
     private static final String ALGORITHM = "HmacSHA256";
     private static final int KEY_BYTES = 32;
 
-    private final Session session;
+    private final SqlSession session;
     private final Mac mac;
 
-    private TombstoneTable(Session session, byte[] key) {
+    private TombstoneTable(SqlSession session, byte[] key) {
         this.session = session;
         try {
             mac = Mac.getInstance(ALGORITHM);
@@ -36,13 +36,13 @@ final class TombstoneTable {
     }
 
     /** Opens the table, or returns empty if nothing was ever erased here. */
-    static Optional<TombstoneTable> open(Session session) {
+    static Optional<TombstoneTable> open(SqlSession session) {
         return session.oneCached("SELECT secret FROM tombstone_key", row -> row.getBytes(1))
                 .map(key -> new TombstoneTable(session, key));
     }
 
     /** Opens the table, and creates its key if this is the first erasure. */
-    static TombstoneTable openOrCreate(Session session) {
+    static TombstoneTable openOrCreate(SqlSession session) {
         return open(session).orElseGet(() -> {
             byte[] key = Bytes.random(KEY_BYTES).array();
             session.updateAuditLog(

@@ -5,21 +5,21 @@ import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Parties;
 import health.countersign.domain.Proposal;
 import health.countersign.domain.TouchKey;
-import health.countersign.store.engine.JsonColumn;
-import health.countersign.store.engine.Session;
+import health.countersign.store.engine.JsonColumnCodec;
+import health.countersign.store.engine.SqlSession;
 import health.countersign.store.proposal.ProposalTable;
 import health.countersign.store.proposal.StoredProposal;
-import health.countersign.store.proposal.VersionTable;
+import health.countersign.store.proposal.TouchVersionTable;
 import java.util.List;
 import java.util.Optional;
 
 /** Stores the cards that have been created on the ledger, and their parties. */
-public record CardTable(Session session) {
+public record CardTable(SqlSession session) {
 
     /** Returns the parties of a card, or empty if the card has not been created on the ledger. */
     public Optional<Parties> parties(CardId card) {
         return session.one(
-                "SELECT parties FROM cards WHERE card = ?", row -> JsonColumn.parties(row.getBytes(1)), card.value());
+                "SELECT parties FROM cards WHERE card = ?", row -> JsonColumnCodec.parties(row.getBytes(1)), card.value());
     }
 
     /**
@@ -34,7 +34,7 @@ public record CardTable(Session session) {
 
     /** Returns the first undecided proposal that would create the card. */
     private Optional<StoredProposal> openingProposal(CardId card) {
-        return new VersionTable(session)
+        return new TouchVersionTable(session)
                 .latest(card, TouchKey.structural(card, TouchKey.CARD))
                 .flatMap(new ProposalTable(session)::find);
     }
@@ -52,12 +52,12 @@ public record CardTable(Session session) {
                 "INSERT INTO cards (card, change_id, parties) VALUES (?, ?, ?)",
                 opening.header().card().value(),
                 opening.id().hex(),
-                JsonColumn.bytes(opening.header().parties()));
+                JsonColumnCodec.bytes(opening.header().parties()));
     }
 
     /** Replaces the parties of a card. */
     public void handOver(CardId card, Parties parties) {
-        session.update("UPDATE cards SET parties = ? WHERE card = ?", JsonColumn.bytes(parties), card.value());
+        session.update("UPDATE cards SET parties = ? WHERE card = ?", JsonColumnCodec.bytes(parties), card.value());
     }
 
     /** Returns a page of the cards on the ledger, in id order and starting after the given card. */
@@ -75,7 +75,7 @@ public record CardTable(Session session) {
     public List<PartyCount> countByParties() {
         return session.list(
                 "SELECT parties, COUNT(*) FROM cards GROUP BY parties ORDER BY parties",
-                row -> new PartyCount(JsonColumn.parties(row.getBytes(1)), row.getLong(2)));
+                row -> new PartyCount(JsonColumnCodec.parties(row.getBytes(1)), row.getLong(2)));
     }
 
     /** Returns the first {@code limit} cards with the given parties, in id order. */
@@ -83,7 +83,7 @@ public record CardTable(Session session) {
         return session.list(
                 "SELECT card FROM cards WHERE parties = ? ORDER BY card LIMIT ?",
                 row -> new CardId(row.getString(1)),
-                JsonColumn.bytes(parties),
+                JsonColumnCodec.bytes(parties),
                 limit);
     }
 }

@@ -7,8 +7,8 @@ import health.countersign.domain.EndorsedChange;
 import health.countersign.domain.LedgerPosition;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.ReviewResponse.Approval;
-import health.countersign.store.engine.JsonColumn;
-import health.countersign.store.engine.Session;
+import health.countersign.store.engine.JsonColumnCodec;
+import health.countersign.store.engine.SqlSession;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -21,7 +21,7 @@ import java.util.Optional;
  * Stores the valid changes on the ledger, the ledger transactions that were applied, and the protocol violations found
  * in them.
  */
-public record CommittedChangeTable(Session session) {
+public record CommittedChangeTable(SqlSession session) {
     private static final String SELECT = "SELECT evidence, lane, seq, transaction_id, height, place FROM changes ";
 
     /**
@@ -109,7 +109,7 @@ public record CommittedChangeTable(Session session) {
                 change.place(),
                 position.transaction(),
                 position.height(),
-                JsonColumn.bytes(change.evidence().tree()));
+                JsonColumnCodec.bytes(change.evidence().tree()));
     }
 
     /** Records an applied transaction and the organizations that sealed it. */
@@ -121,7 +121,7 @@ public record CommittedChangeTable(Session session) {
                 position.lane(),
                 position.seq(),
                 position.height(),
-                JsonColumn.bytes(
+                JsonColumnCodec.bytes(
                         sealedBy.stream().map(OrganizationId::value).sorted().toList()));
         session.update(
                 "INSERT INTO transaction_times (transaction_id) VALUES (?) ON CONFLICT DO NOTHING",
@@ -162,7 +162,7 @@ public record CommittedChangeTable(Session session) {
     public List<String> sealedBy(String transaction) {
         return session.one(
                         "SELECT sealed_by FROM transactions WHERE transaction_id = ?",
-                        row -> ((List<?>) JsonColumn.read(row.getBytes(1)))
+                        row -> ((List<?>) JsonColumnCodec.read(row.getBytes(1)))
                                 .stream().map(String.class::cast).toList(),
                         transaction)
                 .orElse(List.of());
@@ -196,11 +196,11 @@ public record CommittedChangeTable(Session session) {
     }
 
     private static CommittedChange row(ResultSet row) throws SQLException {
-        return new CommittedChange(EndorsedChange.of(JsonColumn.read(row.getBytes(1))), position(row), row.getInt(6));
+        return new CommittedChange(EndorsedChange.of(JsonColumnCodec.read(row.getBytes(1))), position(row), row.getInt(6));
     }
 
     private static Receipt receipt(ResultSet row) throws SQLException {
-        Map<?, ?> evidence = (Map<?, ?>) JsonColumn.read(row.getBytes(1));
+        Map<?, ?> evidence = (Map<?, ?>) JsonColumnCodec.read(row.getBytes(1));
         ChangeId change = new ChangeId(row.getString(6));
         return new Receipt(
                 position(row),

@@ -2,13 +2,13 @@ package health.countersign.store.ledger;
 
 import health.countersign.domain.Amendment;
 import health.countersign.domain.LedgerPosition;
-import health.countersign.store.engine.JsonColumn;
-import health.countersign.store.engine.Session;
+import health.countersign.store.engine.JsonColumnCodec;
+import health.countersign.store.engine.SqlSession;
 import java.time.Instant;
 import java.util.List;
 
 /** Stores the epochs that each lane has entered. */
-public record EpochTable(Session session) {
+public record EpochTable(SqlSession session) {
 
     /**
      * Records that a lane entered a version of the consortium document.
@@ -39,7 +39,7 @@ public record EpochTable(Session session) {
     public List<Amendment> amendmentsAfter(long version) {
         return session.list(
                 "SELECT amendment FROM epochs WHERE lane = 0 AND version > ? ORDER BY version",
-                row -> Amendment.of(JsonColumn.read(row.getBytes(1))),
+                row -> Amendment.of(JsonColumnCodec.read(row.getBytes(1))),
                 version);
     }
 
@@ -49,6 +49,6 @@ public record EpochTable(Session session) {
                 position.lane(),
                 amendment.version(),
                 position.seq(),
-                position.lane() == 0 ? JsonColumn.bytes(amendment.tree()) : null);
+                position.lane() == 0 ? JsonColumnCodec.bytes(amendment.tree()) : null);
     }
 }

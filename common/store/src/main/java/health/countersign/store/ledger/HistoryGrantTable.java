@@ -4,14 +4,14 @@ import health.countersign.domain.CardId;
 import health.countersign.domain.Header;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Section;
-import health.countersign.store.engine.Session;
+import health.countersign.store.engine.SqlSession;
 import java.util.Set;
 
 /**
  * Stores which organizations were granted access to a card's earlier content, either by becoming a party or by the
  * patient's consent.
  */
-public record HistoryGrantTable(Session session) {
+public record HistoryGrantTable(SqlSession session) {
 
     /** Records the organizations to which a committed change grants access to its card. */
     public void add(CommittedChange change) {

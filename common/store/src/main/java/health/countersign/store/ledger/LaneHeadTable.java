@@ -6,12 +6,12 @@ import health.countersign.domain.ChangeId;
 import health.countersign.domain.LaneState;
 import health.countersign.domain.Parties;
 import health.countersign.domain.TouchKey;
-import health.countersign.store.engine.Session;
-import health.countersign.store.proposal.VersionTable;
+import health.countersign.store.engine.SqlSession;
+import health.countersign.store.proposal.TouchVersionTable;
 import java.util.Optional;
 
 /** Stores the last applied transaction of each lane. */
-public record LaneHeadTable(Session session) {
+public record LaneHeadTable(SqlSession session) {
 
     /** The last applied transaction of a lane. */
     public record Head(String transaction, long seq, long height) {}
@@ -49,7 +49,7 @@ public record LaneHeadTable(Session session) {
         return new AppliedLaneState(session, lane, head(lane).orElseThrow());
     }
 
-    private record AppliedLaneState(Session session, int lane, Head applied) implements LaneState {
+    private record AppliedLaneState(SqlSession session, int lane, Head applied) implements LaneState {
         @Override
         public String head() {
             return applied.transaction();
@@ -77,7 +77,7 @@ public record LaneHeadTable(Session session) {
 
         @Override
         public Optional<ChangeId> current(CardId card, TouchKey key) {
-            return new VersionTable(session).current(card, key);
+            return new TouchVersionTable(session).current(card, key);
         }
 
         @Override

@@ -1,7 +1,7 @@
 package health.countersign.store.ledger;
 
 import health.countersign.domain.LedgerPosition;
-import health.countersign.store.engine.Session;
+import health.countersign.store.engine.SqlSession;
 import health.countersign.store.engine.StoreMetadata;
 import java.util.List;
 
@@ -10,7 +10,7 @@ import java.util.List;
  * everything after it, as invalid. None of these transactions changed a card, so validating them again repairs the read
  * model.
  */
-public record LegacyEpochRepair(Session session) {
+public record LegacyEpochRepair(SqlSession session) {
 
     /** Records that the current release also found a whole transaction invalid, so that it is not validated again. */
     public void confirm(LedgerPosition fault) {

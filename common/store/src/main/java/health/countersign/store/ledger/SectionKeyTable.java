@@ -6,13 +6,13 @@ import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.KeyId;
 import health.countersign.domain.Section;
-import health.countersign.store.engine.Session;
+import health.countersign.store.engine.SqlSession;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Optional;
 
 /** Stores the keys of the sections that this organization reads. */
-public record SectionKeyTable(Session session) {
+public record SectionKeyTable(SqlSession session) {
     private static final String SELECT = "SELECT change_id, index_key, section_key FROM section_keys ";
 
     /** A section's keys and the change that introduced them. */

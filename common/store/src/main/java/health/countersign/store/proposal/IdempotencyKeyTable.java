@@ -2,7 +2,7 @@ package health.countersign.store.proposal;
 
 import health.countersign.domain.Bytes;
 import health.countersign.domain.ChangeId;
-import health.countersign.store.engine.Session;
+import health.countersign.store.engine.SqlSession;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -11,7 +11,7 @@ import java.util.function.Predicate;
  * Stores idempotency keys, so that a retried or concurrent request returns the original change. A key is written in the
  * same transaction as the signed change, on the store's writer.
  */
-public record IdempotencyKeyTable(Session session) {
+public record IdempotencyKeyTable(SqlSession session) {
     private static final Duration RETENTION = Duration.ofDays(3);
 
     /** Identifies a request, by a value that the caller supplied or that is derived from the request. */

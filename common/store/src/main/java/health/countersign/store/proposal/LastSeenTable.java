@@ -2,13 +2,13 @@ package health.countersign.store.proposal;
 
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.OrganizationId;
-import health.countersign.store.engine.Session;
+import health.countersign.store.engine.SqlSession;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
 /** Finds when each organization was last active in the event log. */
-public record LastSeenTable(Session session) {
+public record LastSeenTable(SqlSession session) {
     /**
      * The number of recent proposals to search. The limit keeps the query fast for an organization that has never been
      * active.

@@ -3,12 +3,12 @@ package health.countersign.store.proposal;
 import health.countersign.domain.Bytes;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
-import health.countersign.store.engine.Session;
+import health.countersign.store.engine.SqlSession;
 import java.time.Instant;
 import java.util.Optional;
 
 /** Stores signed proposals in their wire format, until some time after they are committed, rejected or expired. */
-public record Outbox(Session session) {
+public record Outbox(SqlSession session) {
     private static final String FAILED =
             "SELECT 1 FROM proposals p WHERE p.change_id = outbox.change_id AND p.state IN ('rejected', 'expired')";
 

@@ -12,8 +12,8 @@ import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Proposal;
 import health.countersign.domain.Section;
 import health.countersign.domain.Signature;
-import health.countersign.store.engine.JsonColumn;
-import health.countersign.store.engine.Session;
+import health.countersign.store.engine.JsonColumnCodec;
+import health.countersign.store.engine.SqlSession;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -22,7 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Stores proposals and their states. */
-public record ProposalTable(Session session) {
+public record ProposalTable(SqlSession session) {
     private static final String SELECT = "SELECT p.ord, p.state, p.content, p.appended, s.header, s.signature,"
             + " s.ciphertext, p.outcome, p.replaced_by FROM proposals p JOIN signed_proposals s ON s.ord = p.ord ";
     private static final String SUMMARY = "SELECT change_id, card, section, author, state, appended FROM proposals ";
@@ -139,11 +139,11 @@ public record ProposalTable(Session session) {
         session.update(
                 "INSERT INTO signed_proposals (ord, header, signature, ciphertext) VALUES (?, ?, ?, ?)",
                 ord,
-                JsonColumn.bytes(header.tree()),
+                JsonColumnCodec.bytes(header.tree()),
                 proposal.signature().base64(),
                 ciphertext.map(Bytes::array).orElse(null));
         if (!state.isFinal()) {
-            new VersionTable(session).addPending(proposal, ord);
+            new TouchVersionTable(session).addPending(proposal, ord);
         }
     }
 
@@ -165,7 +165,7 @@ public record ProposalTable(Session session) {
                 change);
         if (reopened == 1) {
             session.one("SELECT ord FROM proposals WHERE change_id = ?", row -> row.getLong(1), change)
-                    .ifPresent(ord -> new VersionTable(session).addPending(proposal, ord));
+                    .ifPresent(ord -> new TouchVersionTable(session).addPending(proposal, ord));
         }
     }
 
@@ -186,7 +186,7 @@ public record ProposalTable(Session session) {
                 ? rejected.subject().change()
                 : ((ProposalExpired) outcome).subject().change();
         ProposalState state = outcome instanceof ProposalRejected ? ProposalState.REJECTED : ProposalState.EXPIRED;
-        byte[] event = JsonColumn.bytes(EventSerializer.of(outcome));
+        byte[] event = JsonColumnCodec.bytes(EventSerializer.of(outcome));
         if (state(change).isEmpty()) {
             session.update(
                     "INSERT INTO early_outcomes (change_id, event) VALUES (?, ?) ON CONFLICT DO NOTHING",
@@ -201,7 +201,7 @@ public record ProposalTable(Session session) {
                 event,
                 change.hex());
         if (ended == 1) {
-            new VersionTable(session).removePending(change);
+            new TouchVersionTable(session).removePending(change);
             // Remove a withdrawn proposal from the outbox at once: if it were resent, others could approve it. Other
             // failed proposals stay there for a while.
             if (new ReviewResponseTable(session).own(change).isPresent()) {
@@ -219,7 +219,7 @@ public record ProposalTable(Session session) {
         session.update(
                 "UPDATE proposals SET state = 'expired' WHERE change_id = ? AND state IN ('pending', 'endorsed')",
                 change.hex());
-        new VersionTable(session).removePending(change);
+        new TouchVersionTable(session).removePending(change);
         new Outbox(session).remove(change);
     }
 
@@ -230,7 +230,7 @@ public record ProposalTable(Session session) {
     public Optional<Event> takeEarlyOutcome(ChangeId change) {
         Optional<Event> early = session.one(
                 "SELECT event FROM early_outcomes WHERE change_id = ?",
-                row -> EventSerializer.read(JsonColumn.read(row.getBytes(1))),
+                row -> EventSerializer.read(JsonColumnCodec.read(row.getBytes(1))),
                 change.hex());
         early.ifPresent(event -> session.update("DELETE FROM early_outcomes WHERE change_id = ?", change.hex()));
         return early;
@@ -269,13 +269,13 @@ public record ProposalTable(Session session) {
 
     private static StoredProposal row(ResultSet row) throws SQLException {
         return new StoredProposal(
-                new Proposal(Header.of(JsonColumn.read(row.getBytes(5))), new Signature(row.getString(6))),
+                new Proposal(Header.of(JsonColumnCodec.read(row.getBytes(5))), new Signature(row.getString(6))),
                 row.getLong(1),
                 ProposalState.of(row.getString(2)),
                 ContentState.of(row.getString(3)),
                 appended(row.getLong(4)),
                 Optional.ofNullable(row.getBytes(7)).map(Bytes::of),
-                Optional.ofNullable(row.getBytes(8)).map(JsonColumn::read).map(EventSerializer::read),
+                Optional.ofNullable(row.getBytes(8)).map(JsonColumnCodec::read).map(EventSerializer::read),
                 Optional.ofNullable(row.getString(9)).map(ChangeId::new));
     }
 

@@ -1,13 +1,13 @@
 package health.countersign.store.proposal;
 
 import health.countersign.domain.ChangeId;
-import health.countersign.store.engine.Session;
+import health.countersign.store.engine.SqlSession;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
 /** Tracks this organization's own proposals that it resubmits until they are decided. */
-public record ResubmissionTable(Session session) {
+public record ResubmissionTable(SqlSession session) {
     private static final String ORD = "(SELECT ord FROM proposals WHERE change_id = ?)";
 
     /**

@@ -3,15 +3,15 @@ package health.countersign.store.proposal;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.ReviewResponse;
-import health.countersign.store.engine.JsonColumn;
-import health.countersign.store.engine.Session;
+import health.countersign.store.engine.JsonColumnCodec;
+import health.countersign.store.engine.SqlSession;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /** Stores the approvals and refusals read from Kafka, and separately those that this organization has signed. */
-public record ReviewResponseTable(Session session) {
+public record ReviewResponseTable(SqlSession session) {
 
     /**
      * Stores a response from the event log, if it is its organization's first response to the change.
@@ -90,10 +90,10 @@ public record ReviewResponseTable(Session session) {
     }
 
     private static byte[] bytes(ReviewResponse response) {
-        return JsonColumn.bytes(response.tree());
+        return JsonColumnCodec.bytes(response.tree());
     }
 
     private static ReviewResponse parse(byte[] bytes) {
-        return ReviewResponse.of(JsonColumn.read(bytes));
+        return ReviewResponse.of(JsonColumnCodec.read(bytes));
     }
 }

@@ -15,49 +15,49 @@ class ContentCipherTest {
 
     @Test
     void ciphertextMatchesTestVector() {
-        Bytes blob = ContentCipher.encrypt(KEY, Samples.header(NONCE), new byte[] {1, 2, 3}, new byte[32]);
+        Bytes blob = ContentCipher.encrypt(KEY, ChangeContentFixtures.header(NONCE), new byte[] {1, 2, 3}, new byte[32]);
 
-        assertThat(HexFormat.of().formatHex(blob.array())).isEqualTo("0".repeat(64) + Vectors.CIPHER_TEXT_OF_010203);
+        assertThat(HexFormat.of().formatHex(blob.array())).isEqualTo("0".repeat(64) + ContentCryptoTestVectors.CIPHER_TEXT_OF_010203);
     }
 
     @Test
     void decryptsEncryptedContent() {
-        byte[] plain = Samples.one().bytes();
-        Bytes blob = ContentCipher.encrypt(KEY, Samples.header(NONCE), plain);
+        byte[] plain = ChangeContentFixtures.one().bytes();
+        Bytes blob = ContentCipher.encrypt(KEY, ChangeContentFixtures.header(NONCE), plain);
 
-        assertThat(ContentCipher.decrypt(KEY, Samples.header(NONCE), blob)).contains(plain);
+        assertThat(ContentCipher.decrypt(KEY, ChangeContentFixtures.header(NONCE), blob)).contains(plain);
     }
 
     @Test
     void encryptingTwiceYieldsDifferentCiphertexts() {
-        byte[] plain = Samples.one().bytes();
+        byte[] plain = ChangeContentFixtures.one().bytes();
 
-        assertThat(ContentCipher.encrypt(KEY, Samples.header(NONCE), plain))
-                .isNotEqualTo(ContentCipher.encrypt(KEY, Samples.header(NONCE), plain));
+        assertThat(ContentCipher.encrypt(KEY, ChangeContentFixtures.header(NONCE), plain))
+                .isNotEqualTo(ContentCipher.encrypt(KEY, ChangeContentFixtures.header(NONCE), plain));
     }
 
     @Test
     void aCiphertextIsBoundToItsHeader() {
-        Bytes blob = ContentCipher.encrypt(KEY, Samples.header(NONCE), new byte[] {1});
+        Bytes blob = ContentCipher.encrypt(KEY, ChangeContentFixtures.header(NONCE), new byte[] {1});
 
-        assertThat(ContentCipher.decrypt(KEY, Samples.header("1".repeat(32)), blob))
+        assertThat(ContentCipher.decrypt(KEY, ChangeContentFixtures.header("1".repeat(32)), blob))
                 .isEmpty();
     }
 
     @RepeatedTest(30)
     void detectsFlippedBit(RepetitionInfo repetition) {
         Random random = new Random(repetition.getCurrentRepetition());
-        byte[] blob = ContentCipher.encrypt(KEY, Samples.header(NONCE), new byte[] {1, 2, 3})
+        byte[] blob = ContentCipher.encrypt(KEY, ChangeContentFixtures.header(NONCE), new byte[] {1, 2, 3})
                 .array();
         blob[random.nextInt(blob.length)] ^= (byte) (1 << random.nextInt(8));
 
-        assertThat(ContentCipher.decrypt(KEY, Samples.header(NONCE), Bytes.of(blob)))
+        assertThat(ContentCipher.decrypt(KEY, ChangeContentFixtures.header(NONCE), Bytes.of(blob)))
                 .isEmpty();
     }
 
     @Test
     void rejectsTooShortCiphertext() {
-        assertThat(ContentCipher.decrypt(KEY, Samples.header(NONCE), Bytes.of(new byte[40])))
+        assertThat(ContentCipher.decrypt(KEY, ChangeContentFixtures.header(NONCE), Bytes.of(new byte[40])))
                 .isEmpty();
     }
 }

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class ContentTest {
     @RepeatedTest(50)
     void roundTripsContent(RepetitionInfo repetition) {
-        Content content = Samples.random(new Random(repetition.getCurrentRepetition()));
+        Content content = ChangeContentFixtures.random(new Random(repetition.getCurrentRepetition()));
 
         assertThat(Content.of(content.bytes())).isEqualTo(content);
     }
@@ -26,14 +26,14 @@ class ContentTest {
                 "{ \"resourceType\" : \"Patient\",\n\t\"id\":\"p\", \"multipleBirthInteger\": 1.00 }".getBytes(UTF_8);
         Content.Entry entry = new Content.Entry("Patient", "p", Bytes.of(body));
 
-        Content read = Content.of(new Content(Samples.SEED, "", List.of(entry), List.of(), List.of()).bytes());
+        Content read = Content.of(new Content(ChangeContentFixtures.SEED, "", List.of(entry), List.of(), List.of()).bytes());
 
         assertThat(read.entries().get(0).body().array()).isEqualTo(body);
     }
 
     @Test
     void rejectsEntryWithMismatchedType() {
-        Content.Entry honest = Samples.observation("o1", "1");
+        Content.Entry honest = ChangeContentFixtures.observation("o1", "1");
 
         assertThatThrownBy(() -> new Content.Entry("Condition", "o1", honest.body()).resource())
                 .isInstanceOf(MalformedException.class);
@@ -41,9 +41,9 @@ class ContentTest {
 
     @Test
     void theSameEntryTwiceIsRefused() {
-        Content.Entry entry = Samples.observation("o1", "1");
+        Content.Entry entry = ChangeContentFixtures.observation("o1", "1");
 
-        assertThatThrownBy(() -> new Content(Samples.SEED, "", List.of(entry, entry), List.of(), List.of()))
+        assertThatThrownBy(() -> new Content(ChangeContentFixtures.SEED, "", List.of(entry, entry), List.of(), List.of()))
                 .isInstanceOf(IllegalArgumentException.class);
     }
 

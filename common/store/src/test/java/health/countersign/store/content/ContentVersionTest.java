@@ -8,7 +8,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import health.countersign.domain.Bytes;
 import health.countersign.domain.Digest;
 import health.countersign.rules.resource.EntrySummary;
-import health.countersign.rules.resource.SectionTable;
+import health.countersign.rules.resource.ResourceSectionTable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
@@ -31,9 +31,9 @@ class ContentVersionTest {
 
     @Test
     void theTableOfVersion1HasNotChanged() throws IOException {
-        byte[] table = bytes(SectionTable.class, "content-v1.txt");
+        byte[] table = bytes(ResourceSectionTable.class, "content-v1.txt");
 
-        assertThat(Digest.of(table).hex()).isEqualTo(Vectors.TABLE_OF_VERSION_1);
+        assertThat(Digest.of(table).hex()).isEqualTo(ContentCryptoTestVectors.TABLE_OF_VERSION_1);
     }
 
     @Test
@@ -53,9 +53,9 @@ class ContentVersionTest {
         List<Content.Entry> entries =
                 resources.stream().map(ContentVersionTest::entry).toList();
 
-        Content content = new Content(Samples.SEED, "all types", entries, List.of(), List.of());
+        Content content = new Content(ChangeContentFixtures.SEED, "all types", entries, List.of(), List.of());
 
-        assertThat(ContentLeaves.of(content, resources).commitment().hex()).isEqualTo(Vectors.COMMITMENT_OF_ALL_TYPES);
+        assertThat(ContentMerkleTree.of(content, resources).commitment().hex()).isEqualTo(ContentCryptoTestVectors.COMMITMENT_OF_ALL_TYPES);
     }
 
     /**
@@ -69,7 +69,7 @@ class ContentVersionTest {
                 .forEach(vector ->
                         types.add(vector.resource().path("resourceType").asText()));
 
-        assertThat(SectionTable.r4().types()).containsExactlyInAnyOrderElementsOf(types);
+        assertThat(ResourceSectionTable.r4().types()).containsExactlyInAnyOrderElementsOf(types);
     }
 
     private static Content.Entry entry(JsonNode resource) {

@@ -122,7 +122,7 @@ class CommitMarkIT {
         return database.write(session -> put(session, name));
     }
 
-    private static int put(Session session, String name) {
+    private static int put(SqlSession session, String name) {
         return session.update("INSERT INTO meta (name, value) VALUES (?, '')", name);
     }
 

@@ -3,7 +3,7 @@ package health.countersign.store.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.store.Database;
-import health.countersign.store.ErasableTables;
+import health.countersign.store.ChangeContentEraser;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -57,7 +57,7 @@ class ErasableTablesTest {
             assertThat(tables)
                     .as("a new table needs a statement in ErasableTables, unless it holds nothing of any entry")
                     .containsExactlyInAnyOrderElementsOf(
-                            Stream.concat(WITHOUT_CONTENT.stream(), ErasableTables.tables().stream())
+                            Stream.concat(WITHOUT_CONTENT.stream(), ChangeContentEraser.tables().stream())
                                     .toList());
         }
     }

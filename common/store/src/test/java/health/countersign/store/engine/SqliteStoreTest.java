@@ -3,14 +3,14 @@ package health.countersign.store.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import health.countersign.consortium.keys.PrivateFiles;
+import health.countersign.consortium.keys.OwnerOnlyFileWriter;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.HashChainVerifier;
 import health.countersign.domain.OrganizationId;
 import health.countersign.store.Database;
 import health.countersign.store.StoreContract;
-import health.countersign.store.TestStores;
+import health.countersign.store.TestStoreFactory;
 import health.countersign.store.audit.AuditLogTable;
 import health.countersign.store.audit.AuditLogTable.AccessEvent;
 import health.countersign.store.audit.AuditLogVerifier;
@@ -141,7 +141,7 @@ class SqliteStoreTest extends StoreContract {
     }
 
     /** Sets the read model's maximum page count. SQLite does not accept fewer pages than the file already has. */
-    private static int setMaxPages(Session session, int pages) {
+    private static int setMaxPages(SqlSession session, int pages) {
         return session.one("PRAGMA other.max_page_count = " + pages, row -> row.getInt(1))
                 .orElseThrow();
     }
@@ -160,7 +160,7 @@ class SqliteStoreTest extends StoreContract {
         }
 
         try (Database opened = Database.open(StoreSettings.sqlite(released, Durability.PROCESS))) {
-            TestStores.run(opened, session -> new ResubmissionTable(session).add(change, Duration.ofDays(1)));
+            TestStoreFactory.run(opened, session -> new ResubmissionTable(session).add(change, Duration.ofDays(1)));
 
             assertThat(opened.<List<FailedProposal>>read(session -> new ResubmissionTable(session).ended()))
                     .extracting(FailedProposal::change)
@@ -170,7 +170,7 @@ class SqliteStoreTest extends StoreContract {
 
     @Test
     void concurrentlyStartingReplicasCreateTablesOnce() throws Exception {
-        StoreSettings empty = TestStores.in(directory.resolve("new"));
+        StoreSettings empty = TestStoreFactory.in(directory.resolve("new"));
         ExecutorService executor = Executors.newFixedThreadPool(REPLICAS);
 
         List<Future<Database>> opening = executor.invokeAll(Collections.nCopies(REPLICAS, () -> Database.open(empty)));
@@ -188,7 +188,7 @@ class SqliteStoreTest extends StoreContract {
     @Test
     void migratesAuditEntriesOfFirstRelease() throws Exception {
         Path file = directory.resolve("old").resolve("view.db");
-        PrivateFiles.createDirectory(file.getParent());
+        OwnerOnlyFileWriter.createDirectory(file.getParent());
         SQLiteDataSource source = new SQLiteDataSource();
         source.setUrl("jdbc:sqlite:" + file);
         Migrations.SQLITE.readModel(source).target("1").load().migrate();

@@ -5,8 +5,8 @@ import static health.countersign.store.entry.PatientFixture.patient;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import health.countersign.fhir.identity.MatchProfile;
-import health.countersign.store.entry.DuplicateCandidates.Pair;
+import health.countersign.fhir.identity.NormalizedPatientProfile;
+import health.countersign.store.entry.DuplicateCandidateTable.Pair;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -72,14 +72,14 @@ public abstract class MatchIndexContract extends PatientIndexContract {
     }
 
     private Set<StoredResource.Version> candidates(JsonNode patient) {
-        return database.read(session -> new MatchIndex(session).candidates(MatchProfile.of(patient)));
+        return database.read(session -> new MatchIndex(session).candidates(NormalizedPatientProfile.of(patient)));
     }
 
     private List<Pair> page(Optional<Pair> after, int limit) {
-        return database.read(session -> new DuplicateCandidates(session).page(after, limit));
+        return database.read(session -> new DuplicateCandidateTable(session).page(after, limit));
     }
 
     private List<Pair> pairsOf(int card) {
-        return database.read(session -> new DuplicateCandidates(session).of(card(card)));
+        return database.read(session -> new DuplicateCandidateTable(session).of(card(card)));
     }
 }

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import health.countersign.fhir.identity.MatchProfile;
+import health.countersign.fhir.identity.NormalizedPatientProfile;
 import health.countersign.processes.LongRunning;
 import health.countersign.store.Database;
-import health.countersign.store.TestStores;
+import health.countersign.store.TestStoreFactory;
 import health.countersign.store.engine.Durability;
 import health.countersign.store.engine.StoreSettings;
 import health.countersign.store.entry.StoredResource.Version;
@@ -36,10 +36,10 @@ class MatchIndexScaleTest {
         IntSummaryStatistics compared = new IntSummaryStatistics();
         try (Database database =
                 Database.open(StoreSettings.sqlite(directory.resolve("view.db"), Durability.PROCESS))) {
-            TestStores.run(database, session -> addKeys(new MatchIndex(session), patients));
+            TestStoreFactory.run(database, session -> addKeys(new MatchIndex(session), patients));
 
             for (int number = 0; number < PATIENTS; number += 100) {
-                MatchProfile wanted = MatchProfile.of(patients.get(number));
+                NormalizedPatientProfile wanted = NormalizedPatientProfile.of(patients.get(number));
                 Set<Version> candidates = database.read(session -> new MatchIndex(session).candidates(wanted));
                 assertThat(candidates).contains(new Version(number + 1, 0));
                 compared.accept(candidates.size());
@@ -56,7 +56,7 @@ class MatchIndexScaleTest {
      */
     private static void addKeys(MatchIndex index, List<JsonNode> patients) {
         for (int number = 0; number < patients.size(); number++) {
-            index.addKeys(new Version(number + 1, 0), MatchProfile.of(patients.get(number)));
+            index.addKeys(new Version(number + 1, 0), NormalizedPatientProfile.of(patients.get(number)));
         }
     }
 

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.fhir.identity.MatchGrade;
-import health.countersign.fhir.identity.MatchProfile;
-import health.countersign.processes.Samples;
+import health.countersign.fhir.identity.NormalizedPatientProfile;
+import health.countersign.processes.SampleDataLocator;
 import health.countersign.store.Database;
-import health.countersign.store.TestStores;
+import health.countersign.store.TestStoreFactory;
 import health.countersign.store.engine.Durability;
 import health.countersign.store.engine.StoreSettings;
 import health.countersign.store.entry.MatchIndex.Hit;
@@ -60,7 +60,7 @@ class MatchingAccuracyTest {
                 .toList();
         store(patients);
 
-        Map<Boolean, Long> pairs = database.read(session -> new DuplicateCandidates(session)
+        Map<Boolean, Long> pairs = database.read(session -> new DuplicateCandidateTable(session)
                 .page(Optional.empty(), Integer.MAX_VALUE).stream()
                         .collect(Collectors.partitioningBy(
                                 pair -> patients.get(PatientFixture.number(pair.card()))
@@ -82,7 +82,7 @@ class MatchingAccuracyTest {
 
         for (Map<String, String> row : rows("better_test.csv")) {
             JsonNode patient = cdcPatient(row, withSsn);
-            List<Hit> hits = database.read(session -> new MatchIndex(session).find(MatchProfile.of(patient)));
+            List<Hit> hits = database.read(session -> new MatchIndex(session).find(NormalizedPatientProfile.of(patient)));
             if (hits.stream()
                     .anyMatch(hit -> hit.patient().id().equals(patient.get("id").asText()))) {
                 listed.merge(row.get("Expected Result"), 1L, Long::sum);
@@ -98,7 +98,7 @@ class MatchingAccuracyTest {
     }
 
     private void store(List<JsonNode> patients) {
-        TestStores.run(database, session -> new PatientFixture(session).putEachOnItsOwnCard(patients));
+        TestStoreFactory.run(database, session -> new PatientFixture(session).putEachOnItsOwnCard(patients));
     }
 
     private static JsonNode febrlPatient(Map<String, String> row) {
@@ -144,7 +144,7 @@ class MatchingAccuracyTest {
     }
 
     private static List<Map<String, String>> rows(String file) throws IOException {
-        List<String> lines = Files.readAllLines(Samples.sharedPath("samples/matching/" + file));
+        List<String> lines = Files.readAllLines(SampleDataLocator.sharedPath("samples/matching/" + file));
         List<String> columns = cells(lines.get(0).replace("\uFEFF", ""));
         return lines.stream()
                 .skip(1)

@@ -10,11 +10,11 @@ import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Section;
 import health.countersign.rules.resource.FhirJson;
 import health.countersign.store.content.Content;
-import health.countersign.store.engine.Session;
+import health.countersign.store.engine.SqlSession;
 import java.util.List;
 
 /** Stores committed Patients in a read model without signing them, so that a test can afford thousands. */
-record PatientFixture(Session session) {
+record PatientFixture(SqlSession session) {
     static final OrganizationId SELF = new OrganizationId("clinic");
 
     private static final String CARD_PREFIX = "00000000-0000-4000-8000-";

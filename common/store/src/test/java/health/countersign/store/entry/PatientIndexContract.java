@@ -9,7 +9,7 @@ import health.countersign.domain.ChangeId;
 import health.countersign.domain.Section;
 import health.countersign.store.AuditLogContract;
 import health.countersign.store.content.Content;
-import health.countersign.store.engine.Session;
+import health.countersign.store.engine.SqlSession;
 import health.countersign.store.proposal.ProposalTable;
 import java.util.List;
 import java.util.Optional;
@@ -124,7 +124,7 @@ public abstract class PatientIndexContract extends AuditLogContract {
         return database.read(session -> new PatientIndex(session).cards(key, after, 10));
     }
 
-    private static void addPatient(Session session, int change, CardId card, String id, String identifiers) {
+    private static void addPatient(SqlSession session, int change, CardId card, String id, String identifiers) {
         String body = "{'resourceType':'Patient','id':'%s','identifier':[%s]}".formatted(id, identifiers);
         session.update(
                 "INSERT INTO proposals VALUES (?, ?, ?, 'identity', 'clinic', 'pending', 'open', 0, NULL, NULL, 1)",

@@ -8,12 +8,12 @@ import health.countersign.domain.CardId;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Section;
 import health.countersign.fhir.search.Criterion;
-import health.countersign.fhir.search.GlobalIndexKeys;
-import health.countersign.fhir.search.PatientIndexKeys;
+import health.countersign.fhir.search.GlobalIndexKeyBuilder;
+import health.countersign.fhir.search.PatientIndexKeyBuilder;
 import health.countersign.fhir.search.SearchParameter;
-import health.countersign.fhir.search.SearchTable;
+import health.countersign.fhir.search.SearchParameterRegistry;
 import health.countersign.store.content.Content;
-import health.countersign.store.engine.Session;
+import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.StoredResource.Version;
 import java.util.List;
 import java.util.Optional;
@@ -28,7 +28,7 @@ public abstract class StoredResourceContract extends MatchIndexContract {
     /** A committed Condition. */
     private record CommittedCondition(
             int number, CardId card, String id, OrganizationId author, long height, String code) {
-        private EntryTable.EntryVersion store(Session session) {
+        private EntryTable.EntryVersion store(SqlSession session) {
             session.update(
                     "INSERT INTO proposals VALUES (?, ?, ?, 'medical', ?, 'committed', 'open', ?, NULL, NULL, 1)",
                     number,
@@ -60,7 +60,7 @@ public abstract class StoredResourceContract extends MatchIndexContract {
             return entryVersion;
         }
 
-        private void put(Session session) {
+        private void put(SqlSession session) {
             new ResourceIndex(session, SELF).put(card, store(session));
         }
     }
@@ -149,8 +149,8 @@ public abstract class StoredResourceContract extends MatchIndexContract {
                 .get();
 
         Criterion code = Criterion.of("Condition", "code", "same").orElseThrow();
-        List<GlobalIndexKeys.Range> ranges =
-                PatientIndexKeys.of(CARD.value(), "Condition", code).orElseThrow();
+        List<GlobalIndexKeyBuilder.Range> ranges =
+                PatientIndexKeyBuilder.of(CARD.value(), "Condition", code).orElseThrow();
         assertThat(before || more).isFalse();
         boolean after = database.read(session -> new ResourceRepository(session).hasKeys(CARD, "Condition"));
         List<StoredResource> found = database.read(session -> new ResourceRepository(session).findInRanges(ranges, 10));
@@ -218,9 +218,9 @@ public abstract class StoredResourceContract extends MatchIndexContract {
     /** Returns the ids of the next three Conditions after the given one, in date order. */
     private List<String> sorted(boolean descending, Optional<StoredResource> after) {
         SearchParameter date =
-                SearchTable.r4().find("Condition", "recorded-date").orElseThrow();
-        GlobalIndexKeys.Range range =
-                PatientIndexKeys.sortRange(CARD.value(), "Condition", date).orElseThrow();
+                SearchParameterRegistry.r4().find("Condition", "recorded-date").orElseThrow();
+        GlobalIndexKeyBuilder.Range range =
+                PatientIndexKeyBuilder.sortRange(CARD.value(), "Condition", date).orElseThrow();
         String startKey = after.map(resource -> range.keyPrefix() + resource.sortKey(date))
                 .orElse(descending ? range.end() : range.keyPrefix());
         Version version = after.map(StoredResource::version).orElse(new Version(-1, 0));
@@ -238,6 +238,6 @@ public abstract class StoredResourceContract extends MatchIndexContract {
     private List<StoredResource> findByIdentifier(String identifier) {
         Criterion wanted = Criterion.of("Condition", "identifier", identifier).orElseThrow();
         return database.read(session -> new ResourceRepository(session)
-                .findInRanges(GlobalIndexKeys.of("Condition", wanted).orElseThrow(), 10));
+                .findInRanges(GlobalIndexKeyBuilder.of("Condition", wanted).orElseThrow(), 10));
     }
 }

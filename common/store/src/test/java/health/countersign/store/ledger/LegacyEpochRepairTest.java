@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.domain.LedgerPosition;
 import health.countersign.store.Database;
-import health.countersign.store.TestStores;
-import health.countersign.store.engine.Session;
+import health.countersign.store.TestStoreFactory;
+import health.countersign.store.engine.SqlSession;
 import health.countersign.store.ledger.CommittedChangeTable.StoredViolation;
 import health.countersign.store.ledger.LaneHeadTable.Head;
 import java.nio.file.Path;
@@ -29,7 +29,7 @@ class LegacyEpochRepairTest {
 
     @BeforeEach
     void recordEpochAsInvalid() throws Exception {
-        database = Database.open(TestStores.in(directory));
+        database = Database.open(TestStoreFactory.in(directory));
         write(session -> {
             new LaneHeadTable(session).begin(0, new Head(GENESIS, 0, 0));
             new CommittedChangeTable(session).addTransaction(at(1), List.of());
@@ -51,7 +51,7 @@ class LegacyEpochRepairTest {
         assertThat(rewind().seq()).isEqualTo(4);
     }
 
-    private static void addViolation(Session session, String code) {
+    private static void addViolation(SqlSession session, String code) {
         Head head = new LaneHeadTable(session).head(0).orElseThrow();
         LedgerPosition next = at(Math.max(head.seq(), 1) + 1);
         new LaneHeadTable(session).advance(0, head, new Head(next.transaction(), next.seq(), next.height()));
@@ -66,8 +66,8 @@ class LegacyEpochRepairTest {
                 .join();
     }
 
-    private void write(Consumer<Session> work) {
-        TestStores.run(database, work);
+    private void write(Consumer<SqlSession> work) {
+        TestStoreFactory.run(database, work);
     }
 
     private static LedgerPosition at(long seq) {

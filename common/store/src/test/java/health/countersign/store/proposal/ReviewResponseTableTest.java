@@ -7,7 +7,7 @@ import health.countersign.domain.CardId;
 import health.countersign.domain.ConsortiumVersion;
 import health.countersign.domain.ContentReference;
 import health.countersign.domain.Digest;
-import health.countersign.domain.Finding;
+import health.countersign.domain.ReviewFinding;
 import health.countersign.domain.Header;
 import health.countersign.domain.HeaderExtensions;
 import health.countersign.domain.KeyId;
@@ -22,8 +22,8 @@ import health.countersign.domain.Signature;
 import health.countersign.domain.Touch;
 import health.countersign.domain.TouchKey;
 import health.countersign.store.Database;
-import health.countersign.store.TestStores;
-import health.countersign.store.engine.Session;
+import health.countersign.store.TestStoreFactory;
+import health.countersign.store.engine.SqlSession;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -41,20 +41,20 @@ class ReviewResponseTableTest {
 
     @BeforeEach
     void open(@TempDir Path directory) throws Exception {
-        database = Database.open(TestStores.in(directory));
+        database = Database.open(TestStoreFactory.in(directory));
     }
 
     @Test
     void storesResponsesBeforeAndAfterTheirProposal() throws Exception {
         Refusal early = refusal("clinic", 1);
         Refusal late = refusal("insurer", 2);
-        TestStores.run(database, session -> {
+        TestStoreFactory.run(database, session -> {
             new ReviewResponseTable(session).add(early, Instant.EPOCH);
             new ReviewResponseTable(session).add(refusal("clinic", 3), Instant.EPOCH);
         });
 
-        TestStores.run(database, this::add);
-        TestStores.run(database, session -> {
+        TestStoreFactory.run(database, this::add);
+        TestStoreFactory.run(database, session -> {
             new ReviewResponseTable(session).add(late, Instant.EPOCH);
             new ReviewResponseTable(session).add(refusal("clinic", 4), Instant.EPOCH);
         });
@@ -66,10 +66,10 @@ class ReviewResponseTableTest {
     @Test
     void rejectsSecondOwnResponse() throws Exception {
         Refusal first = refusal("clinic", 1);
-        TestStores.run(database, session -> add(session));
-        TestStores.run(database, session -> new ReviewResponseTable(session).addOwn(first));
+        TestStoreFactory.run(database, session -> add(session));
+        TestStoreFactory.run(database, session -> new ReviewResponseTable(session).addOwn(first));
 
-        assertThatThrownBy(() -> TestStores.run(
+        assertThatThrownBy(() -> TestStoreFactory.run(
                         database, session -> new ReviewResponseTable(session).addOwn(refusal("clinic", 2))))
                 .hasCauseInstanceOf(IllegalStateException.class);
 
@@ -101,7 +101,7 @@ class ReviewResponseTableTest {
         return new Refusal(
                 proposal.id(),
                 new OrganizationId(organization),
-                List.of(Finding.of("unknown-requirement")),
+                List.of(ReviewFinding.of("unknown-requirement")),
                 signature(signature));
     }
 
@@ -111,7 +111,7 @@ class ReviewResponseTableTest {
         return Signature.of(bytes);
     }
 
-    private void add(Session session) {
+    private void add(SqlSession session) {
         new ProposalTable(session)
                 .add(
                         proposal,

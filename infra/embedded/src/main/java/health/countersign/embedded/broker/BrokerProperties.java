@@ -1,6 +1,6 @@
 package health.countersign.embedded.broker;
 
-import health.countersign.embedded.Ports;
+import health.countersign.embedded.LoopbackPortChooser;
 import java.nio.file.Path;
 import java.util.Properties;
 
@@ -36,7 +36,7 @@ final class BrokerProperties {
                 .set("advertised.listeners", listener(CLIENTS, ports.advertised()))
                 .set("controller.listener.names", CONTROLLER)
                 .set("listener.security.protocol.map", CLIENTS + ":PLAINTEXT," + CONTROLLER + ":PLAINTEXT")
-                .set("controller.quorum.voters", NODE + "@" + Ports.LOOPBACK + ":" + ports.controller());
+                .set("controller.quorum.voters", NODE + "@" + LoopbackPortChooser.LOOPBACK + ":" + ports.controller());
     }
 
     /** Configures no replication, few partitions for Kafka's internal topics, and few threads. */
@@ -109,6 +109,6 @@ final class BrokerProperties {
     }
 
     private static String listener(String name, int port) {
-        return name + "://" + Ports.LOOPBACK + ":" + port;
+        return name + "://" + LoopbackPortChooser.LOOPBACK + ":" + port;
     }
 }

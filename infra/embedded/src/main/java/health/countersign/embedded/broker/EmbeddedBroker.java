@@ -3,7 +3,7 @@ package health.countersign.embedded.broker;
 import health.countersign.embedded.DirectoryLock;
 import health.countersign.embedded.EmbeddedStartException;
 import health.countersign.embedded.PersistentProperties;
-import health.countersign.embedded.Ports;
+import health.countersign.embedded.LoopbackPortChooser;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -51,8 +51,8 @@ public final class EmbeddedBroker implements AutoCloseable {
 
     private static EmbeddedBroker start(BrokerSettings settings, DirectoryLock lock) {
         PersistentProperties state = PersistentProperties.load(settings.directory(), STATE_FILE);
-        int port = Ports.choose(settings.port(), state.number("port"));
-        int controllerPort = Ports.chooseOtherThan(state.number("controller.port"), port);
+        int port = LoopbackPortChooser.choose(settings.port(), state.number("port"));
+        int controllerPort = LoopbackPortChooser.chooseOtherThan(state.number("controller.port"), port);
         state.put("port", port).put("controller.port", controllerPort).save();
         Path data = settings.directory().resolve("data").toAbsolutePath();
         // Read the cluster id from Kafka's own file, so that it is stored in only one place.
@@ -96,7 +96,7 @@ public final class EmbeddedBroker implements AutoCloseable {
 
     /** Returns the bootstrap address for clients, {@code 127.0.0.1:<port>}. */
     public String bootstrapServers() {
-        return Ports.LOOPBACK + ":" + port;
+        return LoopbackPortChooser.LOOPBACK + ":" + port;
     }
 
     public int port() {

@@ -1,6 +1,6 @@
 package health.countersign.embedded.ledger;
 
-import health.countersign.embedded.MainSupport;
+import health.countersign.embedded.CommandLineLauncher;
 import health.countersign.ledger.Ed25519;
 import io.vertx.core.Vertx;
 import java.nio.file.Path;
@@ -45,12 +45,12 @@ public final class EmbeddedLedgerMain implements Callable<Integer> {
     private CommandSpec spec;
 
     public static void main(String... arguments) {
-        System.exit(MainSupport.run(new EmbeddedLedgerMain(), arguments));
+        System.exit(CommandLineLauncher.run(new EmbeddedLedgerMain(), arguments));
     }
 
     @Override
     public Integer call() throws Exception {
-        LedgerSettings settings = MainSupport.settings(spec, () -> new LedgerSettings(directory, port, eventsPort));
+        LedgerSettings settings = CommandLineLauncher.settings(spec, () -> new LedgerSettings(directory, port, eventsPort));
         Vertx vertx = Vertx.vertx();
         try {
             EmbeddedLedgerNode node = EmbeddedLedgerNode.start(vertx, settings, Ed25519.preferred())
@@ -60,7 +60,7 @@ public final class EmbeddedLedgerMain implements Callable<Integer> {
                     "ledger %s, events %s, height %d, data in %s%n",
                     node.uri(), node.streamUri(), node.height(), directory);
             out.flush();
-            MainSupport.awaitShutdown(() -> node.close().await(STOP_SECONDS, TimeUnit.SECONDS));
+            CommandLineLauncher.awaitShutdown(() -> node.close().await(STOP_SECONDS, TimeUnit.SECONDS));
             return 0;
         } finally {
             vertx.close().await(STOP_SECONDS, TimeUnit.SECONDS);

@@ -4,7 +4,7 @@ import health.countersign.domain.SignatureVerifier;
 import health.countersign.embedded.DirectoryLock;
 import health.countersign.embedded.EmbeddedStartException;
 import health.countersign.embedded.PersistentProperties;
-import health.countersign.embedded.Ports;
+import health.countersign.embedded.LoopbackPortChooser;
 import health.countersign.ledger.Ed25519;
 import health.countersign.ledger.Transaction;
 import io.vertx.core.Future;
@@ -31,7 +31,7 @@ public final class EmbeddedLedgerNode {
     private final Mempool mempool = new Mempool();
     private final EventStream stream;
     private final TransactionAdmission admission;
-    private final Committer committer;
+    private final BlockCommitter committer;
     private final WorkerExecutor workers;
     private final int port;
     private final int eventsPort;
@@ -43,10 +43,10 @@ public final class EmbeddedLedgerNode {
         this.vertx = vertx;
         this.lock = lock;
         PersistentProperties state = PersistentProperties.load(settings.directory(), STATE_FILE);
-        this.port = Ports.choose(settings.port(), state.number("port"));
+        this.port = LoopbackPortChooser.choose(settings.port(), state.number("port"));
         this.eventsPort = settings.eventsPort() == 0
-                ? Ports.chooseOtherThan(state.number("events.port"), port)
-                : Ports.choose(settings.eventsPort(), 0);
+                ? LoopbackPortChooser.chooseOtherThan(state.number("events.port"), port)
+                : LoopbackPortChooser.choose(settings.eventsPort(), 0);
         this.validatorKey = state.text("validator.key").orElseGet(EmbeddedLedgerNode::newValidatorKey);
         state.put("port", port)
                 .put("events.port", eventsPort)
@@ -55,7 +55,7 @@ public final class EmbeddedLedgerNode {
         this.store = LedgerStore.open(settings.directory().resolve("chain"));
         this.admission = new TransactionAdmission(store, signatures, mempool);
         this.stream = new EventStream(vertx);
-        this.committer = new Committer(mempool, store, signatures, stream::publish);
+        this.committer = new BlockCommitter(mempool, store, signatures, stream::publish);
         this.workers = vertx.createSharedWorkerExecutor("ledger-" + port, WORKERS);
     }
 
@@ -98,8 +98,8 @@ public final class EmbeddedLedgerNode {
         NodeDescription description = new NodeDescription(streamUri().toString(), validatorKey);
         api = vertx.createHttpServer(new HttpServerOptions().setCompressionSupported(false))
                 .requestHandler(new LedgerApi(vertx, workers, store, admission, description).router());
-        return api.listen(port, Ports.LOOPBACK)
-                .compose(listening -> stream.listen(eventsPort, Ports.LOOPBACK))
+        return api.listen(port, LoopbackPortChooser.LOOPBACK)
+                .compose(listening -> stream.listen(eventsPort, LoopbackPortChooser.LOOPBACK))
                 .map(this)
                 .recover(failure -> close().transform(closing -> Future.failedFuture(new EmbeddedStartException(
                         "the ledger node cannot listen on ports " + port + " and " + eventsPort + ": "
@@ -109,12 +109,12 @@ public final class EmbeddedLedgerNode {
 
     /** Returns the address of the HTTP API, {@code http://127.0.0.1:<port>}. */
     public URI uri() {
-        return URI.create("http://" + Ports.LOOPBACK + ":" + port);
+        return URI.create("http://" + LoopbackPortChooser.LOOPBACK + ":" + port);
     }
 
     /** Returns the base address of the event stream without its path, {@code ws://127.0.0.1:<port>}. */
     public URI eventsUri() {
-        return URI.create("ws://" + Ports.LOOPBACK + ":" + eventsPort);
+        return URI.create("ws://" + LoopbackPortChooser.LOOPBACK + ":" + eventsPort);
     }
 
     /**

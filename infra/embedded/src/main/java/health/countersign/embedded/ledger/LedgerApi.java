@@ -45,13 +45,13 @@ final class LedgerApi {
 
     Router router() {
         Router router = Router.router(vertx);
-        router.route().failureHandler(NodeResponses::handleFailure);
-        router.errorHandler(404, NodeResponses::notFound);
-        router.errorHandler(405, context -> NodeResponses.error(context, 405, "Method not allowed"));
+        router.route().failureHandler(HttpResponseWriter::handleFailure);
+        router.errorHandler(404, HttpResponseWriter::notFound);
+        router.errorHandler(405, context -> HttpResponseWriter.error(context, 405, "Method not allowed"));
         router.route().handler(BodyHandler.create(false).setBodyLimit(BODY_LIMIT));
-        get(router, "", context -> NodeResponses.json(context, description.root()));
-        get(router, V1, context -> NodeResponses.json(context, description.api("/")));
-        get(router, V1 + "/validators", context -> NodeResponses.json(context, description.validators()));
+        get(router, "", context -> HttpResponseWriter.json(context, description.root()));
+        get(router, V1, context -> HttpResponseWriter.json(context, description.api("/")));
+        get(router, V1 + "/validators", context -> HttpResponseWriter.json(context, description.validators()));
         addRoute(router, HttpMethod.POST, V1 + "/transactions", this::post);
         get(router, V1 + "/transactions", this::chain);
         get(router, V1 + "/transactions/:id", this::transaction);
@@ -76,15 +76,15 @@ final class LedgerApi {
     }
 
     private void post(RoutingContext context) {
-        QueryParameters.Mode mode = new QueryParameters(context).mode();
+        QueryParameterParser.Mode mode = new QueryParameterParser(context).mode();
         byte[] body = context.body().buffer() == null
                 ? new byte[0]
                 : context.body().buffer().getBytes();
         workers.executeBlocking(() -> admission.accept(body), false)
                 .compose(pending ->
-                        mode == QueryParameters.Mode.COMMIT ? awaitCommit(pending) : Future.succeededFuture(pending))
+                        mode == QueryParameterParser.Mode.COMMIT ? awaitCommit(pending) : Future.succeededFuture(pending))
                 .onSuccess(pending ->
-                        NodeResponses.json(context, 202, pending.transaction().bytes()))
+                        HttpResponseWriter.json(context, 202, pending.transaction().bytes()))
                 .onFailure(context::fail);
     }
 
@@ -98,27 +98,27 @@ final class LedgerApi {
 
     private void transaction(RoutingContext context) {
         String id = context.pathParam("id");
-        read(context, () -> store.bytes(id), found -> NodeResponses.jsonOrNotFound(context, found));
+        read(context, () -> store.bytes(id), found -> HttpResponseWriter.jsonOrNotFound(context, found));
     }
 
     private void chain(RoutingContext context) {
-        QueryParameters parameters = new QueryParameters(context);
+        QueryParameterParser parameters = new QueryParameterParser(context);
         String asset = parameters.assetId();
         var operation = parameters.operation();
         boolean lastOnly = parameters.lastOnly();
         Callable<List<String>> ids = () -> lastOnly
                 ? store.indexes().head(asset, operation).stream().toList()
                 : store.indexes().chain(asset, operation);
-        read(context, ids, found -> new ChainStreamWriter(context, workers, store, found).send());
+        read(context, ids, found -> new TransactionListResponseWriter(context, workers, store, found).send());
     }
 
     private void outputs(RoutingContext context) {
-        QueryParameters parameters = new QueryParameters(context);
+        QueryParameterParser parameters = new QueryParameterParser(context);
         String key = parameters.publicKey();
         Optional<Boolean> spent = parameters.spent();
         Callable<List<Object>> outputs =
                 () -> store.outputs(key, spent).stream().map(LedgerApi::output).toList();
-        read(context, outputs, found -> NodeResponses.json(context, found));
+        read(context, outputs, found -> HttpResponseWriter.json(context, found));
     }
 
     private static Object output(OutputReference output) {
@@ -126,20 +126,20 @@ final class LedgerApi {
     }
 
     private void searchAssets(RoutingContext context) {
-        QueryParameters parameters = new QueryParameters(context);
+        QueryParameterParser parameters = new QueryParameterParser(context);
         String words = words(parameters);
         int limit = parameters.limit();
-        read(context, () -> search.assets(words, limit), found -> NodeResponses.json(context, 200, found));
+        read(context, () -> search.assets(words, limit), found -> HttpResponseWriter.json(context, 200, found));
     }
 
     private void searchMetadata(RoutingContext context) {
-        QueryParameters parameters = new QueryParameters(context);
+        QueryParameterParser parameters = new QueryParameterParser(context);
         String words = words(parameters);
         int limit = parameters.limit();
-        read(context, () -> search.metadata(words, limit), found -> NodeResponses.json(context, 200, found));
+        read(context, () -> search.metadata(words, limit), found -> HttpResponseWriter.json(context, 200, found));
     }
 
-    private static String words(QueryParameters parameters) {
+    private static String words(QueryParameterParser parameters) {
         String words = parameters.search();
         if (words.isEmpty()) {
             throw new NotAdmittedException(400, "text_search cannot be empty");
@@ -148,24 +148,24 @@ final class LedgerApi {
     }
 
     private void blocksOf(RoutingContext context) {
-        String id = new QueryParameters(context).transactionId();
-        read(context, () -> store.heightOf(id).stream().boxed().toList(), found -> NodeResponses.json(context, found));
+        String id = new QueryParameterParser(context).transactionId();
+        read(context, () -> store.heightOf(id).stream().boxed().toList(), found -> HttpResponseWriter.json(context, found));
     }
 
     private void block(RoutingContext context) {
         String height = context.pathParam("height");
         if (!height.matches("[0-9]{1,18}")) {
-            NodeResponses.notFound(context);
+            HttpResponseWriter.notFound(context);
             return;
         }
         long blockHeight = Long.parseLong(height);
-        read(context, () -> block(blockHeight), found -> NodeResponses.jsonOrNotFound(context, found));
+        read(context, () -> block(blockHeight), found -> HttpResponseWriter.jsonOrNotFound(context, found));
     }
 
     private Optional<byte[]> block(long blockHeight) {
         return blockHeight > store.height()
                 ? Optional.empty()
-                : Optional.of(JsonArrays.block(blockHeight, transactions(blockHeight)));
+                : Optional.of(JsonArrayWriter.block(blockHeight, transactions(blockHeight)));
     }
 
     private List<byte[]> transactions(long blockHeight) {

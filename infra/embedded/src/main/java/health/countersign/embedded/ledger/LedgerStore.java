@@ -1,7 +1,7 @@
 package health.countersign.embedded.ledger;
 
-import health.countersign.embedded.ledger.StoreFiles.Table;
-import health.countersign.ledger.CommittedTransactions;
+import health.countersign.embedded.ledger.RocksDbTables.Table;
+import health.countersign.ledger.CommittedTransactionLookup;
 import health.countersign.ledger.Input;
 import health.countersign.ledger.OutputReference;
 import health.countersign.ledger.Transaction;
@@ -21,13 +21,13 @@ import org.rocksdb.WriteBatch;
  * table maps a height to transaction ids. The {@code spends} table maps an output to the id of the transaction that
  * spends it.
  */
-final class LedgerStore implements CommittedTransactions, AutoCloseable {
-    private final StoreFiles files;
+final class LedgerStore implements CommittedTransactionLookup, AutoCloseable {
+    private final RocksDbTables files;
     private final StoreIndexes indexes;
-    private final RecentTransactions recent = new RecentTransactions();
+    private final RecentTransactionCache recent = new RecentTransactionCache();
     private volatile long height;
 
-    private LedgerStore(StoreFiles files) {
+    private LedgerStore(RocksDbTables files) {
         this.files = files;
         this.indexes = new StoreIndexes(files);
         this.height = files.withIterator(Table.BLOCKS, blocks -> {
@@ -37,7 +37,7 @@ final class LedgerStore implements CommittedTransactions, AutoCloseable {
     }
 
     static LedgerStore open(Path directory) {
-        return new LedgerStore(StoreFiles.open(directory));
+        return new LedgerStore(RocksDbTables.open(directory));
     }
 
     /** Returns the height of the last block, or 0 if there is none. */
@@ -60,13 +60,13 @@ final class LedgerStore implements CommittedTransactions, AutoCloseable {
                     .formatted(block.height(), height));
         }
         try (WriteBatch batch = new WriteBatch()) {
-            ByteBuffer ids = ByteBuffer.allocate(block.transactions().size() * StoreKeys.ID_BYTES);
+            ByteBuffer ids = ByteBuffer.allocate(block.transactions().size() * RocksDbKeyEncoder.ID_BYTES);
             int index = 0;
             for (Transaction tx : block.transactions()) {
                 put(batch, tx, new ChainPosition(block.height(), index++));
-                ids.put(StoreKeys.id(tx.id()));
+                ids.put(RocksDbKeyEncoder.id(tx.id()));
             }
-            files.put(batch, Table.BLOCKS, StoreKeys.height(block.height()), ids.array());
+            files.put(batch, Table.BLOCKS, RocksDbKeyEncoder.height(block.height()), ids.array());
             files.write(batch);
         }
         block.transactions().forEach(recent::add);
@@ -74,12 +74,12 @@ final class LedgerStore implements CommittedTransactions, AutoCloseable {
     }
 
     private void put(WriteBatch batch, Transaction tx, ChainPosition position) {
-        byte[] id = StoreKeys.id(tx.id());
+        byte[] id = RocksDbKeyEncoder.id(tx.id());
         byte[] bytes = tx.bytes();
         ByteBuffer value = position.writeTo(ByteBuffer.allocate(ChainPosition.BYTES + bytes.length));
         files.put(batch, Table.TRANSACTIONS, id, value.put(bytes).array());
         for (Input input : tx.inputs()) {
-            input.fulfills().ifPresent(spent -> files.put(batch, Table.SPENDS, StoreKeys.output(spent), id));
+            input.fulfills().ifPresent(spent -> files.put(batch, Table.SPENDS, RocksDbKeyEncoder.output(spent), id));
         }
         indexes.put(batch, tx, position);
     }
@@ -97,7 +97,7 @@ final class LedgerStore implements CommittedTransactions, AutoCloseable {
 
     @Override
     public Optional<String> spenderOf(OutputReference output) {
-        return files.get(Table.SPENDS, StoreKeys.output(output)).map(id -> StoreKeys.id(id, 0));
+        return files.get(Table.SPENDS, RocksDbKeyEncoder.output(output)).map(id -> RocksDbKeyEncoder.id(id, 0));
     }
 
     /** Returns the canonical JSON of a committed transaction. */
@@ -113,15 +113,15 @@ final class LedgerStore implements CommittedTransactions, AutoCloseable {
     }
 
     private Optional<byte[]> value(String id) {
-        return StoreKeys.isId(id) ? files.get(Table.TRANSACTIONS, StoreKeys.id(id)) : Optional.empty();
+        return RocksDbKeyEncoder.isId(id) ? files.get(Table.TRANSACTIONS, RocksDbKeyEncoder.id(id)) : Optional.empty();
     }
 
     /** Returns the ids of a block's transactions in order, or an empty list if there is no such block. */
     List<String> block(long blockHeight) {
-        byte[] ids = files.get(Table.BLOCKS, StoreKeys.height(blockHeight)).orElseGet(() -> new byte[0]);
+        byte[] ids = files.get(Table.BLOCKS, RocksDbKeyEncoder.height(blockHeight)).orElseGet(() -> new byte[0]);
         List<String> block = new ArrayList<>();
-        for (int i = 0; i < ids.length; i += StoreKeys.ID_BYTES) {
-            block.add(StoreKeys.id(ids, i));
+        for (int i = 0; i < ids.length; i += RocksDbKeyEncoder.ID_BYTES) {
+            block.add(RocksDbKeyEncoder.id(ids, i));
         }
         return block;
     }

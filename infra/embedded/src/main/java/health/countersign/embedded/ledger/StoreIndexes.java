@@ -1,6 +1,6 @@
 package health.countersign.embedded.ledger;
 
-import health.countersign.embedded.ledger.StoreFiles.Table;
+import health.countersign.embedded.ledger.RocksDbTables.Table;
 import health.countersign.ledger.Operation;
 import health.countersign.ledger.Output;
 import health.countersign.ledger.OutputReference;
@@ -20,19 +20,19 @@ import org.rocksdb.WriteBatch;
  * <p>The {@code chains} table maps an asset and position to an operation and transaction id. The {@code owners} table
  * maps a public key, position and output index to a transaction id.
  */
-record StoreIndexes(StoreFiles files) {
+record StoreIndexes(RocksDbTables files) {
 
     void put(WriteBatch batch, Transaction tx, ChainPosition position) {
-        byte[] id = StoreKeys.id(tx.id());
+        byte[] id = RocksDbKeyEncoder.id(tx.id());
         byte[] link = ByteBuffer.allocate(1 + id.length)
                 .put(letter(tx.operation()))
                 .put(id)
                 .array();
-        files.put(batch, Table.CHAINS, StoreKeys.ofAsset(tx.assetId(), position), link);
+        files.put(batch, Table.CHAINS, RocksDbKeyEncoder.ofAsset(tx.assetId(), position), link);
         int number = 0;
         for (Output output : tx.outputs()) {
             for (String owner : output.publicKeys()) {
-                files.put(batch, Table.OWNERS, StoreKeys.ofOwner(owner, position, number), id);
+                files.put(batch, Table.OWNERS, RocksDbKeyEncoder.ofOwner(owner, position, number), id);
             }
             number++;
         }
@@ -42,10 +42,10 @@ record StoreIndexes(StoreFiles files) {
     List<String> chain(String assetId, Optional<Operation> operation) {
         return files.withIterator(Table.CHAINS, links -> {
             List<String> chain = new ArrayList<>();
-            byte[] prefix = StoreKeys.id(assetId);
+            byte[] prefix = RocksDbKeyEncoder.id(assetId);
             for (links.seek(prefix); hasPrefix(prefix, links); links.next()) {
                 if (matches(links.value(), operation)) {
-                    chain.add(StoreKeys.id(links.value(), 1));
+                    chain.add(RocksDbKeyEncoder.id(links.value(), 1));
                 }
             }
             return chain;
@@ -55,12 +55,12 @@ record StoreIndexes(StoreFiles files) {
     /** Returns the id of an asset's last transaction, optionally filtered by operation. */
     Optional<String> head(String assetId, Optional<Operation> operation) {
         return files.withIterator(Table.CHAINS, links -> {
-            byte[] prefix = StoreKeys.id(assetId);
-            links.seekForPrev(StoreKeys.ofAsset(assetId, ChainPosition.LAST));
+            byte[] prefix = RocksDbKeyEncoder.id(assetId);
+            links.seekForPrev(RocksDbKeyEncoder.ofAsset(assetId, ChainPosition.LAST));
             while (hasPrefix(prefix, links) && !matches(links.value(), operation)) {
                 links.prev();
             }
-            return hasPrefix(prefix, links) ? Optional.of(StoreKeys.id(links.value(), 1)) : Optional.empty();
+            return hasPrefix(prefix, links) ? Optional.of(RocksDbKeyEncoder.id(links.value(), 1)) : Optional.empty();
         });
     }
 
@@ -70,9 +70,9 @@ record StoreIndexes(StoreFiles files) {
             SortedMap<ChainPosition, String> assets = new TreeMap<>();
             links.seekToFirst();
             while (links.isValid()) {
-                String id = StoreKeys.id(links.key(), 0);
-                assets.put(ChainPosition.from(links.key(), StoreKeys.ID_BYTES), id);
-                links.seek(StoreKeys.ofAsset(id, ChainPosition.LAST));
+                String id = RocksDbKeyEncoder.id(links.key(), 0);
+                assets.put(ChainPosition.from(links.key(), RocksDbKeyEncoder.ID_BYTES), id);
+                links.seek(RocksDbKeyEncoder.ofAsset(id, ChainPosition.LAST));
             }
             return List.copyOf(assets.values());
         });
@@ -82,17 +82,17 @@ record StoreIndexes(StoreFiles files) {
     List<OutputReference> outputs(String publicKey) {
         return files.withIterator(Table.OWNERS, owned -> {
             List<OutputReference> outputs = new ArrayList<>();
-            byte[] prefix = StoreKeys.owner(publicKey);
+            byte[] prefix = RocksDbKeyEncoder.owner(publicKey);
             for (owned.seek(prefix); hasPrefix(prefix, owned); owned.next()) {
                 int number = ByteBuffer.wrap(owned.key()).getInt(prefix.length + ChainPosition.BYTES);
-                outputs.add(new OutputReference(StoreKeys.id(owned.value(), 0), number));
+                outputs.add(new OutputReference(RocksDbKeyEncoder.id(owned.value(), 0), number));
             }
             return outputs;
         });
     }
 
     private static boolean hasPrefix(byte[] prefix, RocksIterator iterator) {
-        return iterator.isValid() && StoreKeys.startsWith(iterator.key(), prefix);
+        return iterator.isValid() && RocksDbKeyEncoder.startsWith(iterator.key(), prefix);
     }
 
     private static boolean matches(byte[] link, Optional<Operation> operation) {

@@ -75,7 +75,7 @@ final class TextSearch {
                 found.add(next);
             }
         }
-        return JsonArrays.of(found);
+        return JsonArrayWriter.of(found);
     }
 
     private static Object data(Transaction tx) {

@@ -2,16 +2,16 @@ package health.countersign.embedded.ledger;
 
 import health.countersign.domain.SignatureVerifier;
 import health.countersign.ledger.Transaction;
-import health.countersign.ledger.TransactionValidation;
+import health.countersign.ledger.BigchainDbTransactionValidator;
 import java.util.List;
 
 /** Validates incoming transactions against the committed state and queues them for the next block. */
 final class TransactionAdmission {
-    private final TransactionValidation validation;
+    private final BigchainDbTransactionValidator validation;
     private final Mempool mempool;
 
     TransactionAdmission(LedgerStore store, SignatureVerifier signatures, Mempool mempool) {
-        this.validation = new TransactionValidation(store, signatures);
+        this.validation = new BigchainDbTransactionValidator(store, signatures);
         this.mempool = mempool;
     }
 

@@ -3,7 +3,7 @@ package health.countersign.embedded.broker;
 import static health.countersign.processes.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import health.countersign.processes.ChildProgram;
+import health.countersign.processes.ChildJvmProcess;
 import health.countersign.processes.LongRunning;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -43,11 +43,11 @@ class EmbeddedBrokerKillIT {
 
     @Test
     void acknowledgedRecordsSurviveAKillInTheMiddleOfWork() throws Exception {
-        ChildProgram broker = start();
+        ChildJvmProcess broker = start();
         String bootstrap = broker.awaitOutput(READY).group(1);
         String clusterId = broker.awaitOutput(READY).group(2);
-        TestClients.createTopic(bootstrap, PARTITIONS);
-        try (KafkaProducer<String, String> producer = TestClients.producer(bootstrap, Map.of("linger.ms", 0))) {
+        KafkaTestClients.createTopic(bootstrap, PARTITIONS);
+        try (KafkaProducer<String, String> producer = KafkaTestClients.producer(bootstrap, Map.of("linger.ms", 0))) {
             sendInTheBackground(producer);
             until(() -> acknowledged.size() > 2_000);
 
@@ -69,21 +69,21 @@ class EmbeddedBrokerKillIT {
 
     @Test
     void consumerGroupResumesFromCommittedOffsetAfterKill() throws Exception {
-        ChildProgram broker = start();
+        ChildJvmProcess broker = start();
         String bootstrap = broker.awaitOutput(READY).group(1);
-        TestClients.createTopic(bootstrap, 1);
-        try (KafkaProducer<String, String> producer = TestClients.producer(bootstrap, Map.of())) {
-            producer.send(new ProducerRecord<>(TestClients.TOPIC, "before")).get();
-            try (KafkaConsumer<String, String> consumer = TestClients.consumer(bootstrap, "g")) {
-                assertThat(TestClients.read(consumer, 1)).containsExactly("before");
+        KafkaTestClients.createTopic(bootstrap, 1);
+        try (KafkaProducer<String, String> producer = KafkaTestClients.producer(bootstrap, Map.of())) {
+            producer.send(new ProducerRecord<>(KafkaTestClients.TOPIC, "before")).get();
+            try (KafkaConsumer<String, String> consumer = KafkaTestClients.consumer(bootstrap, "g")) {
+                assertThat(KafkaTestClients.read(consumer, 1)).containsExactly("before");
                 consumer.commitSync();
             }
 
             broker.kill();
             broker = start();
 
-            producer.send(new ProducerRecord<>(TestClients.TOPIC, "after")).get();
-            assertThat(TestClients.read(bootstrap, "g", 1)).containsExactly("after");
+            producer.send(new ProducerRecord<>(KafkaTestClients.TOPIC, "after")).get();
+            assertThat(KafkaTestClients.read(bootstrap, "g", 1)).containsExactly("after");
         } finally {
             broker.close();
         }
@@ -91,28 +91,28 @@ class EmbeddedBrokerKillIT {
 
     @Test
     void aTransactionThatWasOpenAtTheKillIsNeverRead() throws Exception {
-        ChildProgram broker = start();
+        ChildJvmProcess broker = start();
         String bootstrap = broker.awaitOutput(READY).group(1);
-        TestClients.createTopic(bootstrap, 1);
+        KafkaTestClients.createTopic(bootstrap, 1);
         Map<String, Object> transactional = Map.of("transactional.id", "t");
-        try (KafkaProducer<String, String> producer = TestClients.producer(bootstrap, transactional)) {
+        try (KafkaProducer<String, String> producer = KafkaTestClients.producer(bootstrap, transactional)) {
             producer.initTransactions();
             producer.beginTransaction();
-            producer.send(new ProducerRecord<>(TestClients.TOPIC, "committed")).get();
+            producer.send(new ProducerRecord<>(KafkaTestClients.TOPIC, "committed")).get();
             producer.commitTransaction();
             producer.beginTransaction();
-            producer.send(new ProducerRecord<>(TestClients.TOPIC, "open")).get();
+            producer.send(new ProducerRecord<>(KafkaTestClients.TOPIC, "open")).get();
 
             broker.kill();
             broker = start();
 
-            try (KafkaProducer<String, String> successor = TestClients.producer(bootstrap, transactional)) {
+            try (KafkaProducer<String, String> successor = KafkaTestClients.producer(bootstrap, transactional)) {
                 successor.initTransactions();
                 successor.beginTransaction();
-                successor.send(new ProducerRecord<>(TestClients.TOPIC, "next")).get();
+                successor.send(new ProducerRecord<>(KafkaTestClients.TOPIC, "next")).get();
                 successor.commitTransaction();
             }
-            assertThat(TestClients.read(bootstrap, "g", 2)).containsExactly("committed", "next");
+            assertThat(KafkaTestClients.read(bootstrap, "g", 2)).containsExactly("committed", "next");
         } finally {
             broker.close();
         }
@@ -124,9 +124,9 @@ class EmbeddedBrokerKillIT {
      */
     @Test
     void offsetsOfTransactionsThatWereOpenAtTheKillDoNotStayPending() throws Exception {
-        ChildProgram broker = start();
+        ChildJvmProcess broker = start();
         String bootstrap = broker.awaitOutput(READY).group(1);
-        TestClients.createTopic(bootstrap, PARTITIONS);
+        KafkaTestClients.createTopic(bootstrap, PARTITIONS);
         List<KafkaProducer<String, String>> producers = new ArrayList<>();
         try {
             for (int i = 0; i < OPEN_TRANSACTIONS; i++) {
@@ -137,15 +137,15 @@ class EmbeddedBrokerKillIT {
             broker = start();
 
             for (int i = 0; i < OPEN_TRANSACTIONS; i++) {
-                assertThat(TestClients.stableOffsets(bootstrap, group(i))).isEmpty();
+                assertThat(KafkaTestClients.stableOffsets(bootstrap, group(i))).isEmpty();
             }
-            try (KafkaProducer<String, String> producer = TestClients.producer(bootstrap, Map.of())) {
+            try (KafkaProducer<String, String> producer = KafkaTestClients.producer(bootstrap, Map.of())) {
                 for (int partition = 0; partition < PARTITIONS; partition++) {
-                    producer.send(new ProducerRecord<>(TestClients.TOPIC, partition, null, "after " + partition))
+                    producer.send(new ProducerRecord<>(KafkaTestClients.TOPIC, partition, null, "after " + partition))
                             .get();
                 }
             }
-            assertThat(TestClients.read(bootstrap, "reader", PARTITIONS))
+            assertThat(KafkaTestClients.read(bootstrap, "reader", PARTITIONS))
                     .containsExactlyInAnyOrder("after 0", "after 1", "after 2", "after 3");
         } finally {
             producers.forEach(producer -> producer.close(Duration.ZERO));
@@ -155,15 +155,15 @@ class EmbeddedBrokerKillIT {
 
     /** Begins a Kafka transaction with one record and one offset, and never commits it, so that it times out. */
     private static KafkaProducer<String, String> openTransaction(String bootstrap, int number) throws Exception {
-        KafkaProducer<String, String> producer = TestClients.producer(
+        KafkaProducer<String, String> producer = KafkaTestClients.producer(
                 bootstrap, Map.of("transactional.id", "open-" + number, "transaction.timeout.ms", 1_000));
         producer.initTransactions();
         producer.beginTransaction();
-        producer.send(new ProducerRecord<>(TestClients.TOPIC, number % PARTITIONS, null, "open"))
+        producer.send(new ProducerRecord<>(KafkaTestClients.TOPIC, number % PARTITIONS, null, "open"))
                 .get();
-        try (KafkaConsumer<String, String> consumer = TestClients.consumer(bootstrap, group(number))) {
+        try (KafkaConsumer<String, String> consumer = KafkaTestClients.consumer(bootstrap, group(number))) {
             producer.sendOffsetsToTransaction(
-                    Map.of(new TopicPartition(TestClients.TOPIC, 0), new OffsetAndMetadata(1)),
+                    Map.of(new TopicPartition(KafkaTestClients.TOPIC, 0), new OffsetAndMetadata(1)),
                     consumer.groupMetadata());
         }
         return producer;
@@ -173,8 +173,8 @@ class EmbeddedBrokerKillIT {
         return "group-" + number;
     }
 
-    private ChildProgram start() {
-        ChildProgram started = ChildProgram.start(
+    private ChildJvmProcess start() {
+        ChildJvmProcess started = ChildJvmProcess.start(
                 directory,
                 EmbeddedBrokerMain.class,
                 "--dir",
@@ -191,7 +191,7 @@ class EmbeddedBrokerKillIT {
      */
     private static Set<String> lostRecords(String bootstrap, String group, Collection<String> expected) {
         Set<String> lost = new HashSet<>(expected);
-        lost.removeAll(TestClients.readUntil(bootstrap, group, expected));
+        lost.removeAll(KafkaTestClients.readUntil(bootstrap, group, expected));
         return lost;
     }
 
@@ -203,7 +203,7 @@ class EmbeddedBrokerKillIT {
 
     private void send(KafkaProducer<String, String> producer, String value, int number) {
         ProducerRecord<String, String> record =
-                new ProducerRecord<>(TestClients.TOPIC, number % PARTITIONS, null, value);
+                new ProducerRecord<>(KafkaTestClients.TOPIC, number % PARTITIONS, null, value);
         sent.add(producer.send(record, (metadata, failure) -> {
             if (failure == null) {
                 acknowledged.add(value);

@@ -31,7 +31,7 @@ class EmbeddedBrokerTest {
         try (EmbeddedBroker broker = EmbeddedBroker.start(BrokerSettings.in(directory))) {
             assertThat(broker.clusterId()).isEqualTo(clusterId);
             assertThat(broker.port()).isEqualTo(port);
-            assertThat(TestClients.read(broker.bootstrapServers(), "g", 1)).containsExactly("a");
+            assertThat(KafkaTestClients.read(broker.bootstrapServers(), "g", 1)).containsExactly("a");
         }
     }
 
@@ -39,20 +39,20 @@ class EmbeddedBrokerTest {
     void aTransactionIsReadAsAWholeOrNotAtAll() throws Exception {
         Map<String, Object> transactional = Map.of("transactional.id", "t");
         try (EmbeddedBroker broker = EmbeddedBroker.start(BrokerSettings.in(directory))) {
-            TestClients.createTopic(broker.bootstrapServers(), 1);
+            KafkaTestClients.createTopic(broker.bootstrapServers(), 1);
             try (KafkaProducer<String, String> producer =
-                    TestClients.producer(broker.bootstrapServers(), transactional)) {
+                    KafkaTestClients.producer(broker.bootstrapServers(), transactional)) {
                 producer.initTransactions();
                 producer.beginTransaction();
-                producer.send(new ProducerRecord<>(TestClients.TOPIC, "dropped"))
+                producer.send(new ProducerRecord<>(KafkaTestClients.TOPIC, "dropped"))
                         .get();
                 producer.abortTransaction();
                 producer.beginTransaction();
-                producer.send(new ProducerRecord<>(TestClients.TOPIC, "kept")).get();
+                producer.send(new ProducerRecord<>(KafkaTestClients.TOPIC, "kept")).get();
                 producer.commitTransaction();
             }
 
-            assertThat(TestClients.read(broker.bootstrapServers(), "g", 1)).containsExactly("kept");
+            assertThat(KafkaTestClients.read(broker.bootstrapServers(), "g", 1)).containsExactly("kept");
         }
     }
 
@@ -62,7 +62,7 @@ class EmbeddedBrokerTest {
         try (EmbeddedBroker broker = EmbeddedBroker.start(settings)) {
             send(broker, "a");
 
-            assertThat(TestClients.read(broker.bootstrapServers(), "g", 1)).containsExactly("a");
+            assertThat(KafkaTestClients.read(broker.bootstrapServers(), "g", 1)).containsExactly("a");
         }
     }
 
@@ -111,9 +111,9 @@ class EmbeddedBrokerTest {
     }
 
     private static void send(EmbeddedBroker broker, String value) throws Exception {
-        TestClients.createTopic(broker.bootstrapServers(), 1);
-        try (KafkaProducer<String, String> producer = TestClients.producer(broker.bootstrapServers(), Map.of())) {
-            producer.send(new ProducerRecord<>(TestClients.TOPIC, value)).get();
+        KafkaTestClients.createTopic(broker.bootstrapServers(), 1);
+        try (KafkaProducer<String, String> producer = KafkaTestClients.producer(broker.bootstrapServers(), Map.of())) {
+            producer.send(new ProducerRecord<>(KafkaTestClients.TOPIC, value)).get();
         }
     }
 }

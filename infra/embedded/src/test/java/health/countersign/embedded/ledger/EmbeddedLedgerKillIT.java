@@ -5,8 +5,8 @@ import static health.countersign.processes.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.ledger.Transaction;
-import health.countersign.ledger.Wallet;
-import health.countersign.processes.ChildProgram;
+import health.countersign.ledger.SingleKeyTransactionFactory;
+import health.countersign.processes.ChildJvmProcess;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.net.URI;
@@ -38,13 +38,13 @@ class EmbeddedLedgerKillIT {
 
     @Test
     void acknowledgedCommitsSurviveKillsUnderLoad() throws Exception {
-        ChildProgram node = start();
+        ChildJvmProcess node = start();
         String address = node.awaitOutput(READY).group(1);
         try {
             for (int round = 1; round <= 3; round++) {
                 NodeClient client = new NodeClient(vertx, URI.create(address));
                 for (int chain = 0; chain < CHAINS; chain++) {
-                    extend(client, new Wallet(), null, 0);
+                    extend(client, new SingleKeyTransactionFactory(), null, 0);
                 }
                 int enough = committed.size() + 150;
                 until(() -> committed.size() > enough);
@@ -62,8 +62,8 @@ class EmbeddedLedgerKillIT {
         }
     }
 
-    private ChildProgram start() {
-        ChildProgram started = ChildProgram.start(
+    private ChildJvmProcess start() {
+        ChildJvmProcess started = ChildJvmProcess.start(
                 directory,
                 EmbeddedLedgerMain.class,
                 "--dir",
@@ -77,7 +77,7 @@ class EmbeddedLedgerKillIT {
     }
 
     /** Keeps appending transactions to a chain until the node stops responding. */
-    private void extend(NodeClient client, Wallet wallet, Transaction tip, int step) {
+    private void extend(NodeClient client, SingleKeyTransactionFactory wallet, Transaction tip, int step) {
         Transaction next = tip == null ? wallet.create("chain") : wallet.transfer(tip, "step " + step);
         client.postAsync(next.bytes(), "commit").onSuccess(response -> {
             if (response.statusCode() == 202) {
@@ -110,7 +110,7 @@ class EmbeddedLedgerKillIT {
                 .as("a transaction that is committed already")
                 .matches(response ->
                         Set.of("DoubleSpend", "DuplicateTransaction").stream().anyMatch(response::contains));
-        Wallet wallet = new Wallet();
+        SingleKeyTransactionFactory wallet = new SingleKeyTransactionFactory();
         Transaction genesis = wallet.create("after the kill");
         assertThat(client.post(genesis.bytes(), "commit").statusCode()).isEqualTo(202);
         assertThat(client.post(wallet.transfer(genesis, "goes on").bytes(), "commit")

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import health.countersign.embedded.EmbeddedStartException;
 import health.countersign.ledger.Transaction;
-import health.countersign.ledger.Wallet;
+import health.countersign.ledger.SingleKeyTransactionFactory;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.ext.web.client.HttpResponse;
@@ -23,7 +23,7 @@ class EmbeddedLedgerNodeTest {
     @RegisterExtension
     final NodeExtension running = new NodeExtension();
 
-    private final Wallet alice = new Wallet();
+    private final SingleKeyTransactionFactory alice = new SingleKeyTransactionFactory();
 
     @TempDir
     Path other;
@@ -112,6 +112,6 @@ class EmbeddedLedgerNodeTest {
     }
 
     private void start(LedgerSettings settings) throws Exception {
-        EmbeddedLedgerNode.start(running.vertx(), settings, Wallet.ED25519).await(120, TimeUnit.SECONDS);
+        EmbeddedLedgerNode.start(running.vertx(), settings, SingleKeyTransactionFactory.ED25519).await(120, TimeUnit.SECONDS);
     }
 }

@@ -5,9 +5,9 @@ import static health.countersign.processes.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import health.countersign.embedded.Ports;
+import health.countersign.embedded.LoopbackPortChooser;
 import health.countersign.ledger.Transaction;
-import health.countersign.ledger.Wallet;
+import health.countersign.ledger.SingleKeyTransactionFactory;
 import io.vertx.core.http.UpgradeRejectedException;
 import io.vertx.core.http.WebSocket;
 import io.vertx.core.http.WebSocketClient;
@@ -27,7 +27,7 @@ class EventStreamTest {
     @RegisterExtension
     final NodeExtension running = new NodeExtension();
 
-    private final Wallet alice = new Wallet();
+    private final SingleKeyTransactionFactory alice = new SingleKeyTransactionFactory();
     /** Holds references to the clients, because Vert.x closes a client that is no longer referenced. */
     private final List<WebSocketClient> clients = new ArrayList<>();
 
@@ -88,10 +88,10 @@ class EventStreamTest {
     @Test
     void disconnectsSlowSubscriber() throws Exception {
         EventStream stream = new EventStream(running.vertx());
-        int port = Ports.choose(0, 0);
-        await(stream.listen(port, Ports.LOOPBACK));
+        int port = LoopbackPortChooser.choose(0, 0);
+        await(stream.listen(port, LoopbackPortChooser.LOOPBACK));
         WebSocketClient client = running.vertx().createWebSocketClient();
-        WebSocket slow = await(client.connect(port, Ports.LOOPBACK, EventStream.PATH));
+        WebSocket slow = await(client.connect(port, LoopbackPortChooser.LOOPBACK, EventStream.PATH));
         CompletableFuture<Short> status = new CompletableFuture<>();
         slow.closeHandler(closed -> status.complete(slow.closeStatusCode()));
         slow.pause();

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.ledger.BigchainDbError;
 import health.countersign.ledger.Transaction;
-import health.countersign.ledger.Wallet;
+import health.countersign.ledger.SingleKeyTransactionFactory;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -20,7 +20,7 @@ class GroupCommitTest {
     @RegisterExtension
     final NodeExtension running = new NodeExtension();
 
-    private final Wallet alice = new Wallet();
+    private final SingleKeyTransactionFactory alice = new SingleKeyTransactionFactory();
 
     @ParameterizedTest
     @ValueSource(strings = {"async", "sync", "commit"})
@@ -69,7 +69,7 @@ class GroupCommitTest {
     @Test
     void aForgedSignatureWithinABlockIsRefused() throws Exception {
         Transaction genesis = alice.create("alice's");
-        Transaction theft = new Wallet().transfer(genesis, "mine now");
+        Transaction theft = new SingleKeyTransactionFactory().transfer(genesis, "mine now");
 
         List<CommitOutcome> outcomes = outcomes(List.of(genesis, theft));
 

@@ -3,7 +3,7 @@ package health.countersign.embedded.ledger;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.ledger.Transaction;
-import health.countersign.ledger.Wallet;
+import health.countersign.ledger.SingleKeyTransactionFactory;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.stream.Stream;
@@ -15,7 +15,7 @@ class LedgerQueriesTest {
     @RegisterExtension
     final NodeExtension running = new NodeExtension();
 
-    private final Wallet alice = new Wallet();
+    private final SingleKeyTransactionFactory alice = new SingleKeyTransactionFactory();
     private final Transaction genesis = alice.create("Hello, ledger");
     private final Transaction second = alice.transfer(genesis, "the second of three");
     private final Transaction third = alice.transfer(second, "and the THIRD");

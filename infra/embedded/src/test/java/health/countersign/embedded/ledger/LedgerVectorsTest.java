@@ -3,7 +3,7 @@ package health.countersign.embedded.ledger;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.domain.CanonicalJson;
-import health.countersign.ledger.LedgerVector;
+import health.countersign.ledger.TransactionTestVector;
 import health.countersign.ledger.Transaction;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
@@ -24,17 +24,17 @@ class LedgerVectorsTest {
     @RegisterExtension
     final NodeExtension running = new NodeExtension();
 
-    static Stream<LedgerVector> overHttp() {
-        return LedgerVector.all().filter(vector -> vector.block().isEmpty());
+    static Stream<TransactionTestVector> overHttp() {
+        return TransactionTestVector.all().filter(vector -> vector.block().isEmpty());
     }
 
-    static Stream<LedgerVector> inOneBlock() {
-        return LedgerVector.all().filter(vector -> !vector.block().isEmpty());
+    static Stream<TransactionTestVector> inOneBlock() {
+        return TransactionTestVector.all().filter(vector -> !vector.block().isEmpty());
     }
 
     @ParameterizedTest
     @MethodSource("overHttp")
-    void matchesResultOfRealNode(LedgerVector vector) throws Exception {
+    void matchesResultOfRealNode(TransactionTestVector vector) throws Exception {
         commitPrecedingTransactions(vector);
 
         HttpResponse<Buffer> response = running.client().post(vector.json(), "commit");
@@ -70,7 +70,7 @@ class LedgerVectorsTest {
 
     @ParameterizedTest
     @MethodSource("inOneBlock")
-    void matchesResultOfRealNodeWithinBlock(LedgerVector vector) throws Exception {
+    void matchesResultOfRealNodeWithinBlock(TransactionTestVector vector) throws Exception {
         commitPrecedingTransactions(vector);
         List<Transaction> block = new ArrayList<>();
         vector.block().forEach(tree -> block.add(Transaction.of(tree)));
@@ -92,7 +92,7 @@ class LedgerVectorsTest {
         assertThat(pending.get(0).outcome().get(120, TimeUnit.SECONDS)).isEqualTo(new CommitOutcome.Committed(height));
     }
 
-    private void commitPrecedingTransactions(LedgerVector vector) throws Exception {
+    private void commitPrecedingTransactions(TransactionTestVector vector) throws Exception {
         for (Object tree : vector.committed()) {
             HttpResponse<Buffer> response = running.client().post(CanonicalJson.bytes(tree), "commit");
             assertThat(response.statusCode()).as(response.bodyAsString()).isEqualTo(202);

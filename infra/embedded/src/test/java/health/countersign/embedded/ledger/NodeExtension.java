@@ -2,7 +2,7 @@ package health.countersign.embedded.ledger;
 
 import static health.countersign.processes.Eventually.await;
 
-import health.countersign.ledger.Wallet;
+import health.countersign.ledger.SingleKeyTransactionFactory;
 import io.vertx.core.Vertx;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,7 +28,7 @@ final class NodeExtension implements BeforeEachCallback, AfterEachCallback {
     }
 
     private void start() throws Exception {
-        node = await(EmbeddedLedgerNode.start(vertx, LedgerSettings.in(directory), Wallet.ED25519));
+        node = await(EmbeddedLedgerNode.start(vertx, LedgerSettings.in(directory), SingleKeyTransactionFactory.ED25519));
         client = new NodeClient(vertx, node.uri());
     }
 

@@ -31,7 +31,7 @@ public enum KillPoint {
      * The crash point at which a ledger node has received a transaction, but the validator has not processed the
      * response.
      */
-    AFTER_POST(Moment.BEFORE, "health.countersign.ledger.BigchainDbNodes", "outcome"),
+    AFTER_POST(Moment.BEFORE, "health.countersign.ledger.BigchainDbFailoverClient", "outcome"),
     /**
      * The crash point at which the ledger has committed a transaction, but the commit has not been published to Kafka.
      */

@@ -11,9 +11,9 @@ import health.countersign.client.RestClient;
 import health.countersign.domain.OrganizationId;
 import health.countersign.faults.harness.SystemUnderTest;
 import health.countersign.faults.load.CommittedMarker;
-import health.countersign.faults.load.Replicas;
+import health.countersign.faults.load.ReplicaFailoverClient;
 import health.countersign.faults.load.SentChange;
-import health.countersign.faults.load.Subscriber;
+import health.countersign.faults.load.RecordingEventSubscriber;
 import io.vertx.core.Future;
 import java.io.IOException;
 import java.net.URI;
@@ -173,10 +173,10 @@ public final class EvidenceCollector {
         return line;
     }
 
-    public void writeStreams(List<Subscriber> subscribers) throws IOException {
+    public void writeStreams(List<RecordingEventSubscriber> subscribers) throws IOException {
         for (int n = 0; n < subscribers.size(); n++) {
             List<ObjectNode> lines = new ArrayList<>();
-            for (Subscriber.Observation observation : subscribers.get(n).observations()) {
+            for (RecordingEventSubscriber.Observation observation : subscribers.get(n).observations()) {
                 lines.add(NODES.objectNode()
                         .put("organization", subscribers.get(n).organization().value())
                         .put("what", observation.type())
@@ -188,7 +188,7 @@ public final class EvidenceCollector {
     }
 
     /** Writes the histories of the cards as each replica of each organization's service reports them. */
-    public void collectHistories(Replicas replicas, Set<String> cards) throws IOException {
+    public void collectHistories(ReplicaFailoverClient replicas, Set<String> cards) throws IOException {
         List<String> ordered = List.copyOf(cards);
         Map<String, Future<List<Response>>> byReplica = new HashMap<>();
         for (OrganizationId organization : replicas.organizations()) {
@@ -219,7 +219,7 @@ public final class EvidenceCollector {
      * Saves the committed marker strings, and each service replica's view of the cards that contain them. Replicas of
      * non-parties are queried too.
      */
-    public void collectViews(Replicas replicas, List<CommittedMarker> markers) throws IOException {
+    public void collectViews(ReplicaFailoverClient replicas, List<CommittedMarker> markers) throws IOException {
         write("written", markers.stream().<ObjectNode>map(JSON::valueToTree).toList());
         List<ObjectNode> lines = new ArrayList<>();
         for (String card :

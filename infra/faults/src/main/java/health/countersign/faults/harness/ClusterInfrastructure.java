@@ -1,18 +1,18 @@
 package health.countersign.faults.harness;
 
-import health.countersign.app.consortium.ConsortiumFiles;
+import health.countersign.app.consortium.ConsortiumDirectoryLayout;
 import health.countersign.app.consortium.InfrastructureEndpoints.LedgerAddress;
 import health.countersign.app.consortium.ProgramPorts;
 import health.countersign.bigchaindb.BigchainDbNode;
 import health.countersign.consortium.keys.Agreement;
-import health.countersign.faults.plan.Loss;
+import health.countersign.faults.plan.DataLossKind;
 import health.countersign.faults.proxy.LedgerProxy;
 import health.countersign.faults.proxy.TcpProxy;
 import health.countersign.kafka.KafkaCluster;
 import health.countersign.lab.cluster.ClusterConsortium;
 import health.countersign.lab.cluster.ClusterSize;
 import health.countersign.lab.cluster.LocalCluster;
-import health.countersign.processes.FreePorts;
+import health.countersign.processes.FreePortAllocator;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.net.URI;
@@ -36,7 +36,7 @@ final class ClusterInfrastructure {
      * Starts the cluster, provisions everything that the programs need, and writes the settings of all organizations.
      */
     static Infrastructure start(
-            Vertx vertx, Path directory, ConsortiumFiles files, ProgramPorts ports, Consumer<String> progress)
+            Vertx vertx, Path directory, ConsortiumDirectoryLayout files, ProgramPorts ports, Consumer<String> progress)
             throws IOException {
         LocalCluster cluster = LocalCluster.up(directory, new ClusterSize(4, 3, true), progress);
         try {
@@ -58,7 +58,7 @@ final class ClusterInfrastructure {
         List<TcpProxy> streams = new ArrayList<>();
         List<LedgerAddress> proxied = new ArrayList<>();
         for (BigchainDbNode node : nodes) {
-            List<Integer> free = FreePorts.take(2);
+            List<Integer> free = FreePortAllocator.take(2);
             apis.add(LedgerProxy.start(vertx, free.get(0), node.api().getPort()).await());
             streams.add(
                     TcpProxy.start(vertx, free.get(1), node.stream().getPort()).await());
@@ -82,7 +82,7 @@ final class ClusterInfrastructure {
                 apis,
                 streams,
                 List.of(),
-                EnumSet.of(Loss.LONG_ABSENCE, Loss.LOSE_VALIDATOR_STATE),
+                EnumSet.of(DataLossKind.LONG_ABSENCE, DataLossKind.LOSE_VALIDATOR_STATE),
                 cluster::down);
     }
 }

@@ -1,20 +1,20 @@
 package health.countersign.faults.harness;
 
-import health.countersign.app.consortium.ConsortiumFiles;
-import health.countersign.app.consortium.ConsortiumFolder;
+import health.countersign.app.consortium.ConsortiumDirectoryLayout;
+import health.countersign.app.consortium.ConsortiumSettingsWriter;
 import health.countersign.app.consortium.GenesisWriter;
 import health.countersign.app.consortium.InfrastructureEndpoints;
 import health.countersign.app.consortium.InfrastructureEndpoints.LedgerAddress;
-import health.countersign.app.consortium.OrganizationFolder;
+import health.countersign.app.consortium.OrganizationSettingsWriter;
 import health.countersign.app.consortium.ProgramPorts;
 import health.countersign.consortium.keys.Agreement;
-import health.countersign.consortium.keys.ConsortiumFounding;
-import health.countersign.faults.plan.Loss;
+import health.countersign.consortium.keys.LocalConsortiumCreator;
+import health.countersign.faults.plan.DataLossKind;
 import health.countersign.faults.proxy.LedgerProxy;
 import health.countersign.faults.proxy.TcpProxy;
 import health.countersign.lab.cluster.EmbeddedProcesses;
-import health.countersign.lab.run.AnyProgram;
-import health.countersign.processes.FreePorts;
+import health.countersign.lab.run.LabProgramKind;
+import health.countersign.processes.FreePortAllocator;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.net.URI;
@@ -34,27 +34,27 @@ final class EmbeddedInfrastructure {
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
     private final Vertx vertx;
-    private final ConsortiumFiles files;
+    private final ConsortiumDirectoryLayout files;
     private final ProgramPorts programPorts;
-    private final ConsortiumFolder folder;
+    private final ConsortiumSettingsWriter folder;
     private final EmbeddedProcesses processes;
 
     /** The ports of the broker, the ledger's API and its event stream, followed by those of their three proxies. */
-    private final List<Integer> ports = FreePorts.take(6);
+    private final List<Integer> ports = FreePortAllocator.take(6);
 
     private EmbeddedInfrastructure(
             Vertx vertx,
-            ConsortiumFiles files,
+            ConsortiumDirectoryLayout files,
             ProgramPorts programPorts,
             Function<String, Map<String, String>> environment)
             throws IOException {
         this.vertx = vertx;
         this.files = files;
         this.programPorts = programPorts;
-        this.folder = ConsortiumFolder.openOrCreate(files, Agreement.localExample());
+        this.folder = ConsortiumSettingsWriter.openOrCreate(files, Agreement.localExample());
         this.processes = new EmbeddedProcesses(files.log().getParent(), name -> {
             Map<String, String> variables = new HashMap<>(environment.apply(name));
-            if (name.equals(AnyProgram.BROKER.toString())) {
+            if (name.equals(LabProgramKind.BROKER.toString())) {
                 variables.put("COUNTERSIGN_ADVERTISED_PORT", String.valueOf(ports.get(3)));
             }
             return variables;
@@ -69,7 +69,7 @@ final class EmbeddedInfrastructure {
      */
     static Infrastructure start(
             Vertx vertx,
-            ConsortiumFiles files,
+            ConsortiumDirectoryLayout files,
             ProgramPorts programPorts,
             Function<String, Map<String, String>> environment)
             throws IOException {
@@ -87,14 +87,14 @@ final class EmbeddedInfrastructure {
         InfrastructureEndpoints direct = endpoints(ports.get(0), ports.get(1), ports.get(2));
         folder.write(direct, programPorts);
         InfrastructureEndpoints proxied = endpoints(ports.get(3), ports.get(4), ports.get(5));
-        for (OrganizationFolder organization : folder.organizations()) {
+        for (OrganizationSettingsWriter organization : folder.organizations()) {
             organization.write(proxied, programPorts);
         }
         TcpProxy log = TcpProxy.start(vertx, ports.get(3), ports.get(0)).await();
         LedgerProxy api = LedgerProxy.start(vertx, ports.get(4), ports.get(1)).await();
         TcpProxy stream = TcpProxy.start(vertx, ports.get(5), ports.get(2)).await();
         processes.start(folder, programPorts);
-        GenesisWriter.open(direct.ledger(), ConsortiumFounding.readGenesis(files.genesis()), TIMEOUT);
+        GenesisWriter.open(direct.ledger(), LocalConsortiumCreator.readGenesis(files.genesis()), TIMEOUT);
         return new Infrastructure(
                 folder,
                 new KafkaAdminClient(
@@ -107,7 +107,7 @@ final class EmbeddedInfrastructure {
                 List.of(api),
                 List.of(stream),
                 List.of(log),
-                EnumSet.allOf(Loss.class),
+                EnumSet.allOf(DataLossKind.class),
                 processes::close);
     }
 

@@ -7,7 +7,7 @@ import health.countersign.faults.agent.KillPoint;
 import health.countersign.faults.plan.PlannedFault;
 import health.countersign.faults.proxy.LedgerProxy;
 import health.countersign.faults.proxy.TcpProxy;
-import health.countersign.lab.cluster.ConsortiumProcesses.RunningProcess;
+import health.countersign.lab.cluster.ConsortiumProcessRunner.RunningProcess;
 import health.countersign.lab.cluster.ProgramProcess;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -43,22 +43,22 @@ public final class FaultInjector implements AutoCloseable {
     private static final long CLOCK_STEP_MILLIS = 14_400;
 
     private final SystemUnderTest system;
-    private final TopicNoise noise;
+    private final TopicNoiseInjector noise;
     private final Random random;
     private final Consumer<String> progress;
-    private final Supervisor supervisor;
+    private final ProcessSupervisor supervisor;
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor();
     private final ScheduledFuture<?> supervision;
     private final List<RuntimeException> failures = new CopyOnWriteArrayList<>();
 
     public FaultInjector(SystemUnderTest system, long seed, Consumer<String> progress) {
         this.system = system;
-        this.noise = new TopicNoise(
+        this.noise = new TopicNoiseInjector(
                 system.shared().operator(),
                 system.folder().consortium().document().lanes());
         this.random = new Random(seed);
         this.progress = progress;
-        this.supervisor = new Supervisor(system.programs().running(), progress);
+        this.supervisor = new ProcessSupervisor(system.programs().running(), progress);
         this.supervision = thread.scheduleWithFixedDelay(
                 () -> attempt(supervisor::check), SUPERVISE_MILLIS, SUPERVISE_MILLIS, TimeUnit.MILLISECONDS);
     }

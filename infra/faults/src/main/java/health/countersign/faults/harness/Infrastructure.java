@@ -1,8 +1,8 @@
 package health.countersign.faults.harness;
 
-import health.countersign.app.consortium.ConsortiumFolder;
+import health.countersign.app.consortium.ConsortiumSettingsWriter;
 import health.countersign.faults.plan.FaultKind;
-import health.countersign.faults.plan.Loss;
+import health.countersign.faults.plan.DataLossKind;
 import health.countersign.faults.proxy.LedgerProxy;
 import health.countersign.faults.proxy.TcpProxy;
 import java.net.URI;
@@ -22,7 +22,7 @@ import java.util.Set;
  * @param losses the kinds of data loss that can be injected
  */
 public record Infrastructure(
-        ConsortiumFolder folder,
+        ConsortiumSettingsWriter folder,
         KafkaAdminClient operator,
         List<URI> ledgerNodes,
         Optional<URI> tendermint,
@@ -32,7 +32,7 @@ public record Infrastructure(
         List<LedgerProxy> ledgerApis,
         List<TcpProxy> ledgerStreams,
         List<TcpProxy> logs,
-        Set<Loss> losses,
+        Set<DataLossKind> losses,
         Runnable stop) {
     /** Returns the kinds of faults that this infrastructure supports. */
     public Set<FaultKind> supportedFaults() {

@@ -2,8 +2,8 @@ package health.countersign.faults.harness;
 
 import health.countersign.app.consortium.ProgramKind;
 import health.countersign.domain.OrganizationId;
-import health.countersign.faults.plan.Loss;
-import health.countersign.lab.cluster.ConsortiumProcesses.RunningProcess;
+import health.countersign.faults.plan.DataLossKind;
+import health.countersign.lab.cluster.ConsortiumProcessRunner.RunningProcess;
 import health.countersign.lab.cluster.ProgramProcess;
 import health.countersign.platform.log.KafkaSettings;
 import health.countersign.platform.log.Topics;
@@ -25,7 +25,7 @@ import org.apache.commons.io.function.Uncheck;
 import org.apache.kafka.common.TopicPartition;
 
 /** Injects a permanent data loss into the system under test and restarts the programs. The methods block. */
-public record LossInjector(SystemUnderTest system, Traffic traffic, Consumer<String> progress) {
+public record LossInjector(SystemUnderTest system, BlockingChangeSender traffic, Consumer<String> progress) {
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(40);
 
     /**
@@ -48,8 +48,8 @@ public record LossInjector(SystemUnderTest system, Traffic traffic, Consumer<Str
      *
      * @param target selects the affected validator or organization; it is taken modulo the number of candidates
      */
-    public void inject(Loss loss, int target) {
-        Supervisor supervisor = new Supervisor(system.programs().running(), progress);
+    public void inject(DataLossKind loss, int target) {
+        ProcessSupervisor supervisor = new ProcessSupervisor(system.programs().running(), progress);
         system.lost().add(loss);
         switch (loss) {
             case LONG_ABSENCE -> simulateLongAbsence(target);

@@ -1,13 +1,13 @@
 package health.countersign.faults.harness;
 
-import health.countersign.app.consortium.ConsortiumFiles;
-import health.countersign.app.consortium.ConsortiumFolder;
+import health.countersign.app.consortium.ConsortiumDirectoryLayout;
+import health.countersign.app.consortium.ConsortiumSettingsWriter;
 import health.countersign.app.consortium.ProgramPorts;
 import health.countersign.domain.OrganizationId;
 import health.countersign.faults.agent.FaultCommandFile;
 import health.countersign.faults.agent.FaultCommandPoller;
-import health.countersign.faults.plan.Loss;
-import health.countersign.lab.cluster.ConsortiumProcesses;
+import health.countersign.faults.plan.DataLossKind;
+import health.countersign.lab.cluster.ConsortiumProcessRunner;
 import health.countersign.lab.cluster.ReplicaCounts;
 import health.countersign.lab.local.LocalPorts;
 import io.vertx.core.Vertx;
@@ -46,21 +46,21 @@ public final class SystemUnderTest implements AutoCloseable {
     }
 
     private final Vertx vertx = Vertx.vertx();
-    private final ConsortiumFiles files;
+    private final ConsortiumDirectoryLayout files;
     private final ProgramPorts programPorts = LocalPorts.anyFree();
-    private final ConsortiumProcesses programs;
-    private final ProgramClasses classes;
+    private final ConsortiumProcessRunner programs;
+    private final ProgramClassPathBuilder classes;
     private final List<SmallDisk> disks = new ArrayList<>();
-    private final Set<Loss> lost = EnumSet.noneOf(Loss.class);
+    private final Set<DataLossKind> lost = EnumSet.noneOf(DataLossKind.class);
     private Infrastructure shared;
 
     /** A shutdown hook that stops the child processes if this JVM is terminated, because nothing else would. */
     private final Thread atExit = new Thread(this::stopAll, "end the consortium");
 
-    private SystemUnderTest(Path directory, ProgramClasses classes) throws IOException {
-        this.files = new ConsortiumFiles(directory);
+    private SystemUnderTest(Path directory, ProgramClassPathBuilder classes) throws IOException {
+        this.files = new ConsortiumDirectoryLayout(directory);
         this.classes = classes;
-        this.programs = new ConsortiumProcesses(files.log().getParent(), ReplicaCounts.TWO, this::environment);
+        this.programs = new ConsortiumProcessRunner(files.log().getParent(), ReplicaCounts.TWO, this::environment);
     }
 
     private Map<String, String> environment(String program) {
@@ -93,7 +93,7 @@ public final class SystemUnderTest implements AutoCloseable {
      * @param classes the prepared classes, which speed up each start
      */
     public static SystemUnderTest start(
-            InfrastructureKind kind, Path directory, ProgramClasses classes, Consumer<String> progress)
+            InfrastructureKind kind, Path directory, ProgramClassPathBuilder classes, Consumer<String> progress)
             throws IOException {
         SystemUnderTest system = new SystemUnderTest(directory, classes);
         Runtime.getRuntime().addShutdownHook(system.atExit);
@@ -128,15 +128,15 @@ public final class SystemUnderTest implements AutoCloseable {
         return vertx;
     }
 
-    public ConsortiumFiles files() {
+    public ConsortiumDirectoryLayout files() {
         return files;
     }
 
-    public ConsortiumFolder folder() {
+    public ConsortiumSettingsWriter folder() {
         return shared.folder();
     }
 
-    public ConsortiumProcesses programs() {
+    public ConsortiumProcessRunner programs() {
         return programs;
     }
 
@@ -146,7 +146,7 @@ public final class SystemUnderTest implements AutoCloseable {
     }
 
     /** Returns the kinds of data loss injected into this consortium so far, in this run or an earlier one. */
-    public Set<Loss> lost() {
+    public Set<DataLossKind> lost() {
         return lost;
     }
 

@@ -51,7 +51,7 @@ public final class InvariantChecker {
         for (Path stream : JsonLines.listFiles(folder.resolve("streams"))) {
             checker.checkStream(stream);
         }
-        checker.violations.addAll(PrivacyInvariants.check(folder, checker.changes));
+        checker.violations.addAll(PrivacyInvariantChecker.check(folder, checker.changes));
         return List.copyOf(checker.violations);
     }
 

@@ -1,7 +1,7 @@
 package health.countersign.faults.load;
 
-import health.countersign.app.consortium.ConsortiumFiles;
-import health.countersign.consortium.amendment.OfflineKeys;
+import health.countersign.app.consortium.ConsortiumDirectoryLayout;
+import health.countersign.consortium.amendment.RecoveryKeySigner;
 import health.countersign.consortium.keys.Agreement;
 import health.countersign.consortium.keys.KeyDirectory;
 import health.countersign.domain.Amendment;
@@ -16,7 +16,7 @@ import health.countersign.domain.PolicyParser;
 import health.countersign.domain.ProtocolFeature;
 import health.countersign.domain.Role;
 import health.countersign.domain.Section;
-import health.countersign.domain.SectionTerms;
+import health.countersign.domain.SectionAccessRules;
 import health.countersign.domain.StrictObjectReader;
 import health.countersign.faults.harness.SystemUnderTest;
 import health.countersign.json.JsonLimits;
@@ -61,8 +61,8 @@ public final class AmendmentWorkload implements AutoCloseable {
     }
 
     private final SystemUnderTest system;
-    private final ConsortiumFiles files;
-    private final Replicas replicas;
+    private final ConsortiumDirectoryLayout files;
+    private final ReplicaFailoverClient replicas;
     private final RetryingClient client;
     private final OrganizationId author;
     private final OrganizationId laboratory;
@@ -80,7 +80,7 @@ public final class AmendmentWorkload implements AutoCloseable {
      * @param author the organization that rotates its keys and adds the new member to its cards
      */
     public AmendmentWorkload(
-            SystemUnderTest system, Replicas replicas, OrganizationId author, long seed, Consumer<String> progress) {
+            SystemUnderTest system, ReplicaFailoverClient replicas, OrganizationId author, long seed, Consumer<String> progress) {
         this.system = system;
         this.files = system.files();
         this.replicas = replicas;
@@ -136,10 +136,10 @@ public final class AmendmentWorkload implements AutoCloseable {
         Map<OrganizationId, Organization> members = members();
         Organization.Keys keys = new KeyDirectory(offline(laboratory), ED25519).generate(offline(laboratory));
         members.put(laboratory, new Organization(laboratory, "Laboratory", Set.of(new Role("medical")), keys));
-        Map<Section, SectionTerms> sections = new EnumMap<>(epoch.document().sections());
+        Map<Section, SectionAccessRules> sections = new EnumMap<>(epoch.document().sections());
         sections.compute(
                 Section.MEDICAL,
-                (section, terms) -> new SectionTerms(
+                (section, terms) -> new SectionAccessRules(
                         terms.writers(),
                         terms.readers(),
                         PolicyParser.parse(
@@ -198,7 +198,7 @@ public final class AmendmentWorkload implements AutoCloseable {
      * lane 0, so that the next version is proposed while other lanes are still switching.
      */
     private void amend(
-            String description, Map<OrganizationId, Organization> members, Map<Section, SectionTerms> sections)
+            String description, Map<OrganizationId, Organization> members, Map<Section, SectionAccessRules> sections)
             throws IOException {
         ConsortiumDocument before = epoch.document();
         ConsortiumDocument next = new ConsortiumDocument(
@@ -230,7 +230,7 @@ public final class AmendmentWorkload implements AutoCloseable {
         byte[] bytes = amendment.signedBytes();
         List<MemberSignature> signatures = new ArrayList<>();
         for (Organization member : amendment.document().organizations()) {
-            OfflineKeys keys = new OfflineKeys(member.id(), offline(member.id()), ED25519);
+            RecoveryKeySigner keys = new RecoveryKeySigner(member.id(), offline(member.id()), ED25519);
             Stream.of(epoch.document(), amendment.document())
                     .flatMap(document -> keys.keyFor(document).stream())
                     .forEach(key -> signatures.add(new MemberSignature(member.id(), key.sign(bytes))));

@@ -38,7 +38,7 @@ public final class ChangeWorkload {
     private static final int SHORT_DEADLINES = 7;
     private static final int MAX_DEADLINE_SECONDS = 2;
 
-    private final Replicas replicas;
+    private final ReplicaFailoverClient replicas;
     private final List<OrganizationId> authors;
     private final Random random;
     private final IntFunction<Future<Void>> beforeSend;
@@ -54,7 +54,7 @@ public final class ChangeWorkload {
      */
     public ChangeWorkload(
             Vertx vertx,
-            Replicas replicas,
+            ReplicaFailoverClient replicas,
             List<OrganizationId> authors,
             long seed,
             IntFunction<Future<Void>> beforeSend) {

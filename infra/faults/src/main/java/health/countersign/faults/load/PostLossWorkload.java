@@ -4,8 +4,8 @@ import health.countersign.client.Change;
 import health.countersign.client.Response;
 import health.countersign.client.RestClient;
 import health.countersign.domain.OrganizationId;
-import health.countersign.faults.harness.Traffic;
-import health.countersign.faults.plan.Loss;
+import health.countersign.faults.harness.BlockingChangeSender;
+import health.countersign.faults.plan.DataLossKind;
 import health.countersign.lab.attack.FhirSamples;
 import health.countersign.lab.client.AcceptedChange;
 import io.vertx.core.Future;
@@ -27,20 +27,20 @@ import java.util.stream.Stream;
  * Sends changes to existing cards to check that they still work around a data loss. Nothing else is in flight, so every
  * new entry and every correction of a current version must be committed. The methods block.
  */
-public final class PostLossWorkload implements Traffic {
+public final class PostLossWorkload implements BlockingChangeSender {
     private static final String NEW = "new";
     private static final String CORRECTION = "correction";
     private static final Set<String> ENDED = Set.of("committed", "rejected", "expired");
     private static final long POLL_MILLIS = 200;
 
     private final Vertx vertx;
-    private final Replicas replicas;
+    private final ReplicaFailoverClient replicas;
     private final List<OrganizationId> authors;
     private final List<Card> cards;
     private final List<SentChange> submissions = new ArrayList<>();
     private final List<Addition> inFlight = new ArrayList<>();
 
-    private PostLossWorkload(Vertx vertx, Replicas replicas, List<OrganizationId> authors, List<Card> cards) {
+    private PostLossWorkload(Vertx vertx, ReplicaFailoverClient replicas, List<OrganizationId> authors, List<Card> cards) {
         this.vertx = vertx;
         this.replicas = replicas;
         this.authors = List.copyOf(authors);
@@ -63,7 +63,7 @@ public final class PostLossWorkload implements Traffic {
 
     /** Creates the workload, loading the current entries of the given cards from the first author's service. */
     public static PostLossWorkload read(
-            Vertx vertx, Replicas replicas, List<OrganizationId> authors, Collection<String> ids) {
+            Vertx vertx, ReplicaFailoverClient replicas, List<OrganizationId> authors, Collection<String> ids) {
         RestClient service = replicas.of(authors.get(0)).get(0);
         List<Future<Card>> cards = ids.stream()
                 .sorted()
@@ -135,7 +135,7 @@ public final class PostLossWorkload implements Traffic {
     /**
      * Has each author add an entry to each card and correct an existing one. Each author corrects a different entry.
      */
-    public void sendAfterLoss(Loss after) {
+    public void sendAfterLoss(DataLossKind after) {
         for (OrganizationId author : authors) {
             List<Future<SentChange>> sent = new ArrayList<>();
             for (Card card : cards) {
@@ -163,7 +163,7 @@ public final class PostLossWorkload implements Traffic {
         return FhirSamples.observation(id, card.patient(), 50 + submissions.size() % 100);
     }
 
-    private Future<SentChange> send(Card card, String kind, OrganizationId author, Change body, Optional<Loss> after) {
+    private Future<SentChange> send(Card card, String kind, OrganizationId author, Change body, Optional<DataLossKind> after) {
         int number = submissions.size();
         String key = UUID.randomUUID().toString();
         return replicas.post(author, "/v1/cards/%s/changes".formatted(card.id()), body, key, number)

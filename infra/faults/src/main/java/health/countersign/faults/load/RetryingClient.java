@@ -17,7 +17,7 @@ import java.util.function.Supplier;
  * Blocking client that retries requests across the replicas of an organization's service, any of which may be
  * unavailable.
  */
-record RetryingClient(Vertx vertx, Replicas replicas, OrganizationId organization) {
+record RetryingClient(Vertx vertx, ReplicaFailoverClient replicas, OrganizationId organization) {
     private static final Duration TIMEOUT = Duration.ofMinutes(6);
     private static final long RETRY_MILLIS = 500;
 

@@ -1,6 +1,6 @@
 package health.countersign.faults.load;
 
-import health.countersign.faults.plan.Loss;
+import health.countersign.faults.plan.DataLossKind;
 import java.util.Optional;
 
 /**
@@ -19,4 +19,4 @@ public record SentChange(
         String card,
         Optional<String> change,
         String response,
-        Optional<Loss> after) {}
+        Optional<DataLossKind> after) {}

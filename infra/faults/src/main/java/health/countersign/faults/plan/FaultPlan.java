@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
  *
  * @param losses the permanent data losses, which are injected one by one after all changes have an outcome
  */
-public record FaultPlan(long seed, List<PlannedFault> faults, List<Loss> losses) {
+public record FaultPlan(long seed, List<PlannedFault> faults, List<DataLossKind> losses) {
     private static final int MIN_FAULTS = 8;
     private static final int EXTRA_FAULTS_BOUND = 6;
 
@@ -50,7 +50,7 @@ public record FaultPlan(long seed, List<PlannedFault> faults, List<Loss> losses)
      * @param possible the faults that the infrastructure supports
      * @param losable the data losses that the infrastructure supports
      */
-    public static FaultPlan of(long seed, int changes, Set<FaultKind> possible, Set<Loss> losable) {
+    public static FaultPlan of(long seed, int changes, Set<FaultKind> possible, Set<DataLossKind> losable) {
         Random random = new Random(seed);
         List<FaultKind> kinds = possible.stream().sorted().toList();
         int count = MIN_FAULTS + random.nextInt(EXTRA_FAULTS_BOUND);
@@ -66,8 +66,8 @@ public record FaultPlan(long seed, List<PlannedFault> faults, List<Loss> losses)
         return new FaultPlan(seed, faults, losses(seed, losable));
     }
 
-    private static List<Loss> losses(long seed, Set<Loss> losable) {
-        List<Loss> all = losable.stream().sorted().toList();
+    private static List<DataLossKind> losses(long seed, Set<DataLossKind> losable) {
+        List<DataLossKind> all = losable.stream().sorted().toList();
         return IntStream.range(0, Math.min(LOSSES, all.size()))
                 .mapToObj(n -> all.get(Math.floorMod(seed * LOSSES + n, all.size())))
                 .sorted()

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class FaultPlanTest {
     private static final Set<FaultKind> ALL = EnumSet.allOf(FaultKind.class);
-    private static final Set<Loss> LOSABLE = EnumSet.allOf(Loss.class);
+    private static final Set<DataLossKind> LOSABLE = EnumSet.allOf(DataLossKind.class);
 
     private static FaultPlan plan(long seed) {
         return FaultPlan.of(seed, 500, ALL, LOSABLE);
@@ -68,10 +68,10 @@ class FaultPlanTest {
     @Test
     void twoConsecutiveSeedsCoverEveryLossWithKafkaLast() {
         for (long seed = 0; seed < 8; seed++) {
-            List<Loss> first = plan(seed).losses();
-            List<Loss> second = plan(seed + 1).losses();
+            List<DataLossKind> first = plan(seed).losses();
+            List<DataLossKind> second = plan(seed + 1).losses();
 
-            assertThat(Stream.concat(first.stream(), second.stream())).containsExactlyInAnyOrder(Loss.values());
+            assertThat(Stream.concat(first.stream(), second.stream())).containsExactlyInAnyOrder(DataLossKind.values());
             assertThat(first).isSorted();
         }
     }
@@ -79,6 +79,6 @@ class FaultPlanTest {
     @Test
     void plansOnlySupportedLosses() {
         assertThat(FaultPlan.of(1, 500, ALL, Set.of()).losses()).isEmpty();
-        assertThat(FaultPlan.of(1, 500, ALL, Set.of(Loss.LOSE_VIEW)).losses()).containsExactly(Loss.LOSE_VIEW);
+        assertThat(FaultPlan.of(1, 500, ALL, Set.of(DataLossKind.LOSE_VIEW)).losses()).containsExactly(DataLossKind.LOSE_VIEW);
     }
 }

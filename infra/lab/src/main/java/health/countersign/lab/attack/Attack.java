@@ -31,7 +31,7 @@ public abstract class Attack {
      * @return the observed result; an attack whose rejection is not observed within the timeout counts as not blocked
      * @throws Exception if the attack could not be carried out, which also counts as not blocked
      */
-    abstract Result run(AttackContext context) throws Exception;
+    abstract Result run(AttackToolkit context) throws Exception;
 
     /**
      * The result of an attack.

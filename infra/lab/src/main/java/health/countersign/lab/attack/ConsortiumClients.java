@@ -1,7 +1,7 @@
 package health.countersign.lab.attack;
 
-import health.countersign.app.consortium.Addresses;
-import health.countersign.app.consortium.ConsortiumFiles;
+import health.countersign.app.consortium.ProgramAddresses;
+import health.countersign.app.consortium.ConsortiumDirectoryLayout;
 import health.countersign.app.verify.LedgerReport;
 import health.countersign.app.verify.LedgerVerification;
 import health.countersign.client.Change;
@@ -25,8 +25,8 @@ import java.util.UUID;
 public record ConsortiumClients(
         Vertx vertx,
         Consortium consortium,
-        Addresses addresses,
-        ConsortiumFiles files,
+        ProgramAddresses addresses,
+        ConsortiumDirectoryLayout files,
         MemberClients members,
         RetryingSender retrying,
         OutcomeCollector outcomes,

@@ -2,7 +2,7 @@ package health.countersign.lab.attack;
 
 import health.countersign.consortium.keys.KeyDirectory;
 import health.countersign.consortium.keys.OrganizationKeys;
-import health.countersign.domain.Basis;
+import health.countersign.domain.ReviewScope;
 import health.countersign.domain.Batch;
 import health.countersign.domain.Bytes;
 import health.countersign.domain.CardId;
@@ -21,7 +21,7 @@ import health.countersign.domain.Section;
 import health.countersign.domain.Touch;
 import health.countersign.domain.TouchKey;
 import health.countersign.ledger.Ed25519;
-import health.countersign.ledger.LaneTransactions;
+import health.countersign.ledger.LaneTransactionBuilder;
 import health.countersign.ledger.Operation;
 import health.countersign.ledger.SigningKey;
 import health.countersign.ledger.Transaction;
@@ -43,7 +43,7 @@ public final class MessageForger {
 
     private final ConsortiumClients clients;
     private final ConsortiumDocument document;
-    private final LaneTransactions transactions;
+    private final LaneTransactionBuilder transactions;
     private final InstantSource clock;
     private final Map<OrganizationId, OrganizationKeys> keys = new HashMap<>();
 
@@ -51,7 +51,7 @@ public final class MessageForger {
     public MessageForger(ConsortiumClients clients, InstantSource clock) throws IOException {
         this.clients = clients;
         this.document = clients.consortium().document();
-        this.transactions = new LaneTransactions(document);
+        this.transactions = new LaneTransactionBuilder(document);
         this.clock = clock;
         for (var organization : document.organizations()) {
             KeyDirectory directory = new KeyDirectory(clients.files().keys(organization.id()), Ed25519.preferred());
@@ -59,7 +59,7 @@ public final class MessageForger {
         }
     }
 
-    LaneTransactions transactions() {
+    LaneTransactionBuilder transactions() {
         return transactions;
     }
 
@@ -96,7 +96,7 @@ public final class MessageForger {
 
     /** Returns an approval that claims to come from {@code name} but is signed with the key of {@code signer}. */
     Approval approval(Proposal proposal, OrganizationId name, OrganizationId signer) {
-        Basis basis = document.reads(name, proposal.header().section()) ? Basis.CONTENT : Basis.HEADER;
+        ReviewScope basis = document.reads(name, proposal.header().section()) ? ReviewScope.CONTENT : ReviewScope.HEADER;
         byte[] bytes = Approval.signedBytes(document.version(), proposal.id(), name, basis, List.of());
         return new Approval(
                 proposal.id(), name, basis, List.of(), approvalKey(signer).sign(bytes));

@@ -29,7 +29,7 @@ public record TargetCard(
         Buffer visitCitation) {
 
     /** Creates the card and its entries. The future completes when all of them are committed. */
-    public static Future<TargetCard> create(ConsortiumClients clients, RoleAssignment roles) {
+    public static Future<TargetCard> create(ConsortiumClients clients, ScenarioRoleSelector roles) {
         return new Builder(clients, roles).create();
     }
 
@@ -41,13 +41,13 @@ public record TargetCard(
     /** Holds the state that is needed while the card is being created. */
     private static final class Builder {
         private final ConsortiumClients clients;
-        private final RoleAssignment roles;
+        private final ScenarioRoleSelector roles;
         private final String patient = FhirSamples.id();
         private final String visit = FhirSamples.id();
         private final String observation = FhirSamples.id();
         private final String claim = FhirSamples.id();
 
-        Builder(ConsortiumClients clients, RoleAssignment roles) {
+        Builder(ConsortiumClients clients, ScenarioRoleSelector roles) {
             this.clients = clients;
             this.roles = roles;
         }

@@ -15,7 +15,7 @@ final class TooFewSigners extends Attack {
     }
 
     @Override
-    Result run(AttackContext context) throws Exception {
+    Result run(AttackToolkit context) throws Exception {
         Proposal proposal = context.unseenProposal(context.forger().garbage());
         EndorsedChange change = context.forger()
                 .approved(proposal, context.roles().billing(), context.roles().insurance());

@@ -1,7 +1,7 @@
 package health.countersign.lab.attack;
 
 import health.countersign.domain.BatchCondition;
-import health.countersign.domain.BatchPosition;
+import health.countersign.domain.BatchDraftId;
 import health.countersign.domain.Event;
 import health.countersign.domain.Objection;
 import health.countersign.domain.OrganizationId;
@@ -83,7 +83,7 @@ public final class TopicObserver {
      * Completes when each given organization has published an objection (a signed rejection) to the batch that names
      * the given violated condition. Fails if any member has signed the batch by then.
      */
-    Future<Void> awaitObjections(BatchPosition batch, BatchCondition condition, Set<OrganizationId> members) {
+    Future<Void> awaitObjections(BatchDraftId batch, BatchCondition condition, Set<OrganizationId> members) {
         return Future.all(members.stream()
                         .map(member -> first(
                                 Event.BatchObjected.class,
@@ -98,7 +98,7 @@ public final class TopicObserver {
                         : Future.failedFuture("a member signed the invalid batch instead of rejecting it"));
     }
 
-    private static boolean matches(Objection objection, BatchPosition batch, BatchCondition condition) {
+    private static boolean matches(Objection objection, BatchDraftId batch, BatchCondition condition) {
         return objection.batch().equals(batch)
                 && objection.violations().stream().anyMatch(violation -> violation.condition() == condition);
     }

@@ -18,7 +18,7 @@ final class WrongLane extends Attack {
     }
 
     @Override
-    Result run(AttackContext context) throws Exception {
+    Result run(AttackToolkit context) throws Exception {
         Proposal proposal = context.unseenProposal(context.forger().garbage());
         EndorsedChange change = context.forger()
                 .approved(proposal, context.roles().colleague(), context.roles().insurance());

@@ -4,7 +4,7 @@ import health.countersign.client.Change;
 import health.countersign.client.Response;
 import health.countersign.client.RestClient;
 import health.countersign.domain.OrganizationId;
-import health.countersign.rules.resource.CareCitations;
+import health.countersign.rules.resource.RequiredCitationFinder;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.net.URI;
@@ -19,13 +19,13 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class MemberClients implements AutoCloseable {
     private final Vertx vertx;
     private final Map<OrganizationId, URI> services;
-    private final Tokens tokens;
+    private final AccessTokenCache tokens;
     private final Map<Connection, RestClient> connections = new ConcurrentHashMap<>();
 
     /** A service and the organization that calls it. */
     private record Connection(OrganizationId service, OrganizationId caller) {}
 
-    public MemberClients(Vertx vertx, Map<OrganizationId, URI> services, Tokens tokens) {
+    public MemberClients(Vertx vertx, Map<OrganizationId, URI> services, AccessTokenCache tokens) {
         this.vertx = vertx;
         this.services = Map.copyOf(services);
         this.tokens = tokens;
@@ -75,7 +75,7 @@ public final class MemberClients implements AutoCloseable {
     public Future<Response> citation(
             OrganizationId owner, OrganizationId caller, String card, String change, String entry) {
         String path = "/v1/cards/%s/changes/%s/citation?entry=%s&fields=%s&reason=claim"
-                .formatted(card, change, entry, String.join(",", CareCitations.FIELDS));
+                .formatted(card, change, entry, String.join(",", RequiredCitationFinder.FIELDS));
         return of(owner, caller).get(path);
     }
 

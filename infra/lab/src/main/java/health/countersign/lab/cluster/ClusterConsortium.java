@@ -1,21 +1,21 @@
 package health.countersign.lab.cluster;
 
 import health.countersign.app.client.Blocking;
-import health.countersign.app.consortium.ConsortiumFiles;
-import health.countersign.app.consortium.ConsortiumFolder;
+import health.countersign.app.consortium.ConsortiumDirectoryLayout;
+import health.countersign.app.consortium.ConsortiumSettingsWriter;
 import health.countersign.app.consortium.GenesisWriter;
 import health.countersign.app.consortium.InfrastructureEndpoints;
-import health.countersign.app.consortium.OrganizationFolder;
+import health.countersign.app.consortium.OrganizationSettingsWriter;
 import health.countersign.app.consortium.PostgresProvisioning;
 import health.countersign.app.consortium.ProgramKind;
 import health.countersign.app.consortium.ProgramPorts;
 import health.countersign.app.consortium.RandomSecret;
 import health.countersign.consortium.keys.Agreement;
-import health.countersign.consortium.keys.ConsortiumFounding;
+import health.countersign.consortium.keys.LocalConsortiumCreator;
 import health.countersign.domain.LedgerChain;
 import health.countersign.domain.OrganizationId;
 import health.countersign.kafka.KafkaCluster;
-import health.countersign.ledger.tendermint.TendermintNode;
+import health.countersign.ledger.tendermint.TendermintRpcClient;
 import health.countersign.platform.access.AccessPlan;
 import health.countersign.platform.access.AccessRights;
 import health.countersign.platform.access.Principal;
@@ -44,9 +44,9 @@ public final class ClusterConsortium {
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
     private final LocalCluster cluster;
-    private final ConsortiumFolder folder;
+    private final ConsortiumSettingsWriter folder;
 
-    private ClusterConsortium(LocalCluster cluster, ConsortiumFolder folder) {
+    private ClusterConsortium(LocalCluster cluster, ConsortiumSettingsWriter folder) {
         this.cluster = cluster;
         this.folder = folder;
     }
@@ -60,17 +60,17 @@ public final class ClusterConsortium {
      */
     public static ClusterConsortium prepare(
             LocalCluster cluster,
-            ConsortiumFiles files,
+            ConsortiumDirectoryLayout files,
             Agreement agreement,
             ProgramPorts ports,
             Consumer<String> progress)
             throws IOException, TimeoutException {
-        LedgerChain chain = TendermintNode.chain(cluster.ledger().genesis());
-        ConsortiumFolder folder = ConsortiumFolder.openOrCreate(files, agreement, Optional.of(chain));
+        LedgerChain chain = TendermintRpcClient.chain(cluster.ledger().genesis());
+        ConsortiumSettingsWriter folder = ConsortiumSettingsWriter.openOrCreate(files, agreement, Optional.of(chain));
         ClusterConsortium consortium = new ClusterConsortium(cluster, folder);
         progress.accept("folders");
 
-        for (OrganizationFolder organization : folder.organizations()) {
+        for (OrganizationSettingsWriter organization : folder.organizations()) {
             if (cluster.postgres().isPresent()) {
                 createDatabase(
                         cluster.postgres().get(),
@@ -82,13 +82,13 @@ public final class ClusterConsortium {
         progress.accept("databases");
         Blocking.run(consortium::createTopicsAndAcls);
         progress.accept("topics and ACLs");
-        GenesisWriter.open(consortium.endpoints().ledger(), ConsortiumFounding.readGenesis(files.genesis()), TIMEOUT);
+        GenesisWriter.open(consortium.endpoints().ledger(), LocalConsortiumCreator.readGenesis(files.genesis()), TIMEOUT);
         progress.accept("lanes");
         return consortium;
     }
 
     /** Returns the consortium's directory, with the organizations' folders. */
-    public ConsortiumFolder folder() {
+    public ConsortiumSettingsWriter folder() {
         return folder;
     }
 
@@ -137,7 +137,7 @@ public final class ClusterConsortium {
      * Creates an organization's database unless it exists, with one role that creates the tables and one for the
      * service.
      */
-    private static void createDatabase(PostgresServer server, ConsortiumFiles files, OrganizationId organization)
+    private static void createDatabase(PostgresServer server, ConsortiumDirectoryLayout files, OrganizationId organization)
             throws IOException {
 
         Path folder = files.organization(organization);

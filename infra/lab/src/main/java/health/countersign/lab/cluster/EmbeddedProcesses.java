@@ -1,9 +1,9 @@
 package health.countersign.lab.cluster;
 
-import health.countersign.app.consortium.ConsortiumFolder;
+import health.countersign.app.consortium.ConsortiumSettingsWriter;
 import health.countersign.app.consortium.ProgramPorts;
 import health.countersign.lab.cluster.ProgramProcess.Program;
-import health.countersign.lab.run.AnyProgram;
+import health.countersign.lab.run.LabProgramKind;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -42,13 +42,13 @@ public final class EmbeddedProcesses implements AutoCloseable {
      * @throws health.countersign.processes.ProcessFailedException with the tail of its log, if a process does not
      *     become ready
      */
-    public void start(ConsortiumFolder folder, ProgramPorts ports) {
-        start(AnyProgram.BROKER, folder.broker(), ports.sharedManagement().applyAsInt(0));
-        start(AnyProgram.LEDGER, folder.ledger(), ports.sharedManagement().applyAsInt(1));
+    public void start(ConsortiumSettingsWriter folder, ProgramPorts ports) {
+        start(LabProgramKind.BROKER, folder.broker(), ports.sharedManagement().applyAsInt(0));
+        start(LabProgramKind.LEDGER, folder.ledger(), ports.sharedManagement().applyAsInt(1));
         running.forEach(ProgramProcess::awaitReady);
     }
 
-    private void start(AnyProgram program, Path settings, int management) {
+    private void start(LabProgramKind program, Path settings, int management) {
         String name = program.toString();
         Program launch = new Program(name, settings, management, environment.apply(name));
         running.add(ProgramProcess.start(program, launch, logs));

@@ -1,7 +1,7 @@
 package health.countersign.lab.cluster;
 
-import health.countersign.lab.run.AnyProgram;
-import health.countersign.processes.JavaProgram;
+import health.countersign.lab.run.LabProgramKind;
+import health.countersign.processes.JavaCommandBuilder;
 import health.countersign.processes.ManagedProcess;
 import health.countersign.processes.ProcessSpec;
 import java.io.IOException;
@@ -47,10 +47,10 @@ public final class ProgramProcess {
      * @param logs the directory for its log file, {@code NAME.log}
      * @param settings its name and configuration
      */
-    public static ProgramProcess start(AnyProgram program, Program settings, Path logs) {
+    public static ProgramProcess start(LabProgramKind program, Program settings, Path logs) {
         ProcessSpec spec = new ProcessSpec(
                 settings.name(),
-                JavaProgram.command(
+                JavaCommandBuilder.command(
                         MAIN,
                         JVM_OPTIONS,
                         List.of(

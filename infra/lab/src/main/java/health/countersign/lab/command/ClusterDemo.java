@@ -1,12 +1,12 @@
 package health.countersign.lab.command;
 
 import health.countersign.app.console.Console;
-import health.countersign.app.consortium.Addresses;
-import health.countersign.app.consortium.ConsortiumFiles;
+import health.countersign.app.consortium.ProgramAddresses;
+import health.countersign.app.consortium.ConsortiumDirectoryLayout;
 import health.countersign.app.consortium.ProgramPorts;
 import health.countersign.consortium.keys.Agreement;
 import health.countersign.lab.cluster.ClusterConsortium;
-import health.countersign.lab.cluster.ConsortiumProcesses;
+import health.countersign.lab.cluster.ConsortiumProcessRunner;
 import health.countersign.lab.cluster.LocalCluster;
 import health.countersign.lab.demo.DemoRun;
 import health.countersign.lab.demo.DemoSettings;
@@ -20,8 +20,8 @@ import java.util.function.Consumer;
 final class ClusterDemo {
     private final Console console;
     private final Path directory;
-    private final ConsortiumFiles files;
-    private final ConsortiumProcesses programs;
+    private final ConsortiumDirectoryLayout files;
+    private final ConsortiumProcessRunner programs;
     private final ClusterOptions size;
     private final Consumer<RunningConsortium> afterwards;
 
@@ -33,8 +33,8 @@ final class ClusterDemo {
     ClusterDemo(Console console, Path directory, ClusterOptions size, Consumer<RunningConsortium> afterwards) {
         this.console = console;
         this.directory = directory;
-        this.files = new ConsortiumFiles(directory.resolve("consortium"));
-        this.programs = new ConsortiumProcesses(files.log().getParent());
+        this.files = new ConsortiumDirectoryLayout(directory.resolve("consortium"));
+        this.programs = new ConsortiumProcessRunner(files.log().getParent());
         this.size = size;
         this.afterwards = afterwards;
     }
@@ -74,7 +74,7 @@ final class ClusterDemo {
         console.line("%d programs are running, each in its own process; logs in %s"
                 .formatted(programs.running().size(), files.log().getParent()));
         RunningConsortium running = new RunningConsortium(
-                files, consortium.folder().consortium(), Addresses.read(files.addresses()), consortium.operator());
+                files, consortium.folder().consortium(), ProgramAddresses.read(files.addresses()), consortium.operator());
         boolean passed = run.run(running, halfWay);
         afterwards.accept(running);
         return passed;

@@ -4,8 +4,8 @@ import health.countersign.app.command.option.ConsoleCommand;
 import health.countersign.app.console.CommandFailure;
 import health.countersign.app.console.Console;
 import health.countersign.app.console.ExitCode;
-import health.countersign.app.console.LogFile;
-import health.countersign.app.consortium.ConsortiumFiles;
+import health.countersign.app.console.LogConfigurator;
+import health.countersign.app.consortium.ConsortiumDirectoryLayout;
 import health.countersign.app.records.FhirFileReader;
 import health.countersign.consortium.keys.Agreement;
 import health.countersign.lab.demo.DemoRun;
@@ -106,7 +106,7 @@ public final class DemoCommand extends ConsoleCommand {
 
     private int runOnCluster(Console console, DemoSettings settings) throws Exception {
         Path dataDirectory = directory == null ? Path.of(ClusterCommand.DEFAULT) : directory;
-        LogFile.logTo(new ConsortiumFiles(dataDirectory).log(), parent.verbose());
+        LogConfigurator.logTo(new ConsortiumDirectoryLayout(dataDirectory).log(), parent.verbose());
         ShutdownSignal stop = new ShutdownSignal();
         try {
             ClusterDemo demo = new ClusterDemo(
@@ -117,7 +117,7 @@ public final class DemoCommand extends ConsoleCommand {
                             console, StartupBanner.lines(consortium.files(), consortium.addresses()), stop));
             return demo.run(settings, killHalfWay) ? ExitCode.OK : ExitCode.NO;
         } finally {
-            LogFile.quiet(false);
+            LogConfigurator.quiet(false);
             stop.done();
         }
     }
@@ -135,7 +135,7 @@ public final class DemoCommand extends ConsoleCommand {
         Path dataDirectory = directory == null ? Files.createTempDirectory("countersign-demo-") : directory;
         ShutdownSignal stop = new ShutdownSignal();
         try {
-            return run(console, run, new ConsortiumFiles(dataDirectory), stop);
+            return run(console, run, new ConsortiumDirectoryLayout(dataDirectory), stop);
         } finally {
             if (directory == null) {
                 PathUtils.deleteDirectory(dataDirectory);
@@ -144,8 +144,8 @@ public final class DemoCommand extends ConsoleCommand {
         }
     }
 
-    private int run(Console console, DemoRun run, ConsortiumFiles files, ShutdownSignal stop) throws Exception {
-        LogFile.logTo(files.log(), parent.verbose());
+    private int run(Console console, DemoRun run, ConsortiumDirectoryLayout files, ShutdownSignal stop) throws Exception {
+        LogConfigurator.logTo(files.log(), parent.verbose());
         // Use two lanes, because one attack submits a change on a lane that its card does not belong to.
         LocalConsortiumSettings settings = new LocalConsortiumSettings(
                 files, LocalPorts.free(), Agreement.localExample().withLanes(2));
@@ -156,7 +156,7 @@ public final class DemoCommand extends ConsoleCommand {
             keepRunning(console, StartupBanner.lines(local), stop);
             return passed ? ExitCode.OK : ExitCode.NO;
         } finally {
-            LogFile.quiet(false);
+            LogConfigurator.quiet(false);
         }
     }
 }

@@ -4,12 +4,12 @@ import health.countersign.app.command.option.ConsoleCommand;
 import health.countersign.app.console.CommandFailure;
 import health.countersign.app.console.Console;
 import health.countersign.app.console.ExitCode;
-import health.countersign.app.console.LogFile;
-import health.countersign.app.consortium.ConsortiumFiles;
+import health.countersign.app.console.LogConfigurator;
+import health.countersign.app.consortium.ConsortiumDirectoryLayout;
 import health.countersign.consortium.keys.Agreement;
 import health.countersign.lab.demo.DemoSession;
 import health.countersign.lab.load.CardDistribution;
-import health.countersign.lab.load.FhirLoad;
+import health.countersign.lab.load.FhirThroughputBenchmark;
 import health.countersign.lab.load.LoadResult;
 import health.countersign.lab.load.LoadRun;
 import health.countersign.lab.load.LoadSettings;
@@ -144,18 +144,18 @@ public final class LoadCommand extends ConsoleCommand {
             if (organizations.isPresent()) {
                 throw CommandFailure.usage("use either --organizations or --dir, not both");
             }
-            return measure(console, settings, new ConsortiumFiles(directory), Optional.empty());
+            return measure(console, settings, new ConsortiumDirectoryLayout(directory), Optional.empty());
         }
         Agreement founders = founders();
         Path tempDirectory = Files.createTempDirectory("countersign-load-");
-        ConsortiumFiles files = new ConsortiumFiles(tempDirectory);
-        LogFile.logTo(files.log(), parent.verbose());
+        ConsortiumDirectoryLayout files = new ConsortiumDirectoryLayout(tempDirectory);
+        LogConfigurator.logTo(files.log(), parent.verbose());
         try {
             return realLedger
                     ? runOnRealLedger(console, settings, files, founders)
                     : runLocally(console, settings, files, founders);
         } finally {
-            LogFile.quiet(false);
+            LogConfigurator.quiet(false);
             PathUtils.deleteDirectory(tempDirectory);
         }
     }
@@ -171,7 +171,7 @@ public final class LoadCommand extends ConsoleCommand {
         }
     }
 
-    private int runLocally(Console console, LoadSettings settings, ConsortiumFiles files, Agreement founders)
+    private int runLocally(Console console, LoadSettings settings, ConsortiumDirectoryLayout files, Agreement founders)
             throws Exception {
         LocalConsortiumSettings local = new LocalConsortiumSettings(files, LocalPorts.free(), founders);
         try (LocalConsortium running = StartupReporter.start(console, local)) {
@@ -183,9 +183,9 @@ public final class LoadCommand extends ConsoleCommand {
      * Measures the consortium twice on one real BigchainDB node: first with one change per transaction, then with
      * batches.
      */
-    private int runOnRealLedger(Console console, LoadSettings settings, ConsortiumFiles files, Agreement founders)
+    private int runOnRealLedger(Console console, LoadSettings settings, ConsortiumDirectoryLayout files, Agreement founders)
             throws Exception {
-        try (RealLedger ledger = RealLedger.start(files.ledger(), console)) {
+        try (TemporaryBigchainDbNode ledger = TemporaryBigchainDbNode.start(files.ledger(), console)) {
             processes.addAll(ledger.processes());
             LoadResult single;
             try (LocalConsortium running =
@@ -204,7 +204,7 @@ public final class LoadCommand extends ConsoleCommand {
     }
 
     private static LocalConsortiumSettings localSettings(
-            RealLedger ledger, ConsortiumFiles files, Agreement founders, Map<String, String> validator) {
+            TemporaryBigchainDbNode ledger, ConsortiumDirectoryLayout files, Agreement founders, Map<String, String> validator) {
         return new LocalConsortiumSettings(
                 files, LocalPorts.free(), founders, Optional.of(ledger.address()), validator);
     }
@@ -220,7 +220,7 @@ public final class LoadCommand extends ConsoleCommand {
      *
      * @param single the result of an earlier run with one change per transaction, if there was one
      */
-    private int measure(Console console, LoadSettings settings, ConsortiumFiles files, Optional<LoadResult> single)
+    private int measure(Console console, LoadSettings settings, ConsortiumDirectoryLayout files, Optional<LoadResult> single)
             throws Exception {
         try (DemoSession demoSession = new DemoSession(files)) {
             console.line(("%,d changes of %,d bytes across %,d cards, %s distribution, %.0f changes/s, signature"
@@ -235,7 +235,7 @@ public final class LoadCommand extends ConsoleCommand {
                             Runtime.getRuntime().availableProcessors()));
             if (fhirClients.isPresent()) {
                 demoSession.listenAsAuthors();
-                new FhirLoad(demoSession.clients(), console, settings).run(fhirClients.get());
+                new FhirThroughputBenchmark(demoSession.clients(), console, settings).run(fhirClients.get());
                 return ExitCode.OK;
             }
             LoadRun run = warmedUpRun(console, settings, demoSession);

@@ -1,7 +1,7 @@
 package health.countersign.lab.command;
 
-import health.countersign.app.command.ProgramCommand;
-import health.countersign.lab.run.AnyProgram;
+import health.countersign.app.command.ProgramLaunchCommand;
+import health.countersign.lab.run.LabProgramKind;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -13,9 +13,9 @@ import picocli.CommandLine.Parameters;
             "  countersign run broker --settings broker.yaml",
             "  COUNTERSIGN_SETTINGS=validator.yaml countersign run validator"
         })
-public final class RunAnyCommand extends ProgramCommand {
+public final class RunAnyCommand extends ProgramLaunchCommand {
     @Parameters(paramLabel = "PROGRAM", description = "Program to run: ${COMPLETION-CANDIDATES}.")
-    private AnyProgram program;
+    private LabProgramKind program;
 
     @Override
     protected void start(String... arguments) {

@@ -1,10 +1,10 @@
 package health.countersign.lab.command;
 
 import health.countersign.app.console.ShellCommand;
-import health.countersign.app.consortium.Addresses;
-import health.countersign.app.consortium.ConsortiumFiles;
-import health.countersign.app.consortium.LocalScopes;
-import health.countersign.app.consortium.LocalTokens;
+import health.countersign.app.consortium.ProgramAddresses;
+import health.countersign.app.consortium.ConsortiumDirectoryLayout;
+import health.countersign.app.consortium.LocalTokenScopes;
+import health.countersign.app.consortium.DirectoryTokenIssuer;
 import health.countersign.domain.OrganizationId;
 import health.countersign.lab.local.LocalConsortium;
 import java.net.URI;
@@ -22,17 +22,17 @@ final class StartupBanner {
      * Returns the banner for programs that run as separate processes. Its links contain a token that is valid for ten
      * minutes.
      */
-    static List<String> lines(ConsortiumFiles files, Addresses addresses) {
-        LocalTokens tokens = LocalTokens.of(files);
+    static List<String> lines(ConsortiumDirectoryLayout files, ProgramAddresses addresses) {
+        DirectoryTokenIssuer tokens = DirectoryTokenIssuer.of(files);
         return lines(
                 files,
                 addresses,
                 organization -> addresses
                         .services()
                         .get(organization)
-                        .resolve("/record/#token=" + tokens.token(organization, SUBJECT, LocalScopes.ALL)),
+                        .resolve("/record/#token=" + tokens.token(organization, SUBJECT, LocalTokenScopes.ALL)),
                 organization -> URI.create(addresses.notification() + "/#token="
-                        + tokens.notificationToken(organization, SUBJECT, LocalScopes.ALL)));
+                        + tokens.notificationToken(organization, SUBJECT, LocalTokenScopes.ALL)));
     }
 
     /** Returns the banner for a consortium in this JVM. A browser that opens one of its links stays signed in. */
@@ -41,8 +41,8 @@ final class StartupBanner {
     }
 
     private static List<String> lines(
-            ConsortiumFiles files,
-            Addresses addresses,
+            ConsortiumDirectoryLayout files,
+            ProgramAddresses addresses,
             Function<OrganizationId, URI> page,
             Function<OrganizationId, URI> dashboard) {
         OrganizationId first = addresses.services().keySet().stream()

@@ -5,16 +5,16 @@ import health.countersign.app.command.option.DirectoryOption;
 import health.countersign.app.console.CommandFailure;
 import health.countersign.app.console.Console;
 import health.countersign.app.console.ExitCode;
-import health.countersign.app.console.LogFile;
+import health.countersign.app.console.LogConfigurator;
 import health.countersign.app.console.ShellCommand;
-import health.countersign.app.consortium.Addresses;
-import health.countersign.app.consortium.ConsortiumFiles;
-import health.countersign.app.consortium.GatewayFolder;
-import health.countersign.consortium.founding.AgreementFile;
+import health.countersign.app.consortium.ProgramAddresses;
+import health.countersign.app.consortium.ConsortiumDirectoryLayout;
+import health.countersign.app.consortium.GatewaySettingsWriter;
+import health.countersign.consortium.founding.AgreementFileReader;
 import health.countersign.consortium.keys.Agreement;
 import health.countersign.lab.cluster.ReplicaCounts;
-import health.countersign.lab.local.FirstAmendment;
-import health.countersign.lab.local.Gateways;
+import health.countersign.lab.local.FirstAmendmentSubmitter;
+import health.countersign.lab.local.LocalGatewayRunner;
 import health.countersign.lab.local.LocalConsortium;
 import health.countersign.lab.local.LocalConsortiumSettings;
 import health.countersign.lab.local.LocalPorts;
@@ -113,7 +113,7 @@ public final class UpCommand extends ConsoleCommand {
             names = "--gateway",
             paramLabel = "ORGANIZATION",
             description = "Organization for which to start an HL7 v2 and X12 gateway. Can be repeated. Default:"
-                    + " the first hospital and the billing office, on ports starting at " + GatewayFolder.MLLP_PORT
+                    + " the first hospital and the billing office, on ports starting at " + GatewaySettingsWriter.MLLP_PORT
                     + " if they are free.")
     private List<String> withGateway = new ArrayList<>();
 
@@ -128,7 +128,7 @@ public final class UpCommand extends ConsoleCommand {
         boolean separate = processes || copies != 1 || cluster != null;
         Agreement defaults =
                 separate ? Agreement.localExample() : Agreement.localExample().withLanes(1);
-        Agreement founders = agreement == null ? defaults : AgreementFile.read(agreement);
+        Agreement founders = agreement == null ? defaults : AgreementFileReader.read(agreement);
         ShutdownSignal stop = new ShutdownSignal();
         try {
             if (separate) {
@@ -143,10 +143,10 @@ public final class UpCommand extends ConsoleCommand {
     }
 
     private void run(Console console, Agreement founders, ShutdownSignal stop) {
-        ConsortiumFiles files = directory.files();
-        LogFile.logTo(files.log(), parent.verbose());
+        ConsortiumDirectoryLayout files = directory.files();
+        LogConfigurator.logTo(files.log(), parent.verbose());
         Runnable amend = amendmentStep(console, files);
-        Gateways gateways = gateways(files);
+        LocalGatewayRunner gateways = gateways(files);
         Runnable afterStart = () -> {
             amend.run();
             gateways.start(withGateway);
@@ -162,11 +162,11 @@ public final class UpCommand extends ConsoleCommand {
     }
 
     private void runAsProcesses(Console console, Agreement founders, ShutdownSignal stop) throws Exception {
-        ConsortiumFiles files = cluster == null ? directory.files() : clusterFiles();
-        LogFile.logTo(files.log(), parent.verbose());
+        ConsortiumDirectoryLayout files = cluster == null ? directory.files() : clusterFiles();
+        LogConfigurator.logTo(files.log(), parent.verbose());
         Runnable amend = amendmentStep(console, files);
-        try (SeparatePrograms programs = new SeparatePrograms(console, files, replicaCounts());
-                Gateways gateways = gateways(files)) {
+        try (MultiProcessLauncher programs = new MultiProcessLauncher(console, files, replicaCounts());
+                LocalGatewayRunner gateways = gateways(files)) {
             if (cluster == null) {
                 programs.start(founders, ports());
             } else {
@@ -175,7 +175,7 @@ public final class UpCommand extends ConsoleCommand {
             amend.run();
             gateways.start(withGateway);
             programs.lines().forEach(console::line);
-            StartupBanner.lines(files, Addresses.read(files.addresses())).forEach(console::line);
+            StartupBanner.lines(files, ProgramAddresses.read(files.addresses())).forEach(console::line);
             gateways.lines().forEach(console::line);
             stop.await();
             console.note("stopping");
@@ -187,12 +187,12 @@ public final class UpCommand extends ConsoleCommand {
      * Call this before startup creates the consortium's files. For an existing consortium the action does nothing,
      * because its owners may want to roll back to an earlier release.
      */
-    private static Runnable amendmentStep(Console console, ConsortiumFiles files) {
+    private static Runnable amendmentStep(Console console, ConsortiumDirectoryLayout files) {
         if (Files.exists(files.consortium())) {
             return () -> {};
         }
         return () -> {
-            FirstAmendment.apply(files);
+            FirstAmendmentSubmitter.apply(files);
             console.note("applied the first amendment (update of the consortium's configuration)");
         };
     }
@@ -201,7 +201,7 @@ public final class UpCommand extends ConsoleCommand {
      * Returns the consortium's files in the cluster directory. They are stored there because all data on a cluster
      * belongs to one consortium.
      */
-    private ConsortiumFiles clusterFiles() {
+    private ConsortiumDirectoryLayout clusterFiles() {
         if (spec.commandLine().getParseResult().hasMatchedOption("--dir")) {
             throw CommandFailure.usage("--dir cannot be used with --cluster: all data is in the cluster's directory");
         }
@@ -211,11 +211,11 @@ public final class UpCommand extends ConsoleCommand {
                             + ShellCommand.of("cluster", "up", "--dir", cluster),
                     null);
         }
-        return new ConsortiumFiles(cluster.resolve("consortium"));
+        return new ConsortiumDirectoryLayout(cluster.resolve("consortium"));
     }
 
-    private Gateways gateways(ConsortiumFiles files) {
-        return new Gateways(files, !freePorts && port == LocalPorts.DASHBOARD, Optional.ofNullable(gatewaySettings));
+    private LocalGatewayRunner gateways(ConsortiumDirectoryLayout files) {
+        return new LocalGatewayRunner(files, !freePorts && port == LocalPorts.DASHBOARD, Optional.ofNullable(gatewaySettings));
     }
 
     private ReplicaCounts replicaCounts() {

@@ -4,7 +4,7 @@ import health.countersign.app.submit.EntryResult;
 import health.countersign.app.submit.ImportRun;
 import health.countersign.app.verify.LaneReport;
 import health.countersign.app.verify.LedgerReport;
-import health.countersign.lab.attack.Attacks;
+import health.countersign.lab.attack.AttackRunner;
 import health.countersign.lab.load.LatencyHistogram;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +26,7 @@ import java.util.Optional;
 record DemoReport(
         ImportTally tally,
         Load load,
-        Attacks.Report attacks,
+        AttackRunner.Report attacks,
         Optional<String> flawedChange,
         LedgerReport before,
         LedgerReport ledger,

@@ -2,17 +2,17 @@ package health.countersign.lab.demo;
 
 import health.countersign.app.console.Console;
 import health.countersign.app.console.ProgressReporter;
-import health.countersign.app.records.FhirRecords;
+import health.countersign.app.records.FhirFileContents;
 import health.countersign.app.records.SourceEntry;
 import health.countersign.app.submit.ImportRun;
 import health.countersign.app.verify.LedgerReport;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Section;
-import health.countersign.lab.attack.AttackContext;
-import health.countersign.lab.attack.Attacks;
+import health.countersign.lab.attack.AttackToolkit;
+import health.countersign.lab.attack.AttackRunner;
 import health.countersign.lab.attack.ConsortiumClients;
 import health.countersign.lab.attack.MessageForger;
-import health.countersign.lab.attack.RoleAssignment;
+import health.countersign.lab.attack.ScenarioRoleSelector;
 import health.countersign.lab.attack.TargetCard;
 import health.countersign.lab.attack.TopicObserver;
 import health.countersign.lab.local.RunningConsortium;
@@ -32,13 +32,13 @@ public final class DemoRun {
 
     private final Console console;
     private final DemoSettings settings;
-    private final FhirRecords records;
+    private final FhirFileContents records;
 
     /** Creates the demo. The bundles are read here, before any program is started. */
     public DemoRun(Console console, DemoSettings settings) {
         this.console = console;
         this.settings = settings;
-        this.records = DemoBundles.read(settings.input());
+        this.records = DemoBundleLoader.read(settings.input());
         records.failures().forEach(failure -> console.note("cannot read input: " + failure.text()));
         records.ignored().forEach(file -> console.note("skipped input file: " + file));
     }
@@ -52,7 +52,7 @@ public final class DemoRun {
      */
     public boolean run(RunningConsortium consortium, Runnable atMidpoint) throws Exception {
         List<SourceEntry> entries = records.entries();
-        RoleAssignment roles = new RoleAssignment(consortium.consortium().document());
+        ScenarioRoleSelector roles = new ScenarioRoleSelector(consortium.consortium().document());
         console.line("%,d entries for %,d patients"
                 .formatted(
                         entries.size(),
@@ -65,14 +65,14 @@ public final class DemoRun {
             double seconds = (System.nanoTime() - start) / 1e9;
             List<String> faults = faults(consortium, clients, submitted);
             EventLog log = EventLog.open(clients.vertx(), consortium.kafka(), new SimpleMeterRegistry());
-            Attacks attacks = new Attacks();
-            Attacks.Report attackReport = runAttacks(clients, roles, log, attacks);
+            AttackRunner attacks = new AttackRunner();
+            AttackRunner.Report attackReport = runAttacks(clients, roles, log, attacks);
             log.close().await();
             List<Integer> dead =
                     new LaneLivenessCheck(clients, roles).findDeadLanes().await(TIMEOUT_SECONDS, TimeUnit.SECONDS);
             dead.forEach(lane -> faults.add("lane %d did not commit any change after the attacks".formatted(lane)));
             console.line("verifying every lane in a new process, using only the ledger and the consortium file");
-            LedgerReport verified = VerifyProcess.run(consortium.files(), consortium.addresses());
+            LedgerReport verified = LedgerVerificationProcess.run(consortium.files(), consortium.addresses());
             DemoReport report = new DemoReport(
                     ImportTally.of(entries.size(), submitted),
                     DemoReport.Load.of(submitted, seconds),
@@ -112,7 +112,7 @@ public final class DemoRun {
     }
 
     static ImportRun newImport(ConsortiumClients clients, int concurrency, ProgressReporter progress) {
-        RoleAssignment roles = new RoleAssignment(clients.consortium().document());
+        ScenarioRoleSelector roles = new ScenarioRoleSelector(clients.consortium().document());
         Function<Section, OrganizationId> authors = section -> switch (section) {
             case BILLING -> roles.billing();
             case INSURANCE -> roles.insurance();
@@ -125,7 +125,7 @@ public final class DemoRun {
                 progress);
     }
 
-    private Attacks.Report runAttacks(ConsortiumClients clients, RoleAssignment roles, EventLog log, Attacks attacks)
+    private AttackRunner.Report runAttacks(ConsortiumClients clients, ScenarioRoleSelector roles, EventLog log, AttackRunner attacks)
             throws Exception {
         console.line("running attacks through HTTP, Kafka topics and the ledger API:");
         TopicObserver observer = TopicObserver.watch(
@@ -133,7 +133,7 @@ public final class DemoRun {
                 .await(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         try {
             TargetCard victim = TargetCard.create(clients, roles).await(TIMEOUT_SECONDS, TimeUnit.SECONDS);
-            AttackContext context = new AttackContext(
+            AttackToolkit context = new AttackToolkit(
                     clients, roles, log, new MessageForger(clients, WallClock.system()), observer, victim);
             return attacks.run(context, (attack, result) -> {
                 console.line("  %-11s %s".formatted(result.blocked() ? "blocked" : "NOT BLOCKED", attack.name()));

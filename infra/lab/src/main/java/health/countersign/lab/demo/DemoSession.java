@@ -1,9 +1,9 @@
 package health.countersign.lab.demo;
 
-import health.countersign.app.consortium.Addresses;
-import health.countersign.app.consortium.ConsortiumFiles;
-import health.countersign.app.consortium.LocalScopes;
-import health.countersign.app.consortium.LocalTokens;
+import health.countersign.app.consortium.ProgramAddresses;
+import health.countersign.app.consortium.ConsortiumDirectoryLayout;
+import health.countersign.app.consortium.LocalTokenScopes;
+import health.countersign.app.consortium.DirectoryTokenIssuer;
 import health.countersign.client.EventStream;
 import health.countersign.client.Response;
 import health.countersign.client.Subscription;
@@ -15,11 +15,11 @@ import health.countersign.domain.StrictObjectReader;
 import health.countersign.json.JsonLimits;
 import health.countersign.json.StrictJson;
 import health.countersign.lab.attack.ConsortiumClients;
-import health.countersign.lab.attack.RoleAssignment;
+import health.countersign.lab.attack.ScenarioRoleSelector;
 import health.countersign.lab.client.MemberClients;
 import health.countersign.lab.client.OutcomeCollector;
 import health.countersign.lab.client.RetryingSender;
-import health.countersign.lab.client.Tokens;
+import health.countersign.lab.client.AccessTokenCache;
 import health.countersign.ledger.BigchainDbLedger;
 import health.countersign.ledger.BigchainDbSettings;
 import health.countersign.ledger.ConsortiumFile;
@@ -41,17 +41,17 @@ public final class DemoSession implements AutoCloseable {
     private final Vertx vertx = Vertx.vertx();
     private final BigchainDbLedger ledger;
     private final MemberClients members;
-    private final LocalTokens issuer;
+    private final DirectoryTokenIssuer issuer;
     private final Map<OrganizationId, EventStream> streams = new HashMap<>();
     private final ConsortiumClients clients;
 
     /** Connects to the consortium that runs in the given directory, and subscribes to its event stream. */
-    public DemoSession(ConsortiumFiles files) throws IOException {
-        Addresses addresses = Addresses.read(files.addresses());
-        issuer = LocalTokens.of(files);
+    public DemoSession(ConsortiumDirectoryLayout files) throws IOException {
+        ProgramAddresses addresses = ProgramAddresses.read(files.addresses());
+        issuer = DirectoryTokenIssuer.of(files);
         Consortium consortium = ConsortiumFile.read(files.consortium(), Ed25519.preferred());
-        Tokens tokens = new Tokens((caller, service) -> issuer.tokenAt(service, caller, "demo", LocalScopes.ALL));
-        RoleAssignment roles = new RoleAssignment(consortium.document());
+        AccessTokenCache tokens = new AccessTokenCache((caller, service) -> issuer.tokenAt(service, caller, "demo", LocalTokenScopes.ALL));
+        ScenarioRoleSelector roles = new ScenarioRoleSelector(consortium.document());
         OutcomeCollector outcomes = new OutcomeCollector();
         ledger = new BigchainDbLedger(
                 vertx,
@@ -70,7 +70,7 @@ public final class DemoSession implements AutoCloseable {
                 id -> EventStream.follow(
                                 vertx,
                                 fromNow,
-                                () -> Future.succeededFuture(issuer.notificationToken(id, "demo", LocalScopes.ALL)),
+                                () -> Future.succeededFuture(issuer.notificationToken(id, "demo", LocalTokenScopes.ALL)),
                                 clients.outcomes())
                         .await());
     }
@@ -81,7 +81,7 @@ public final class DemoSession implements AutoCloseable {
      * document in force.
      */
     public ConsortiumDocument listenAsAuthors() {
-        RoleAssignment founders = new RoleAssignment(clients.consortium().document());
+        ScenarioRoleSelector founders = new ScenarioRoleSelector(clients.consortium().document());
         Response response = clients.retrying()
                 .send(() -> members.of(founders.author()).get("/v1/consortium/amendments"))
                 .await();

@@ -4,7 +4,7 @@ import health.countersign.client.Change;
 import health.countersign.domain.CardId;
 import health.countersign.lab.attack.ConsortiumClients;
 import health.countersign.lab.attack.FhirSamples;
-import health.countersign.lab.attack.RoleAssignment;
+import health.countersign.lab.attack.ScenarioRoleSelector;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Set;
@@ -18,10 +18,10 @@ final class LaneLivenessCheck {
     private static final int ROUNDS = 20;
 
     private final ConsortiumClients clients;
-    private final RoleAssignment roles;
+    private final ScenarioRoleSelector roles;
     private final Set<Integer> alive = new ConcurrentSkipListSet<>();
 
-    LaneLivenessCheck(ConsortiumClients clients, RoleAssignment roles) {
+    LaneLivenessCheck(ConsortiumClients clients, ScenarioRoleSelector roles) {
         this.clients = clients;
         this.roles = roles;
     }

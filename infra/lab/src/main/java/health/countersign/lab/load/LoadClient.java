@@ -28,17 +28,17 @@ record LoadClient(ConsortiumClients clients, int bytes) {
      * Creates a card and adds its first clinical entry, so that no measured change pays the cost of the first write to
      * a section.
      */
-    Future<Card> open(OrganizationId author) {
+    Future<LoadTestCard> open(OrganizationId author) {
         String patient = UUID.randomUUID().toString();
         return clients.open(author, Change.of(REASON).entry(FhirSamples.patient(patient)))
                 .compose(opened -> {
-                    Card card = new Card(opened.card(), patient, author);
+                    LoadTestCard card = new LoadTestCard(opened.card(), patient, author);
                     return sendUntilAccepted(card).map(card);
                 });
     }
 
     /** Sends a change without retrying on overload. The future completes when the WebSocket reports the commit. */
-    Future<ChangeTimestamps> send(Card card) {
+    Future<ChangeTimestamps> send(LoadTestCard card) {
         return send(card, clients.retrying()::sendUnlessTooMany);
     }
 
@@ -46,12 +46,12 @@ record LoadClient(ConsortiumClients clients, int bytes) {
      * Sends a change and retries while the service is overloaded, as a synchronous client does. The future completes
      * when the WebSocket reports the commit.
      */
-    Future<ChangeTimestamps> sendUntilAccepted(Card card) {
+    Future<ChangeTimestamps> sendUntilAccepted(LoadTestCard card) {
         return send(card, clients.retrying()::send);
     }
 
-    private Future<ChangeTimestamps> send(Card card, Function<Supplier<Future<Response>>, Future<Response>> sender) {
-        Change change = Change.of(REASON).entry(LoadEntries.observation(card.patient(), bytes));
+    private Future<ChangeTimestamps> send(LoadTestCard card, Function<Supplier<Future<Response>>, Future<Response>> sender) {
+        Change change = Change.of(REASON).entry(PaddedObservationFactory.observation(card.patient(), bytes));
         String key = UUID.randomUUID().toString();
         return AcceptedChange.requireSuccess(
                         sender.apply(() -> clients.members().submit(card.author(), card.id(), change, key)))

@@ -14,11 +14,11 @@ import java.util.Map;
  * @param organizations the number of organizations that share the work
  */
 public record LoadResult(
-        Measurements measured,
+        LoadStatisticsCollector measured,
         Map<String, Double> cpuSeconds,
         SignatureCost signatures,
         ResourceCounters.Counts activity,
-        LedgerBytes.LedgerUsage ledger,
+        LedgerUsageMeter.LedgerUsage ledger,
         int organizations) {
     /** Returns whether all changes were confirmed and the backlog did not grow. */
     public boolean isSustained() {

@@ -5,7 +5,7 @@ import health.countersign.app.console.Console;
 import health.countersign.app.console.ExitCode;
 import health.countersign.domain.ConsortiumDocument;
 import health.countersign.lab.attack.ConsortiumClients;
-import health.countersign.lab.attack.RoleAssignment;
+import health.countersign.lab.attack.ScenarioRoleSelector;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,7 +30,7 @@ public final class LoadRun {
     private final LoadSettings settings;
     private final List<Long> processes;
     private final LoadClient loadClient;
-    private List<Card> cards = List.of();
+    private List<LoadTestCard> cards = List.of();
 
     /**
      * Creates a load test against a running consortium.
@@ -88,11 +88,11 @@ public final class LoadRun {
     }
 
     private LoadResult measure(double rate) throws Exception {
-        LedgerBytes ledger =
-                await(LedgerBytes.start(clients.ledger(), clients.consortium().lanes()), TIMEOUT_SECONDS);
-        ProcessorTime processorTime = new ProcessorTime(processes);
+        LedgerUsageMeter ledger =
+                await(LedgerUsageMeter.start(clients.ledger(), clients.consortium().lanes()), TIMEOUT_SECONDS);
+        CpuTimeMeter processorTime = new CpuTimeMeter(processes);
         ResourceCounters resourceCounters = new ResourceCounters();
-        Measurements measured = send("load", settings.changes(), rate);
+        LoadStatisticsCollector measured = send("load", settings.changes(), rate);
         int organizations = document.organizations().size();
         return new LoadResult(
                 measured,
@@ -111,10 +111,10 @@ public final class LoadRun {
                 .orElse(document.organizations().size());
     }
 
-    private Measurements send(String task, int changes, double rate) throws Exception {
+    private LoadStatisticsCollector send(String task, int changes, double rate) throws Exception {
         IntSupplier chosen = settings.distribution().sampler(cards.size(), SEED);
         return await(
-                new OpenLoop(clients.vertx(), changes, rate, console.progress(task, changes))
+                new OpenLoopLoadGenerator(clients.vertx(), changes, rate, console.progress(task, changes))
                         .run(() -> loadClient.send(cards.get(chosen.getAsInt()))),
                 TIMEOUT_SECONDS + (long) (changes / rate));
     }
@@ -133,16 +133,16 @@ public final class LoadRun {
     }
 
     private void openCards() throws Exception {
-        RoleAssignment roleAssignment = new RoleAssignment(clients.consortium().document());
-        List<Card> opened = new ArrayList<>();
+        ScenarioRoleSelector roleAssignment = new ScenarioRoleSelector(clients.consortium().document());
+        List<LoadTestCard> opened = new ArrayList<>();
         for (int begin = 0; begin < settings.cards(); begin += OPEN_CONCURRENCY) {
-            List<Future<Card>> opening = new ArrayList<>();
+            List<Future<LoadTestCard>> opening = new ArrayList<>();
             for (int n = begin; n < Math.min(begin + OPEN_CONCURRENCY, settings.cards()); n++) {
                 opening.add(loadClient.open(roleAssignment
                         .medical()
                         .get(n % roleAssignment.medical().size())));
             }
-            opened.addAll(await(Future.all(opening).map(all -> all.<Card>list()), TIMEOUT_SECONDS));
+            opened.addAll(await(Future.all(opening).map(all -> all.<LoadTestCard>list()), TIMEOUT_SECONDS));
         }
         cards = List.copyOf(opened);
     }

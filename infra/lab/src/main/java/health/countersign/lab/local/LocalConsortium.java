@@ -1,16 +1,16 @@
 package health.countersign.lab.local;
 
 import health.countersign.app.console.CommandFailure;
-import health.countersign.app.consortium.Addresses;
-import health.countersign.app.consortium.ConsortiumFiles;
-import health.countersign.app.consortium.ConsortiumFolder;
+import health.countersign.app.consortium.ProgramAddresses;
+import health.countersign.app.consortium.ConsortiumDirectoryLayout;
+import health.countersign.app.consortium.ConsortiumSettingsWriter;
 import health.countersign.app.consortium.GenesisWriter;
 import health.countersign.app.consortium.InfrastructureEndpoints;
-import health.countersign.app.consortium.LocalTokens;
-import health.countersign.app.consortium.OrganizationFolder;
+import health.countersign.app.consortium.DirectoryTokenIssuer;
+import health.countersign.app.consortium.OrganizationSettingsWriter;
 import health.countersign.app.consortium.ProgramPorts;
 import health.countersign.app.consortium.RandomSecret;
-import health.countersign.consortium.keys.ConsortiumFounding;
+import health.countersign.consortium.keys.LocalConsortiumCreator;
 import health.countersign.domain.Consortium;
 import health.countersign.domain.OrganizationId;
 import health.countersign.embedded.broker.BrokerSettings;
@@ -35,12 +35,12 @@ import java.util.function.BiConsumer;
  */
 public final class LocalConsortium implements AutoCloseable {
     private final LifecycleStack lifecycleStack;
-    private final ConsortiumFiles files;
+    private final ConsortiumDirectoryLayout files;
     private Consortium consortium;
-    private Addresses addresses;
+    private ProgramAddresses addresses;
     private LocalIdentityProvider identityProvider;
 
-    private LocalConsortium(ConsortiumFiles files, LifecycleStack lifecycleStack) {
+    private LocalConsortium(ConsortiumDirectoryLayout files, LifecycleStack lifecycleStack) {
         this.files = files;
         this.lifecycleStack = lifecycleStack;
     }
@@ -66,14 +66,14 @@ public final class LocalConsortium implements AutoCloseable {
 
     private void startComponents(LocalConsortiumSettings settings) throws Exception {
         LocalPorts ports = settings.ports();
-        ports.requireUsable(ConsortiumFolder.size(files, settings.agreement()));
+        ports.requireUsable(ConsortiumSettingsWriter.size(files, settings.agreement()));
 
         // The broker takes longest to start, so it is started first.
         BrokerSettings brokerSettings = BrokerSettings.in(files.kafka()).withPort(ports.kafka());
         CompletableFuture<EmbeddedBroker> starting =
                 lifecycleStack.startAsync("kafka", () -> EmbeddedBroker.start(brokerSettings), EmbeddedBroker::close);
-        ConsortiumFolder folder = lifecycleStack.start(
-                "consortium", () -> ConsortiumFolder.openOrCreate(files, settings.agreement()), none -> {});
+        ConsortiumSettingsWriter folder = lifecycleStack.start(
+                "consortium", () -> ConsortiumSettingsWriter.openOrCreate(files, settings.agreement()), none -> {});
         consortium = folder.consortium();
         Vertx vertx = lifecycleStack.start(
                 "event loops", Vertx::vertx, running -> running.close().await());
@@ -91,11 +91,11 @@ public final class LocalConsortium implements AutoCloseable {
                 List.of(kafka), List.of(new InfrastructureEndpoints.LedgerAddress(ledger.api(), ledger.stream())));
         ProgramPorts servicePorts = ports.services();
         identityProvider = startIdentityProvider(vertx);
-        List<OrganizationFolder> organizations = folder.organizations().stream()
+        List<OrganizationSettingsWriter> organizations = folder.organizations().stream()
                 .map(each -> each.withLogin(identityProvider.address()))
                 .toList();
-        LocalServices services = new LocalServices(files, infrastructureEndpoints, servicePorts);
-        Deployments deployments = new Deployments(vertx, lifecycleStack);
+        LocalServiceFactory services = new LocalServiceFactory(files, infrastructureEndpoints, servicePorts);
+        ConcurrentVerticleDeployer deployments = new ConcurrentVerticleDeployer(vertx, lifecycleStack);
         services.createAll(vertx, organizations, settings.validator()).forEach(deployments::deploy);
         deployments.await();
         addresses = folder.writeAddresses(infrastructureEndpoints, servicePorts);
@@ -116,7 +116,7 @@ public final class LocalConsortium implements AutoCloseable {
         return lifecycleStack.start(
                 "sign-in",
                 () -> LocalIdentityProvider.start(
-                                vertx, LocalTokens.of(files), RandomSecret.loadOrCreate(files.signInKey()))
+                                vertx, DirectoryTokenIssuer.of(files), RandomSecret.loadOrCreate(files.signInKey()))
                         .await(),
                 running -> running.stop().await());
     }
@@ -125,14 +125,14 @@ public final class LocalConsortium implements AutoCloseable {
         BigchainDbLedger ledger = new BigchainDbLedger(vertx, BigchainDbSettings.of(address));
         try {
             return new GenesisWriter(vertx, ledger)
-                    .open(ConsortiumFounding.readGenesis(files.genesis()))
+                    .open(LocalConsortiumCreator.readGenesis(files.genesis()))
                     .await();
         } finally {
             ledger.close();
         }
     }
 
-    public ConsortiumFiles files() {
+    public ConsortiumDirectoryLayout files() {
         return files;
     }
 
@@ -141,7 +141,7 @@ public final class LocalConsortium implements AutoCloseable {
         return new RunningConsortium(files, consortium, addresses, KafkaSettings.at(addresses.kafka()));
     }
 
-    public Addresses addresses() {
+    public ProgramAddresses addresses() {
         return addresses;
     }
 

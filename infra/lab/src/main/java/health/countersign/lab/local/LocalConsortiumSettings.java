@@ -1,6 +1,6 @@
 package health.countersign.lab.local;
 
-import health.countersign.app.consortium.ConsortiumFiles;
+import health.countersign.app.consortium.ConsortiumDirectoryLayout;
 import health.countersign.consortium.keys.Agreement;
 import health.countersign.ledger.BigchainDbSettings;
 import java.util.Map;
@@ -14,13 +14,13 @@ import java.util.Optional;
  * @param validator overrides of the validator's default settings, as environment variables
  */
 public record LocalConsortiumSettings(
-        ConsortiumFiles files,
+        ConsortiumDirectoryLayout files,
         LocalPorts ports,
         Agreement agreement,
         Optional<BigchainDbSettings.Node> ledger,
         Map<String, String> validator) {
     /** Creates settings that use an embedded ledger node, which commits immediately. */
-    public LocalConsortiumSettings(ConsortiumFiles files, LocalPorts ports, Agreement agreement) {
+    public LocalConsortiumSettings(ConsortiumDirectoryLayout files, LocalPorts ports, Agreement agreement) {
         this(files, ports, agreement, Optional.empty(), Map.of());
     }
 }

@@ -1,12 +1,12 @@
 package health.countersign.lab.local;
 
-import health.countersign.app.consortium.LocalScopes;
-import health.countersign.app.consortium.LocalTokens;
+import health.countersign.app.consortium.LocalTokenScopes;
+import health.countersign.app.consortium.DirectoryTokenIssuer;
 import health.countersign.domain.Base64Url;
 import health.countersign.domain.Digest;
 import health.countersign.domain.OrganizationId;
 import health.countersign.platform.http.ApiResponse;
-import health.countersign.platform.http.HttpApi;
+import health.countersign.platform.http.HttpServerFactory;
 import health.countersign.platform.http.HttpSettings;
 import health.countersign.platform.http.Problems;
 import health.countersign.platform.settings.Secret;
@@ -42,7 +42,7 @@ public final class LocalIdentityProvider {
     private static final long YEAR_SECONDS = 31_536_000;
 
     private final Vertx vertx;
-    private final LocalTokens tokens;
+    private final DirectoryTokenIssuer tokens;
     private final Secret secret;
     private final String cookie;
     private final Map<String, Grant> grants = new HashMap<>();
@@ -57,7 +57,7 @@ public final class LocalIdentityProvider {
      */
     private record Grant(OrganizationId organization, String page, String challenge) {}
 
-    private LocalIdentityProvider(Vertx vertx, LocalTokens tokens, Secret secret) {
+    private LocalIdentityProvider(Vertx vertx, DirectoryTokenIssuer tokens, Secret secret) {
         this.vertx = vertx;
         this.tokens = tokens;
         this.secret = secret;
@@ -69,22 +69,22 @@ public final class LocalIdentityProvider {
      *
      * @param secret the secret from which the sign-in link is derived; it stays the same across restarts
      */
-    static Future<LocalIdentityProvider> start(Vertx vertx, LocalTokens tokens, Secret secret) {
+    static Future<LocalIdentityProvider> start(Vertx vertx, DirectoryTokenIssuer tokens, Secret secret) {
         LocalIdentityProvider identityProvider = new LocalIdentityProvider(vertx, tokens, secret);
         HttpSettings settings = Settings.of(HttpSettings.class, Map.of("port", 0));
-        Router router = HttpApi.router(vertx, settings);
+        Router router = HttpServerFactory.router(vertx, settings);
         router.get("/enter/:organization").handler(identityProvider::enter);
         router.get("/authorize").handler(identityProvider::authorize);
         router.post("/token").handler(identityProvider::token);
         router.get("/logout").handler(identityProvider::logout);
-        return HttpApi.serve(vertx, router, settings).map(listening -> {
+        return HttpServerFactory.serve(vertx, router, settings).map(listening -> {
             identityProvider.server = listening;
             return identityProvider;
         });
     }
 
     Future<Void> stop() {
-        return HttpApi.stop(server);
+        return HttpServerFactory.stop(server);
     }
 
     /**
@@ -223,7 +223,7 @@ public final class LocalIdentityProvider {
 
     private JsonObject issue(OrganizationId organization) {
         return new JsonObject()
-                .put("access_token", tokens.token(organization, System.getProperty("user.name"), LocalScopes.ALL))
+                .put("access_token", tokens.token(organization, System.getProperty("user.name"), LocalTokenScopes.ALL))
                 .put("token_type", "Bearer")
                 .put("expires_in", TOKEN_TTL_SECONDS)
                 .put("refresh_token", refreshToken(organization));

@@ -4,7 +4,7 @@ import health.countersign.app.console.CommandFailure;
 import health.countersign.app.consortium.InfrastructureEndpoints;
 import health.countersign.app.consortium.ProgramKind;
 import health.countersign.app.consortium.ProgramPorts;
-import health.countersign.processes.FreePorts;
+import health.countersign.processes.FreePortAllocator;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -78,7 +78,7 @@ public record LocalPorts(int dashboard, int kafka, int ledger) {
     public static ProgramPorts anyFree() {
         Map<String, Integer> taken = new ConcurrentHashMap<>();
         Function<String, Integer> port =
-                use -> taken.computeIfAbsent(use, first -> FreePorts.take(1).get(0));
+                use -> taken.computeIfAbsent(use, first -> FreePortAllocator.take(1).get(0));
         return new ProgramPorts(
                 (program, n) -> port.apply(program + " " + n),
                 (program, n) -> port.apply(program + " " + n + " management"),
@@ -87,7 +87,7 @@ public record LocalPorts(int dashboard, int kafka, int ledger) {
 
     /** Returns the endpoints of a broker and a ledger node on these ports. */
     public InfrastructureEndpoints infrastructure() {
-        List<Integer> free = FreePorts.take(3);
+        List<Integer> free = FreePortAllocator.take(3);
         int api = ledger == 0 ? free.get(0) : ledger;
         int stream = ledger == 0 ? free.get(1) : ledgerStream();
         return InfrastructureEndpoints.plain(

@@ -1,7 +1,7 @@
 package health.countersign.lab.local;
 
-import health.countersign.app.consortium.Addresses;
-import health.countersign.app.consortium.ConsortiumFiles;
+import health.countersign.app.consortium.ProgramAddresses;
+import health.countersign.app.consortium.ConsortiumDirectoryLayout;
 import health.countersign.domain.Consortium;
 import health.countersign.platform.log.KafkaSettings;
 
@@ -12,4 +12,4 @@ import health.countersign.platform.log.KafkaSettings;
  * @param kafka Kafka settings with read and write access to all topics
  */
 public record RunningConsortium(
-        ConsortiumFiles files, Consortium consortium, Addresses addresses, KafkaSettings kafka) {}
+        ConsortiumDirectoryLayout files, Consortium consortium, ProgramAddresses addresses, KafkaSettings kafka) {}

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import health.countersign.lab.cluster.ProgramProcess.Program;
-import health.countersign.lab.run.AnyProgram;
+import health.countersign.lab.run.LabProgramKind;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,7 +20,7 @@ class ProgramProcessTest {
     @Test
     void stoppedProgramCannotBeRestarted() {
         Program settings = new Program("broker", logs.resolve("missing.yaml"), 1);
-        ProgramProcess program = ProgramProcess.start(AnyProgram.BROKER, settings, logs);
+        ProgramProcess program = ProgramProcess.start(LabProgramKind.BROKER, settings, logs);
 
         program.stop();
 

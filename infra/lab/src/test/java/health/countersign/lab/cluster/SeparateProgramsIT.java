@@ -4,9 +4,9 @@ import static health.countersign.processes.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.app.command.CommandResult;
-import health.countersign.app.consortium.Addresses;
-import health.countersign.app.consortium.ConsortiumFiles;
-import health.countersign.app.consortium.ConsortiumFolder;
+import health.countersign.app.consortium.ProgramAddresses;
+import health.countersign.app.consortium.ConsortiumDirectoryLayout;
+import health.countersign.app.consortium.ConsortiumSettingsWriter;
 import health.countersign.app.consortium.InfrastructureEndpoints;
 import health.countersign.app.consortium.InfrastructureEndpoints.LedgerAddress;
 import health.countersign.app.consortium.ProgramPorts;
@@ -17,15 +17,15 @@ import health.countersign.domain.OrganizationId;
 import health.countersign.domain.PolicyParser;
 import health.countersign.domain.Role;
 import health.countersign.domain.Section;
-import health.countersign.domain.SectionTerms;
+import health.countersign.domain.SectionAccessRules;
 import health.countersign.lab.ConsortiumFixtures;
 import health.countersign.lab.attack.FhirSamples;
 import health.countersign.lab.client.AcceptedChange;
 import health.countersign.lab.demo.DemoSession;
 import health.countersign.lab.leak.LeakCheck;
 import health.countersign.lab.local.LocalPorts;
-import health.countersign.lab.run.AnyProgram;
-import health.countersign.processes.FreePorts;
+import health.countersign.lab.run.LabProgramKind;
+import health.countersign.processes.FreePortAllocator;
 import io.vertx.core.Future;
 import java.net.URI;
 import java.nio.file.Path;
@@ -50,16 +50,16 @@ class SeparateProgramsIT {
     @TempDir
     Path directory;
 
-    private ConsortiumFiles files;
-    private ConsortiumFolder folder;
+    private ConsortiumDirectoryLayout files;
+    private ConsortiumSettingsWriter folder;
     private ProgramPorts ports;
     private LeakCheck leaks;
 
     @Test
     void commitsAcrossProcessesAndAfterValidatorRestart() throws Exception {
         createFolder();
-        ProgramProcess broker = startShared(AnyProgram.BROKER, folder.broker(), 0);
-        ProgramProcess ledger = startShared(AnyProgram.LEDGER, folder.ledger(), 1);
+        ProgramProcess broker = startShared(LabProgramKind.BROKER, folder.broker(), 0);
+        ProgramProcess ledger = startShared(LabProgramKind.LEDGER, folder.ledger(), 1);
         try {
             ProgramProcess validator = changeAndKill(broker, ledger);
             ledger.stop();
@@ -80,7 +80,7 @@ class SeparateProgramsIT {
      * change to be committed, and returns the restarted validator.
      */
     private ProgramProcess changeAndKill(ProgramProcess broker, ProgramProcess ledger) throws Exception {
-        try (ConsortiumProcesses programs = startPrograms(broker, ledger);
+        try (ConsortiumProcessRunner programs = startPrograms(broker, ledger);
                 DemoSession demoSession = new DemoSession(files)) {
             String patient = UUID.randomUUID().toString();
             AcceptedChange opened = await(ConsortiumFixtures.open(demoSession.clients(), AUTHOR, patient));
@@ -111,14 +111,14 @@ class SeparateProgramsIT {
     }
 
     private void createFolder() throws Exception {
-        List<Integer> free = FreePorts.take(3);
+        List<Integer> free = FreePortAllocator.take(3);
         InfrastructureEndpoints infrastructureEndpoints = InfrastructureEndpoints.plain(
                 List.of("127.0.0.1:" + free.get(0)),
                 List.of(new LedgerAddress(
                         URI.create("http://127.0.0.1:" + free.get(1)), URI.create("ws://127.0.0.1:" + free.get(2)))));
-        files = new ConsortiumFiles(directory.resolve("data"));
+        files = new ConsortiumDirectoryLayout(directory.resolve("data"));
         ports = LocalPorts.anyFree();
-        folder = ConsortiumFolder.openOrCreate(files, restrictedAgreement());
+        folder = ConsortiumSettingsWriter.openOrCreate(files, restrictedAgreement());
         folder.write(infrastructureEndpoints, ports);
         leaks = new LeakCheck(files, folder.consortium().document());
     }
@@ -129,12 +129,12 @@ class SeparateProgramsIT {
      */
     private static Agreement restrictedAgreement() {
         Agreement defaults = Agreement.localExample();
-        Map<Section, SectionTerms> sections = new EnumMap<>(defaults.sections());
+        Map<Section, SectionAccessRules> sections = new EnumMap<>(defaults.sections());
         sections.computeIfPresent(Section.BILLING, (section, terms) -> readBy(terms, "billing", "insurance"));
         sections.computeIfPresent(Section.INSURANCE, (section, terms) -> readBy(terms, "billing", "insurance"));
         sections.put(
                 Section.CONSENT,
-                new SectionTerms(
+                new SectionAccessRules(
                         roles("medical"), roles("medical", "insurance"), PolicyParser.parse("all(role:insurance)")));
         return new Agreement(
                 defaults.id(),
@@ -145,15 +145,15 @@ class SeparateProgramsIT {
                 defaults.ledger());
     }
 
-    private static SectionTerms readBy(SectionTerms terms, String... readers) {
-        return new SectionTerms(terms.writers(), roles(readers), terms.policy());
+    private static SectionAccessRules readBy(SectionAccessRules terms, String... readers) {
+        return new SectionAccessRules(terms.writers(), roles(readers), terms.policy());
     }
 
     private static Set<Role> roles(String... names) {
         return Stream.of(names).map(Role::new).collect(Collectors.toSet());
     }
 
-    private ProgramProcess startShared(AnyProgram program, Path settings, int part) {
+    private ProgramProcess startShared(LabProgramKind program, Path settings, int part) {
         return ProgramProcess.start(
                 program,
                 new ProgramProcess.Program(
@@ -161,16 +161,16 @@ class SeparateProgramsIT {
                 files.log().getParent());
     }
 
-    private ConsortiumProcesses startPrograms(ProgramProcess broker, ProgramProcess ledger) throws Exception {
+    private ConsortiumProcessRunner startPrograms(ProgramProcess broker, ProgramProcess ledger) throws Exception {
         broker.awaitReady();
         ledger.awaitReady();
-        Addresses addresses = Addresses.read(files.addresses());
+        ProgramAddresses addresses = ProgramAddresses.read(files.addresses());
         CommandResult.runAt(
                         files.directory(),
                         "consortium open @ --ledger %s --ledger-stream %s"
                                 .formatted(addresses.ledger(), addresses.ledgerStream()))
                 .ok();
-        ConsortiumProcesses programs = new ConsortiumProcesses(files.log().getParent());
+        ConsortiumProcessRunner programs = new ConsortiumProcessRunner(files.log().getParent());
         programs.start(folder, ports, name -> {});
         return programs;
     }

@@ -1,6 +1,6 @@
 package health.countersign.lab.demo;
 
-import static health.countersign.platform.http.JsonText.json;
+import static health.countersign.platform.http.JsonTemplates.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.app.records.FhirFileReader;
@@ -11,7 +11,7 @@ import health.countersign.app.submit.ImportRun;
 import health.countersign.app.verify.LaneReport;
 import health.countersign.app.verify.LaneReport.Violation;
 import health.countersign.app.verify.LedgerReport;
-import health.countersign.lab.attack.Attacks;
+import health.countersign.lab.attack.AttackRunner;
 import health.countersign.lab.load.LatencyHistogram;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -22,7 +22,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class DemoReportTest {
-    private static final Attacks.Report NO_ATTACKS = new Attacks.Report(List.of(), List.of());
+    private static final AttackRunner.Report NO_ATTACKS = new AttackRunner.Report(List.of(), List.of());
     private static final LedgerReport GOOD =
             new LedgerReport(List.of(new LaneReport(0, 2, 1, List.of())), List.of(), List.of());
 

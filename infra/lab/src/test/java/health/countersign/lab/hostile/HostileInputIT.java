@@ -3,10 +3,10 @@ package health.countersign.lab.hostile;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import health.countersign.app.console.LogFile;
-import health.countersign.app.consortium.ConsortiumFiles;
-import health.countersign.app.consortium.LocalScopes;
-import health.countersign.app.consortium.LocalTokens;
+import health.countersign.app.console.LogConfigurator;
+import health.countersign.app.consortium.ConsortiumDirectoryLayout;
+import health.countersign.app.consortium.LocalTokenScopes;
+import health.countersign.app.consortium.DirectoryTokenIssuer;
 import health.countersign.domain.CardId;
 import health.countersign.domain.OrganizationId;
 import health.countersign.lab.ConsortiumFixtures;
@@ -45,14 +45,14 @@ class HostileInputIT {
     @TempDir
     private static Path directory;
 
-    private static ConsortiumFiles files;
+    private static ConsortiumDirectoryLayout files;
     private static LocalConsortium consortium;
     private static DemoSession demoSession;
 
     @BeforeAll
     static void start() throws IOException {
-        LogFile.quiet(false);
-        files = new ConsortiumFiles(directory);
+        LogConfigurator.quiet(false);
+        files = new ConsortiumDirectoryLayout(directory);
         consortium = ConsortiumFixtures.startLocal(files);
         demoSession = new DemoSession(files);
     }
@@ -122,7 +122,7 @@ class HostileInputIT {
 
     @Test
     void invalidFramesAreRejectedOrCloseTheStream() throws Exception {
-        HostileFrames frames = new HostileFrames(consortium.addresses().notification(), token());
+        HostileFrameSender frames = new HostileFrameSender(consortium.addresses().notification(), token());
 
         assertThat(frames.refusals())
                 .isNotEmpty()
@@ -135,7 +135,7 @@ class HostileInputIT {
     @Test
     void foreignKafkaRecordsStopNoService() throws Exception {
         changeEveryLane();
-        HostileRecords records = new HostileRecords(
+        HostileRecordProducer records = new HostileRecordProducer(
                 consortium.addresses().kafka(),
                 demoSession.clients().consortium().document().lanes());
 
@@ -166,7 +166,7 @@ class HostileInputIT {
     }
 
     private static String token() {
-        return LocalTokens.of(files).token(HOSPITAL, "test", LocalScopes.ALL);
+        return DirectoryTokenIssuer.of(files).token(HOSPITAL, "test", LocalTokenScopes.ALL);
     }
 
     private static AcceptedChange open() {

@@ -3,7 +3,7 @@ package health.countersign.lab.leak;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import health.countersign.domain.Section;
-import health.countersign.rules.resource.SectionTable;
+import health.countersign.rules.resource.ResourceSectionTable;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -140,8 +140,8 @@ public final class CanaryBundle {
         replace(resource);
         ids.add(resource.getString("id"));
         String type = resource.getString("resourceType");
-        if (SectionTable.r4().supports(type)) {
-            texts.computeIfAbsent(SectionTable.r4().sectionOf(type), section -> new ArrayList<>())
+        if (ResourceSectionTable.r4().supports(type)) {
+            texts.computeIfAbsent(ResourceSectionTable.r4().sectionOf(type), section -> new ArrayList<>())
                     .addAll(entryCanaries);
         }
     }

@@ -3,18 +3,18 @@ package health.countersign.lab.leak;
 import static health.countersign.processes.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import health.countersign.app.consortium.ConsortiumFiles;
-import health.countersign.app.consortium.LocalScopes;
-import health.countersign.app.consortium.LocalTokens;
+import health.countersign.app.consortium.ConsortiumDirectoryLayout;
+import health.countersign.app.consortium.LocalTokenScopes;
+import health.countersign.app.consortium.DirectoryTokenIssuer;
 import health.countersign.app.consortium.ProgramKind;
 import health.countersign.domain.ConsortiumDocument;
 import health.countersign.domain.Organization;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Parties;
 import health.countersign.lab.attack.ConsortiumClients;
-import health.countersign.lab.cluster.ConsortiumProcesses;
-import health.countersign.lab.cluster.ConsortiumProcesses.RunningProcess;
-import health.countersign.lab.demo.PatientLoad;
+import health.countersign.lab.cluster.ConsortiumProcessRunner;
+import health.countersign.lab.cluster.ConsortiumProcessRunner.RunningProcess;
+import health.countersign.lab.demo.DemoBundleImporter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,12 +35,12 @@ public final class LeakCheck {
     /** The reason that the import gives for every change. */
     private static final String REASON = "imported from a FHIR bundle";
 
-    private final ConsortiumFiles files;
+    private final ConsortiumDirectoryLayout files;
     private final ConsortiumDocument document;
     private final CanaryBundle bundle;
     private final CanaryRegistry canaries;
 
-    public LeakCheck(ConsortiumFiles files, ConsortiumDocument document) throws IOException {
+    public LeakCheck(ConsortiumDirectoryLayout files, ConsortiumDocument document) throws IOException {
         this.files = files;
         this.document = document;
         this.bundle = CanaryBundle.of("patient-1");
@@ -53,32 +53,32 @@ public final class LeakCheck {
      * Imports a patient, creates two cards (one with restricted parties), and sends invalid requests to each service.
      */
     public void send(ConsortiumClients clients) throws Exception {
-        assertThat(PatientLoad.importBundle(clients, bundle.json())).isEmpty();
-        CanaryCards cards = new CanaryCards(clients, canaries, AUTHOR);
+        assertThat(DemoBundleImporter.importBundle(clients, bundle.json())).isEmpty();
+        CanaryCardFactory cards = new CanaryCardFactory(clients, canaries, AUTHOR);
         String card = cards.open(Parties.ALL);
         cards.open(RESTRICTED_PARTIES);
         cards.proposeInvalid(card);
-        LocalTokens issuer = LocalTokens.of(files);
+        DirectoryTokenIssuer issuer = DirectoryTokenIssuer.of(files);
         clients.addresses()
                 .services()
-                .forEach((organization, address) -> new InvalidRequests(
-                                canaries, issuer.token(organization, canaries.create(), LocalScopes.ALL))
+                .forEach((organization, address) -> new InvalidRequestSender(
+                                canaries, issuer.token(organization, canaries.create(), LocalTokenScopes.ALL))
                         .sendAll(clients.vertx(), address, card));
     }
 
     /** Searches for leaked data in all responses, streams and metrics, in the Kafka topics and on the ledger. */
-    public void checkResponses(ConsortiumClients clients, ConsortiumProcesses programs) throws Exception {
-        eventually(() -> new ReadRights(document, bundle).assertResponses(clients));
+    public void checkResponses(ConsortiumClients clients, ConsortiumProcessRunner programs) throws Exception {
+        eventually(() -> new SectionVisibilityCheck(document, bundle).assertResponses(clients));
         CommittedChanges committedChanges = CommittedChanges.of(clients);
-        LocalTokens issuer = LocalTokens.of(files);
+        DirectoryTokenIssuer issuer = DirectoryTokenIssuer.of(files);
         List<TestCaller> watchers = TestCaller.forNotification(issuer, document);
         try (AccessMatrixRunner matrixRunner = new AccessMatrixRunner(clients.vertx(), canaries)) {
             for (RunningProcess program : programs.of(ProgramKind.SERVICE)) {
                 List<TestCaller> callers = TestCaller.forService(program.organization(), issuer, document);
-                new RouteMatrix(program.organization(), program.api(), canaries, committedChanges, callers)
+                new MemberAccessMatrix(program.organization(), program.api(), canaries, committedChanges, callers)
                         .check(table(program, program.api().getPort()), matrixRunner);
             }
-            OpenEndpoints open = new OpenEndpoints(watchers);
+            OperationalAccessMatrix open = new OperationalAccessMatrix(watchers);
             RunningProcess notification = programs.of(ProgramKind.NOTIFICATION).get(0);
             open.checkNotification(table(notification, notification.api().getPort()), matrixRunner);
             for (ProgramKind kind : ProgramKind.values()) {
@@ -91,10 +91,10 @@ public final class LeakCheck {
         new StreamLeakCheck(clients, canaries, committedChanges).check(watchers);
         CanaryScanner any = canaries.scanner();
         CanaryScanner ids = new CanaryScanner(committedChanges.cards().keySet());
-        assertThat(PublicData.inTopics(any, clients.addresses().kafka())).isEmpty();
-        assertThat(PublicData.onLedger(any, clients.ledger())).isEmpty();
-        assertThat(PublicData.inTopics(ids, clients.addresses().kafka())).isNotEmpty();
-        assertThat(PublicData.onLedger(ids, clients.ledger())).isNotEmpty();
+        assertThat(SharedDataScanner.inTopics(any, clients.addresses().kafka())).isEmpty();
+        assertThat(SharedDataScanner.onLedger(any, clients.ledger())).isEmpty();
+        assertThat(SharedDataScanner.inTopics(ids, clients.addresses().kafka())).isNotEmpty();
+        assertThat(SharedDataScanner.onLedger(ids, clients.ledger())).isNotEmpty();
     }
 
     private static RouteTable table(RunningProcess program, int port) throws IOException {
@@ -116,7 +116,7 @@ public final class LeakCheck {
      * data.
      */
     public void checkFiles() throws IOException {
-        new ReadRights(document, bundle).assertFiles(files);
+        new SectionVisibilityCheck(document, bundle).assertFiles(files);
         for (Organization organization : document.organizations()) {
             assertThat(canaries.forbiddenTo(organization.id()).findInFiles(files.organization(organization.id())))
                     .as("texts that %s may not read, in its files", organization.id())

@@ -2,10 +2,10 @@ package health.countersign.lab.leak;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import health.countersign.app.consortium.Addresses;
-import health.countersign.app.consortium.ConsortiumFiles;
-import health.countersign.app.consortium.LocalScopes;
-import health.countersign.app.consortium.LocalTokens;
+import health.countersign.app.consortium.ProgramAddresses;
+import health.countersign.app.consortium.ConsortiumDirectoryLayout;
+import health.countersign.app.consortium.LocalTokenScopes;
+import health.countersign.app.consortium.DirectoryTokenIssuer;
 import health.countersign.domain.OrganizationId;
 import health.countersign.lab.leak.RouteAccessTable.Row;
 import health.countersign.lab.leak.RouteAccessTable.Service;
@@ -32,7 +32,7 @@ public final class RouteAccessCheck {
     private final HttpClient client =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final String patient = UUID.randomUUID().toString();
-    private final LocalTokens issuer;
+    private final DirectoryTokenIssuer issuer;
     private final OrganizationId own;
     private final OrganizationId peer;
     private final Map<Service, URI> addresses;
@@ -43,10 +43,10 @@ public final class RouteAccessCheck {
      * @param own the medical organization under test, which has a gateway at the given address
      * @param peer another medical organization
      */
-    public RouteAccessCheck(ConsortiumFiles files, OrganizationId own, OrganizationId peer, URI gateway)
+    public RouteAccessCheck(ConsortiumDirectoryLayout files, OrganizationId own, OrganizationId peer, URI gateway)
             throws IOException {
-        Addresses running = Addresses.read(files.addresses());
-        this.issuer = LocalTokens.of(files);
+        ProgramAddresses running = ProgramAddresses.read(files.addresses());
+        this.issuer = DirectoryTokenIssuer.of(files);
         this.own = own;
         this.peer = peer;
         this.addresses = Map.of(
@@ -114,7 +114,7 @@ public final class RouteAccessCheck {
     }
 
     private String peerToken(Service service) {
-        Set<String> scopes = new HashSet<>(LocalScopes.ALL);
+        Set<String> scopes = new HashSet<>(LocalTokenScopes.ALL);
         scopes.addAll(List.of("attachments:read", "emergencies:write"));
         return service == Service.NOTIFICATION
                 ? issuer.notificationToken(peer, SUBJECT, scopes)

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import health.countersign.consortium.keys.Agreement;
-import health.countersign.consortium.keys.ConsortiumFounding;
+import health.countersign.consortium.keys.LocalConsortiumCreator;
 import health.countersign.domain.OrganizationId;
 import health.countersign.fhirapi.FhirApi;
 import health.countersign.fhirapi.FhirSettings;
@@ -14,11 +14,11 @@ import health.countersign.gateway.x12.ClaimsApi;
 import health.countersign.lab.leak.RouteAccessTable.Row;
 import health.countersign.lab.leak.RouteAccessTable.Service;
 import health.countersign.ledger.Ed25519;
-import health.countersign.member.api.ApiContext;
+import health.countersign.member.api.SharedApiDependencies;
 import health.countersign.member.api.SubmissionPipeline;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.notification.NotificationVerticle;
-import health.countersign.platform.http.ApiDocument;
+import health.countersign.platform.http.OpenApiLoader;
 import health.countersign.platform.http.ApiRoutes;
 import health.countersign.platform.settings.Settings;
 import health.countersign.restapi.MemberApi;
@@ -69,7 +69,7 @@ class RouteAccessTableTest {
     void notificationServiceHasOneRowForEachRouteOfItsOpenApiDocument() throws IOException {
         assertThat(routes(Service.NOTIFICATION))
                 .containsExactlyInAnyOrderElementsOf(
-                        ApiRoutes.documented(ApiDocument.load(NotificationVerticle.class)));
+                        ApiRoutes.documented(OpenApiLoader.load(NotificationVerticle.class)));
     }
 
     @Test
@@ -128,11 +128,11 @@ class RouteAccessTableTest {
      */
     private Router fhirRouter(Vertx vertx) throws Exception {
         OrganizationId id = new OrganizationId("hospital-a");
-        ConsortiumFounding founding = new ConsortiumFounding(directory, Ed25519.preferred());
+        LocalConsortiumCreator founding = new LocalConsortiumCreator(directory, Ed25519.preferred());
         var consortium = founding.found(Agreement.localExample()).consortium();
         LocalMember self = new LocalMember(id, founding.keys(id).ring(), consortium, Ed25519.preferred());
-        ApiContext member =
-                new ApiContext(self, null, new SubmissionPipeline(null, null), null, null, null, null, null);
+        SharedApiDependencies member =
+                new SharedApiDependencies(self, null, new SubmissionPipeline(null, null), null, null, null, null, null);
         FhirApi fhir = new FhirApi(member, Settings.of(FhirSettings.class, Map.of()));
         Router router = Router.router(vertx);
         fhir.mountOpen(router, Optional.empty());

@@ -1,6 +1,6 @@
 package health.countersign.lab.leak;
 
-import static health.countersign.platform.http.JsonText.json;
+import static health.countersign.platform.http.JsonTemplates.json;
 
 import health.countersign.domain.OrganizationId;
 import health.countersign.lab.leak.TestCaller.Kind;

@@ -1,7 +1,7 @@
 package health.countersign.lab.leak;
 
-import health.countersign.app.consortium.LocalScopes;
-import health.countersign.app.consortium.LocalTokens;
+import health.countersign.app.consortium.LocalTokenScopes;
+import health.countersign.app.consortium.DirectoryTokenIssuer;
 import health.countersign.domain.ConsortiumDocument;
 import health.countersign.domain.Organization;
 import health.countersign.domain.OrganizationId;
@@ -43,19 +43,19 @@ public record TestCaller(Kind kind, OrganizationId organization, Optional<String
     }
 
     /** Returns callers of every kind, including each member, for an organization's service. */
-    public static List<TestCaller> forService(OrganizationId service, LocalTokens issuer, ConsortiumDocument document) {
+    public static List<TestCaller> forService(OrganizationId service, DirectoryTokenIssuer issuer, ConsortiumDocument document) {
         return all(
                 (organization, scopes) -> issuer.tokenAt(service, organization, SUBJECT, scopes),
-                issuer.tokenAt(other(service, document), service, SUBJECT, LocalScopes.ALL),
+                issuer.tokenAt(other(service, document), service, SUBJECT, LocalTokenScopes.ALL),
                 document);
     }
 
     /** Returns callers of every kind, including each member, for the shared notification service. */
-    public static List<TestCaller> forNotification(LocalTokens issuer, ConsortiumDocument document) {
+    public static List<TestCaller> forNotification(DirectoryTokenIssuer issuer, ConsortiumDocument document) {
         OrganizationId firstMember = document.organizations().get(0).id();
         return all(
                 (organization, scopes) -> issuer.notificationToken(organization, SUBJECT, scopes),
-                issuer.tokenAt(firstMember, firstMember, SUBJECT, LocalScopes.ALL),
+                issuer.tokenAt(firstMember, firstMember, SUBJECT, LocalTokenScopes.ALL),
                 document);
     }
 
@@ -70,13 +70,13 @@ public record TestCaller(Kind kind, OrganizationId organization, Optional<String
     private static List<TestCaller> all(TokenIssuer issuer, String misdirected, ConsortiumDocument document) {
         List<TestCaller> all = new ArrayList<>();
         for (Organization member : document.organizations()) {
-            all.add(of(issuer, Kind.MEMBER, member.id(), LocalScopes.ALL));
+            all.add(of(issuer, Kind.MEMBER, member.id(), LocalTokenScopes.ALL));
         }
         OrganizationId firstMember = document.organizations().get(0).id();
-        all.add(of(issuer, Kind.STRANGER, new OrganizationId("stranger"), LocalScopes.ALL));
+        all.add(of(issuer, Kind.STRANGER, new OrganizationId("stranger"), LocalTokenScopes.ALL));
         document.organizations().forEach(member -> all.add(of(issuer, Kind.SCOPELESS, member.id(), Set.of())));
         all.add(new TestCaller(Kind.MISDIRECTED, firstMember, Optional.of(misdirected)));
-        String token = issuer.token(firstMember, LocalScopes.ALL);
+        String token = issuer.token(firstMember, LocalTokenScopes.ALL);
         int signature = token.lastIndexOf('.') + 1;
         String other = token.charAt(signature) == 'A' ? "B" : "A";
         String forged = token.substring(0, signature) + other + token.substring(signature + 1);

@@ -23,7 +23,7 @@ class LoadResultTest {
 
     @Test
     void refusalsDoNotCountAsGrowingQueue() {
-        Measurements measured = new Measurements(1, 1);
+        LoadStatisticsCollector measured = new LoadStatisticsCollector(1, 1);
 
         measured.countRefusal();
 
@@ -33,16 +33,16 @@ class LoadResultTest {
     }
 
     private static Iterable<String> lines(ResourceCounters.Counts activity) {
-        return lines(new Measurements(1, 1), activity);
+        return lines(new LoadStatisticsCollector(1, 1), activity);
     }
 
-    private static Iterable<String> lines(Measurements measured, ResourceCounters.Counts activity) {
+    private static Iterable<String> lines(LoadStatisticsCollector measured, ResourceCounters.Counts activity) {
         return new LoadResult(
                         measured,
                         Map.of("java 1", 0.1),
                         new SignatureCost(2),
                         activity,
-                        new LedgerBytes.LedgerUsage(1, 1),
+                        new LedgerUsageMeter.LedgerUsage(1, 1),
                         50)
                 .lines();
     }

@@ -5,8 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import health.countersign.app.consortium.ConsortiumFiles;
-import health.countersign.app.consortium.LocalTokens;
+import health.countersign.app.consortium.ConsortiumDirectoryLayout;
+import health.countersign.app.consortium.DirectoryTokenIssuer;
 import health.countersign.consortium.keys.Agreement;
 import health.countersign.domain.OrganizationId;
 import health.countersign.gateway.delivery.FhirServer;
@@ -43,7 +43,7 @@ class Hl7v2IT {
 
     private static Vertx vertx;
     private static LocalConsortium consortium;
-    private static Gateways gateways;
+    private static LocalGatewayRunner gateways;
 
     @BeforeAll
     static void start(@TempDir Path directory) throws IOException {
@@ -53,14 +53,14 @@ class Hl7v2IT {
                 .listen(0, "127.0.0.1")
                 .await()
                 .actualPort();
-        ConsortiumFiles files = new ConsortiumFiles(directory.resolve("data"));
+        ConsortiumDirectoryLayout files = new ConsortiumDirectoryLayout(directory.resolve("data"));
         consortium =
                 ConsortiumFixtures.startLocal(files, Agreement.localExample().withLanes(1));
         Path feed = Files.writeString(
                 directory.resolve("feed.yaml"),
                 "feeds: {ward: {host: 127.0.0.1, port: %d, events: '%s', audience: countersign}}"
                         .formatted(ward, consortium.addresses().notification()));
-        gateways = new Gateways(files, false, Optional.of(feed));
+        gateways = new LocalGatewayRunner(files, false, Optional.of(feed));
         gateways.start(List.of(SENDER.value(), OTHER.value()));
     }
 
@@ -182,7 +182,7 @@ class Hl7v2IT {
     }
 
     private static JsonNode get(URI api, OrganizationId organization, String path) throws Exception {
-        String token = LocalTokens.of(consortium.files()).token(organization, "test", Set.of("cards:read"));
+        String token = DirectoryTokenIssuer.of(consortium.files()).token(organization, "test", Set.of("cards:read"));
         return FhirServer.JSON.readTree(ConsortiumFixtures.send(ConsortiumFixtures.request(api.resolve(path), token))
                 .body());
     }

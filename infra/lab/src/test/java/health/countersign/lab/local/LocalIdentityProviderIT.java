@@ -8,9 +8,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
-import health.countersign.app.consortium.ConsortiumFiles;
-import health.countersign.app.consortium.ConsortiumFolder;
-import health.countersign.app.consortium.LocalTokens;
+import health.countersign.app.consortium.ConsortiumDirectoryLayout;
+import health.countersign.app.consortium.ConsortiumSettingsWriter;
+import health.countersign.app.consortium.DirectoryTokenIssuer;
 import health.countersign.app.consortium.RandomSecret;
 import health.countersign.consortium.keys.Agreement;
 import health.countersign.domain.OrganizationId;
@@ -58,16 +58,16 @@ class LocalIdentityProviderIT {
     private Path directory;
 
     private final List<String> callers = new CopyOnWriteArrayList<>();
-    private ConsortiumFolder folder;
+    private ConsortiumSettingsWriter folder;
     private LocalIdentityProvider identityProvider;
     private URI service;
 
     @BeforeEach
     void start(Vertx vertx) throws Exception {
-        ConsortiumFiles files = new ConsortiumFiles(directory.resolve("data"));
-        folder = ConsortiumFolder.openOrCreate(files, Agreement.localExample());
+        ConsortiumDirectoryLayout files = new ConsortiumDirectoryLayout(directory.resolve("data"));
+        folder = ConsortiumSettingsWriter.openOrCreate(files, Agreement.localExample());
         identityProvider = await(LocalIdentityProvider.start(
-                vertx, LocalTokens.of(files), RandomSecret.loadOrCreate(files.signInKey())));
+                vertx, DirectoryTokenIssuer.of(files), RandomSecret.loadOrCreate(files.signInKey())));
         serve(vertx, Optional.of(identityProvider.address().resolve("/logout")));
     }
 

@@ -1,15 +1,15 @@
 package health.countersign.lab.local;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
-import static health.countersign.platform.http.JsonText.json;
+import static health.countersign.platform.http.JsonTemplates.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.APIResponse;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
-import health.countersign.app.consortium.ConsortiumFiles;
-import health.countersign.app.consortium.LocalTokens;
+import health.countersign.app.consortium.ConsortiumDirectoryLayout;
+import health.countersign.app.consortium.DirectoryTokenIssuer;
 import health.countersign.domain.OrganizationId;
 import health.countersign.lab.ConsortiumFixtures;
 import health.countersign.platform.http.Chromium;
@@ -42,7 +42,7 @@ class WhereIsMyClaimIT {
     @BeforeAll
     static void start() {
         chromium = Chromium.start();
-        consortium = ConsortiumFixtures.startLocal(new ConsortiumFiles(directory));
+        consortium = ConsortiumFixtures.startLocal(new ConsortiumDirectoryLayout(directory));
     }
 
     @Test
@@ -116,7 +116,7 @@ class WhereIsMyClaimIT {
                 {reason: 'registered', entries: [{resource: {resourceType: 'Patient', id: '4711',
                  identifier: [{value: ?}]}}]}
                 """, identifier);
-        String token = LocalTokens.of(consortium.files()).token(HOSPITAL, "sender", Set.of("cards:write"));
+        String token = DirectoryTokenIssuer.of(consortium.files()).token(HOSPITAL, "sender", Set.of("cards:write"));
         URI cards = consortium.addresses().services().get(HOSPITAL).resolve("/v1/cards");
         HttpResponse<String> response = ConsortiumFixtures.send(ConsortiumFixtures.request(cards, token)
                 .header("content-type", "application/json")

@@ -6,7 +6,7 @@ import health.countersign.kafka.KafkaCluster;
 import health.countersign.lab.cluster.ClusterSize;
 import health.countersign.lab.cluster.LocalCluster;
 import health.countersign.platform.access.Principal;
-import health.countersign.processes.ExternalDependency;
+import health.countersign.processes.TestPrerequisiteCheck;
 import health.countersign.validator.stream.BatchPacingSettings;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -26,7 +26,7 @@ final class ClusterScenarioInfrastructure implements ScenarioInfrastructure {
     private final LocalCluster cluster;
 
     ClusterScenarioInfrastructure(Path directory) throws IOException {
-        ExternalDependency.require(NodePrograms.missing());
+        TestPrerequisiteCheck.require(NodePrograms.missing());
         this.directory = directory;
         this.cluster = up(directory);
         Files.write(directory.resolve("genesis.json"), cluster.ledger().genesis());

@@ -1,6 +1,6 @@
 package health.countersign.lab.years;
 
-import static health.countersign.platform.http.JsonText.objectAt;
+import static health.countersign.platform.http.JsonTemplates.objectAt;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 

@@ -2,9 +2,9 @@ package health.countersign.lab.years;
 
 import health.countersign.lab.cluster.ProgramProcess;
 import health.countersign.lab.cluster.ProgramProcess.Program;
-import health.countersign.lab.run.AnyProgram;
+import health.countersign.lab.run.LabProgramKind;
 import health.countersign.platform.access.Principal;
-import health.countersign.processes.FreePorts;
+import health.countersign.processes.FreePortAllocator;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -14,7 +14,7 @@ import java.util.Map;
 
 /** Scenario infrastructure with one local broker and one ledger node, each in its own process. */
 final class EmbeddedScenarioInfrastructure implements ScenarioInfrastructure {
-    private final List<Integer> ports = FreePorts.take(3);
+    private final List<Integer> ports = FreePortAllocator.take(3);
     private final List<ProgramProcess> programs = new ArrayList<>();
 
     @Override
@@ -50,8 +50,8 @@ final class EmbeddedScenarioInfrastructure implements ScenarioInfrastructure {
 
     @Override
     public void start(MultiHostConsortium consortium) {
-        for (AnyProgram program : List.of(AnyProgram.BROKER, AnyProgram.LEDGER)) {
-            int management = FreePorts.take(1).get(0);
+        for (LabProgramKind program : List.of(LabProgramKind.BROKER, LabProgramKind.LEDGER)) {
+            int management = FreePortAllocator.take(1).get(0);
             Path settings = consortium.path("ward/%s.yaml".formatted(program));
             Map<String, String> overlay = Map.of("COUNTERSIGN_MANAGEMENT_PORT", String.valueOf(management));
             programs.add(ProgramProcess.start(

@@ -8,7 +8,7 @@ import health.countersign.domain.Event;
 import health.countersign.domain.Section;
 import health.countersign.domain.Wrap;
 import health.countersign.lab.leak.CanaryScanner;
-import health.countersign.lab.run.AnyProgram;
+import health.countersign.lab.run.LabProgramKind;
 import health.countersign.lab.years.MemberApiDriver.Card;
 import health.countersign.platform.log.EventCodec;
 import health.countersign.platform.log.LogContents;
@@ -136,7 +136,7 @@ final class ErasureResidueScanner {
     }
 
     private List<Event> events() {
-        Path file = consortium.settings(party, AnyProgram.MEDICAL);
+        Path file = consortium.settings(party, LabProgramKind.MEDICAL);
         Map<String, Object> settings = Settings.read(MemberSettings.class, Optional.of(file), Map.of())
                 .kafka()
                 .common();

@@ -4,9 +4,9 @@ import static health.countersign.processes.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import health.countersign.app.consortium.ConsortiumFiles;
-import health.countersign.app.consortium.LocalScopes;
-import health.countersign.app.consortium.LocalTokens;
+import health.countersign.app.consortium.ConsortiumDirectoryLayout;
+import health.countersign.app.consortium.LocalTokenScopes;
+import health.countersign.app.consortium.DirectoryTokenIssuer;
 import health.countersign.client.Change;
 import health.countersign.domain.OrganizationId;
 import health.countersign.lab.attack.FhirSamples;
@@ -140,12 +140,12 @@ record MemberApiDriver(String id, Path directory, int port) {
                 .collect(Collectors.toSet());
     }
 
-    private LocalTokens issuer() {
-        return LocalTokens.of(new ConsortiumFiles(directory));
+    private DirectoryTokenIssuer issuer() {
+        return DirectoryTokenIssuer.of(new ConsortiumDirectoryLayout(directory));
     }
 
     String token() {
-        return issuer().token(new OrganizationId(id), "clerk", LocalScopes.ALL);
+        return issuer().token(new OrganizationId(id), "clerk", LocalTokenScopes.ALL);
     }
 
     private HttpRequest.Builder request(String path) {

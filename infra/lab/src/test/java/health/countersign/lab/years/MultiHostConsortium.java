@@ -7,9 +7,9 @@ import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import health.countersign.app.command.CommandResult;
 import health.countersign.lab.cluster.ProgramProcess;
 import health.countersign.lab.cluster.ProgramProcess.Program;
-import health.countersign.lab.run.AnyProgram;
+import health.countersign.lab.run.LabProgramKind;
 import health.countersign.platform.access.Principal;
-import health.countersign.processes.FreePorts;
+import health.countersign.processes.FreePortAllocator;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -84,13 +84,13 @@ final class MultiHostConsortium implements AutoCloseable {
         }
         infrastructure.start(this);
         succeed("consortium open @lab " + infrastructure.addressOptions());
-        founders.forEach(id -> start(id, AnyProgram.MEDICAL));
-        start("lab", AnyProgram.VALIDATOR);
+        founders.forEach(id -> start(id, LabProgramKind.MEDICAL));
+        start("lab", LabProgramKind.VALIDATOR);
         programs.values().forEach(ProgramProcess::awaitReady);
     }
 
     private void prepare(String id) {
-        drivers.put(id, new MemberApiDriver(id, path(id), FreePorts.take(1).get(0)));
+        drivers.put(id, new MemberApiDriver(id, path(id), FreePortAllocator.take(1).get(0)));
         succeed("consortium prepare @%s --id %s --name %s --role medical --url %s"
                 .formatted(id, id, id, driver(id).address()));
     }
@@ -100,12 +100,12 @@ final class MultiHostConsortium implements AutoCloseable {
      * connect to them and the configured ports may be in use.
      */
     private void completeSettings(String id) throws IOException {
-        Files.delete(settings(id, AnyProgram.NOTIFICATION));
-        for (AnyProgram program : List.of(AnyProgram.MEDICAL, AnyProgram.VALIDATOR)) {
-            boolean service = program == AnyProgram.MEDICAL;
+        Files.delete(settings(id, LabProgramKind.NOTIFICATION));
+        for (LabProgramKind program : List.of(LabProgramKind.MEDICAL, LabProgramKind.VALIDATOR)) {
+            boolean service = program == LabProgramKind.MEDICAL;
             ObjectNode tree = (ObjectNode) YAML.readTree(settings(id, program).toFile());
             tree.putObject("management")
-                    .put("port", service || id.equals("lab") ? FreePorts.take(1).get(0) : 0);
+                    .put("port", service || id.equals("lab") ? FreePortAllocator.take(1).get(0) : 0);
             infrastructure
                     .client(new Principal(id, service ? Principal.Component.MEMBER : Principal.Component.VALIDATOR))
                     .forEach(tree.withObject("/kafka/client")::put);
@@ -117,11 +117,11 @@ final class MultiHostConsortium implements AutoCloseable {
         }
     }
 
-    Path settings(String id, AnyProgram program) {
+    Path settings(String id, LabProgramKind program) {
         return path("%s/organizations/%s/%s.yaml".formatted(id, id, program));
     }
 
-    private ProgramProcess start(String id, AnyProgram program) {
+    private ProgramProcess start(String id, LabProgramKind program) {
         Path file = settings(id, program);
         int management = Uncheck.get(() -> YAML.readTree(file.toFile()))
                 .at("/management/port")
@@ -132,7 +132,7 @@ final class MultiHostConsortium implements AutoCloseable {
     }
 
     ProgramProcess service(String id) {
-        return programs.get(id + "-" + AnyProgram.MEDICAL);
+        return programs.get(id + "-" + LabProgramKind.MEDICAL);
     }
 
     /**
@@ -150,7 +150,7 @@ final class MultiHostConsortium implements AutoCloseable {
         agree(fingerprint, others);
         awaitNextVersion();
         infrastructure.grantAcls(this);
-        start(id, AnyProgram.MEDICAL).awaitReady();
+        start(id, LabProgramKind.MEDICAL).awaitReady();
         awaitVersion(id);
     }
 

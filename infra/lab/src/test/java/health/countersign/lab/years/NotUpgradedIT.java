@@ -4,8 +4,8 @@ import static health.countersign.processes.Eventually.eventually;
 import static health.countersign.processes.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import health.countersign.app.console.LogFile;
-import health.countersign.lab.run.AnyProgram;
+import health.countersign.app.console.LogConfigurator;
+import health.countersign.lab.run.LabProgramKind;
 import health.countersign.lab.years.MemberApiDriver.Card;
 import health.countersign.processes.CommandRunner;
 import health.countersign.processes.LongRunning;
@@ -58,7 +58,7 @@ class NotUpgradedIT {
 
     @Test
     void oldReleaseCannotSignAndRecoversFromMissedEpochAfterUpgrade() throws Exception {
-        LogFile.quiet(false);
+        LogConfigurator.quiet(false);
         try (ScenarioInfrastructure infrastructure = new EmbeddedScenarioInfrastructure();
                 MultiHostConsortium founded = new MultiHostConsortium(root, infrastructure)) {
             consortium = founded;
@@ -68,7 +68,7 @@ class NotUpgradedIT {
             Card card = ward.open();
 
             ManagedProcess old = downgrade();
-            ManagedProcess validator = startRelease(AnyProgram.VALIDATOR);
+            ManagedProcess validator = startRelease(LabProgramKind.VALIDATOR);
             String fingerprint = consortium.propose("ward", "").fingerprint();
             String signing = "consortium agree @ward/amendment.json --dir @clinic --fingerprint " + fingerprint;
             assertThat(consortium.run(signing).text()).contains("does not support amendments; upgrade it first");
@@ -101,7 +101,7 @@ class NotUpgradedIT {
     /** Restarts the clinic's service with the previous release, keeping its database. */
     private ManagedProcess downgrade() {
         consortium.service("clinic").process().terminate(MultiHostConsortium.TIMEOUT);
-        ManagedProcess service = startRelease(AnyProgram.MEDICAL);
+        ManagedProcess service = startRelease(LabProgramKind.MEDICAL);
         service.await("was ready", MultiHostConsortium.TIMEOUT, consortium.service("clinic")::isReady);
         return service;
     }
@@ -112,7 +112,7 @@ class NotUpgradedIT {
         consortium.service("clinic").awaitReady();
     }
 
-    private ManagedProcess startRelease(AnyProgram program) {
+    private ManagedProcess startRelease(LabProgramKind program) {
         List<String> command = List.of(
                 launcher.toString(),
                 "run",

@@ -2,7 +2,7 @@ package health.countersign.lab.years;
 
 import health.countersign.app.client.Blocking;
 import health.countersign.consortium.keys.KeyDirectory;
-import health.countersign.consortium.keys.PrivateFiles;
+import health.countersign.consortium.keys.OwnerOnlyFileWriter;
 import health.countersign.domain.Bytes;
 import health.countersign.domain.CardId;
 import health.countersign.domain.Parties;
@@ -51,9 +51,9 @@ final class StolenKeyAttacker {
         this.directory = directory;
         Ed25519 ed25519 = Ed25519.preferred();
         Path copy = directory.resolve("keys");
-        PrivateFiles.createDirectory(copy);
+        OwnerOnlyFileWriter.createDirectory(copy);
         for (String key : List.of("approval.key", "seal.key", "wrapping.key")) {
-            PrivateFiles.write(
+            OwnerOnlyFileWriter.write(
                     copy.resolve(key), Files.readAllBytes(settings.keys().resolve(key)));
         }
         this.self = new LocalMember(

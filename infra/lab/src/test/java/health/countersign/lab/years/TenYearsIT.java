@@ -5,10 +5,10 @@ import static health.countersign.processes.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.app.command.CommandResult;
-import health.countersign.app.console.LogFile;
+import health.countersign.app.console.LogConfigurator;
 import health.countersign.app.proof.IndependentVerifier;
 import health.countersign.lab.attack.FhirSamples;
-import health.countersign.lab.run.AnyProgram;
+import health.countersign.lab.run.LabProgramKind;
 import health.countersign.lab.years.MemberApiDriver.Card;
 import health.countersign.processes.LongRunning;
 import health.countersign.store.proposal.Outbox.OutboxRecord;
@@ -63,7 +63,7 @@ class TenYearsIT {
     }
 
     private void runScenario(ScenarioInfrastructure chosen) throws Exception {
-        LogFile.quiet(false);
+        LogConfigurator.quiet(false);
         try (chosen;
                 MultiHostConsortium founded = new MultiHostConsortium(root, chosen)) {
             infrastructure = chosen;
@@ -125,7 +125,7 @@ class TenYearsIT {
      */
     private void keysAreStolen() throws IOException, SQLException {
         StolenKeyAttacker attacker =
-                new StolenKeyAttacker(consortium.settings("ward", AnyProgram.MEDICAL), root.resolve("thief"));
+                new StolenKeyAttacker(consortium.settings("ward", LabProgramKind.MEDICAL), root.resolve("thief"));
         consortium.driver("lab").awaitCommitted(attacker.openCard().change().hex());
         consortium.amend("ward", "--new-keys", "lab", "clinic");
         stolen = attacker.openCard();

@@ -82,13 +82,13 @@ public record CardFormatter(PatientChart chart, TwoColumnLayout layout, boolean 
      */
     private void writeAllergies(List<ChartEntry> entries) {
         writeGroup("Allergies", entries, this::detail);
-        if (!entries.isEmpty() && !new RecordWarnings(chart).isEmpty()) {
+        if (!entries.isEmpty() && !new ChartWarningFormatter(chart).isEmpty()) {
             layout.remark("The patient may have other allergies: see the warnings above.");
         }
     }
 
     private String noEntries() {
-        return new RecordWarnings(chart).isEmpty() ? ": none recorded" : ": NOT KNOWN (see the warnings above)";
+        return new ChartWarningFormatter(chart).isEmpty() ? ": none recorded" : ": NOT KNOWN (see the warnings above)";
     }
 
     private void writeDemographics() {
@@ -118,7 +118,7 @@ public record CardFormatter(PatientChart chart, TwoColumnLayout layout, boolean 
             row("Last visit", join(", ", visit.title(), day(visit.date())));
         }
         row("Shared by", chart.names(chart.all("parties")));
-        new RecordWarnings(chart).writeTo(layout);
+        new ChartWarningFormatter(chart).writeTo(layout);
     }
 
     private void row(String name, String value) {

@@ -34,7 +34,7 @@ public final class HistoryFormatter {
 
     /** Writes the change history of a card and of the same patient's other cards. */
     public void write() {
-        new RecordWarnings(chart).writeTo(layout);
+        new ChartWarningFormatter(chart).writeTo(layout);
         chart.fetchForEachCard("history")
                 .flatMap(history -> history.path("changes").valueStream())
                 .sorted(Comparator.comparing(change -> change.path("at").asLong()))

@@ -24,7 +24,7 @@ import picocli.CommandLine.Option;
             "  countersign keys destroy-replaced --dir data"
         },
         exitCodeList = {"0:Success.", "2:Invalid usage.", "3:Cannot write files."},
-        subcommands = {KeysCommand.Generate.class, DestroyReplacedCommand.class})
+        subcommands = {KeysCommand.Generate.class, DestroyReplacedKeysCommand.class})
 public final class KeysCommand extends CommandGroup {
     /** {@code countersign keys generate}: creates an organization's signing, encryption and recovery keys. */
     @Command(

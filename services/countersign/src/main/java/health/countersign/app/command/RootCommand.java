@@ -13,7 +13,7 @@ import picocli.CommandLine.ScopeType;
         name = "countersign",
         mixinStandardHelpOptions = true,
         scope = ScopeType.INHERIT,
-        versionProvider = Version.class,
+        versionProvider = VersionProvider.class,
         description = "Maintains one shared medical record per patient for organizations that do not have to"
                 + " trust each other.",
         synopsisSubcommandLabel = "COMMAND",

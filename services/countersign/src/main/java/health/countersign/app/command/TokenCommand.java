@@ -5,8 +5,8 @@ import health.countersign.app.command.option.ConsoleCommand;
 import health.countersign.app.command.option.DirectoryOption;
 import health.countersign.app.console.Console;
 import health.countersign.app.console.ExitCode;
-import health.countersign.app.consortium.LocalScopes;
-import health.countersign.app.consortium.LocalTokens;
+import health.countersign.app.consortium.LocalTokenScopes;
+import health.countersign.app.consortium.DirectoryTokenIssuer;
 import health.countersign.domain.OrganizationId;
 import java.util.Set;
 import java.util.TreeSet;
@@ -59,7 +59,7 @@ public final class TokenCommand extends ConsoleCommand {
             names = "--scope",
             paramLabel = "SCOPE",
             description = "Scope of the token. May be repeated. Default: all scopes.")
-    private Set<String> scopes = new TreeSet<>(LocalScopes.ALL);
+    private Set<String> scopes = new TreeSet<>(LocalTokenScopes.ALL);
 
     @Option(
             names = "--patient",
@@ -69,9 +69,9 @@ public final class TokenCommand extends ConsoleCommand {
 
     @Override
     protected int run(Console console) {
-        LocalTokens issuer = LocalTokens.of(directory.files());
+        DirectoryTokenIssuer issuer = DirectoryTokenIssuer.of(directory.files());
         OrganizationId id = directory.member("ORGANIZATION", organization);
-        ArgumentCheck.requireOneOf("--scope", scopes, new TreeSet<>(LocalScopes.ALL));
+        ArgumentCheck.requireOneOf("--scope", scopes, new TreeSet<>(LocalTokenScopes.ALL));
         OrganizationId at = service == null ? id : directory.member("--at", service);
         String token = service == null ? issuer.token(id, subject, scopes) : issuer.tokenAt(at, id, subject, scopes);
         console.line(patient == null ? token : issuer.patientToken(at, patient));

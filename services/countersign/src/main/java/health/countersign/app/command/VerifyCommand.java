@@ -10,8 +10,8 @@ import health.countersign.app.console.Console;
 import health.countersign.app.console.ExitCode;
 import health.countersign.app.console.ProgressReporter;
 import health.countersign.app.proof.MalformedPackException;
-import health.countersign.app.proof.Pack;
-import health.countersign.app.proof.PackReport;
+import health.countersign.app.proof.PackReader;
+import health.countersign.app.proof.PackVerificationReport;
 import health.countersign.app.proof.PackVerifier;
 import health.countersign.app.verify.LedgerReport;
 import health.countersign.app.verify.LedgerVerification;
@@ -87,7 +87,7 @@ public final class VerifyCommand extends ConsoleCommand {
         if (options.hasLedger()) {
             throw CommandFailure.usage("use either --pack or --ledger, not both");
         }
-        PackReport report = verifyPack(console, ed25519);
+        PackVerificationReport report = verifyPack(console, ed25519);
         return printVerdict(console, report.isValid(), report.lines(), report.tree());
     }
 
@@ -116,11 +116,11 @@ public final class VerifyCommand extends ConsoleCommand {
         }
     }
 
-    private PackReport verifyPack(Console console, Ed25519 ed25519) {
+    private PackVerificationReport verifyPack(Console console, Ed25519 ed25519) {
         Optional<Consortium> trusted =
                 options.hasConsortium() ? Optional.of(options.consortium(directory, ed25519)) : Optional.empty();
         Optional<CardId> only = Optional.ofNullable(card).map(ArgumentCheck::card);
-        try (Pack opened = Pack.open(pack);
+        try (PackReader opened = PackReader.open(pack);
                 ProgressReporter progress = console.progress("transactions verified", 0)) {
             if (!opened.cards().containsAll(only.stream().toList())) {
                 throw CommandFailure.usage("the pack %s does not contain card %s".formatted(pack, card));

@@ -4,8 +4,8 @@ import health.countersign.app.console.CommandFailure;
 import health.countersign.app.console.ShellCommand;
 import health.countersign.consortium.founding.FounderDirectory;
 import health.countersign.consortium.keys.Agreement;
-import health.countersign.consortium.keys.ConsortiumFounding;
-import health.countersign.consortium.keys.PrivateFiles;
+import health.countersign.consortium.keys.LocalConsortiumCreator;
+import health.countersign.consortium.keys.OwnerOnlyFileWriter;
 import health.countersign.domain.Consortium;
 import health.countersign.domain.LedgerChain;
 import health.countersign.ledger.ConsortiumFile;
@@ -17,7 +17,7 @@ import java.util.List;
 import org.apache.commons.io.file.PathUtils;
 
 /** Creates a new consortium in a directory on the first start, and loads it on later starts. */
-public record ConsortiumInitializer(ConsortiumFiles files, Ed25519 ed25519) {
+public record ConsortiumInitializer(ConsortiumDirectoryLayout files, Ed25519 ed25519) {
 
     /**
      * Loads the directory's consortium, or creates one if there is none.
@@ -62,13 +62,13 @@ public record ConsortiumInitializer(ConsortiumFiles files, Ed25519 ed25519) {
     private Consortium create(Agreement agreement) throws IOException {
         requireNoLeftovers();
         if (Files.notExists(files.directory())) {
-            PrivateFiles.createDirectory(files.directory());
+            OwnerOnlyFileWriter.createDirectory(files.directory());
         }
         Path stagingDir = Files.createTempDirectory(files.directory(), "founding-");
-        ConsortiumFiles staged = new ConsortiumFiles(stagingDir);
+        ConsortiumDirectoryLayout staged = new ConsortiumDirectoryLayout(stagingDir);
         try {
             Consortium founded =
-                    new ConsortiumFounding(stagingDir, ed25519).found(agreement).consortium();
+                    new LocalConsortiumCreator(stagingDir, ed25519).found(agreement).consortium();
             Files.move(staged.offline(), files.offline());
             Files.move(staged.organizations(), files.organizations());
             Files.move(staged.consortium(), files.consortium());
@@ -117,7 +117,7 @@ public record ConsortiumInitializer(ConsortiumFiles files, Ed25519 ed25519) {
         }
     }
 
-    private ConsortiumFounding founding() {
-        return new ConsortiumFounding(files.directory(), ed25519);
+    private LocalConsortiumCreator founding() {
+        return new LocalConsortiumCreator(files.directory(), ed25519);
     }
 }

@@ -1,6 +1,6 @@
 package health.countersign.app.consortium;
 
-import health.countersign.consortium.keys.PrivateFiles;
+import health.countersign.consortium.keys.OwnerOnlyFileWriter;
 import health.countersign.domain.OrganizationId;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -44,20 +44,20 @@ public final class PostgresProvisioning {
     }
 
     /** Writes the SQL script that creates the roles and databases. The script contains their passwords. */
-    public static void writeScript(ConsortiumFolder consortium, Path file) throws IOException {
+    public static void writeScript(ConsortiumSettingsWriter consortium, Path file) throws IOException {
         StringBuilder script = new StringBuilder();
-        for (OrganizationFolder organization : consortium.organizations()) {
+        for (OrganizationSettingsWriter organization : consortium.organizations()) {
             script.append(script(organization));
         }
         Files.deleteIfExists(file);
-        PrivateFiles.write(file, script.toString().getBytes(StandardCharsets.UTF_8));
+        OwnerOnlyFileWriter.write(file, script.toString().getBytes(StandardCharsets.UTF_8));
     }
 
     /**
      * Returns the SQL that creates one organization's roles and database. Missing passwords are generated in its
      * folder. Run the script once with psql as a superuser.
      */
-    private static String script(OrganizationFolder organization) throws IOException {
+    private static String script(OrganizationSettingsWriter organization) throws IOException {
         OrganizationId id = organization.organization().id();
         return """
                 CREATE ROLE "%1$s" LOGIN PASSWORD '%4$s';

@@ -1,6 +1,6 @@
 package health.countersign.app.consortium;
 
-import health.countersign.consortium.keys.PrivateFiles;
+import health.countersign.consortium.keys.OwnerOnlyFileWriter;
 import health.countersign.domain.Bytes;
 import health.countersign.platform.settings.Secret;
 import java.io.IOException;
@@ -21,8 +21,8 @@ public final class RandomSecret {
     public static Secret loadOrCreate(Path file) throws IOException {
         if (!Files.exists(file)) {
 
-            PrivateFiles.createDirectory(file.getParent());
-            PrivateFiles.write(file, Bytes.random(BYTES).base64().getBytes(StandardCharsets.US_ASCII));
+            OwnerOnlyFileWriter.createDirectory(file.getParent());
+            OwnerOnlyFileWriter.write(file, Bytes.random(BYTES).base64().getBytes(StandardCharsets.US_ASCII));
         }
         return new Secret(Files.readString(file, StandardCharsets.US_ASCII));
     }

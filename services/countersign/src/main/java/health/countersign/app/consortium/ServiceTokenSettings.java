@@ -4,7 +4,7 @@ import health.countersign.domain.Amendment.Contact;
 import health.countersign.domain.ConsortiumDocument;
 import health.countersign.domain.Organization;
 import health.countersign.domain.OrganizationId;
-import health.countersign.platform.auth.LocalIssuer;
+import health.countersign.platform.auth.LocalTokenIssuer;
 import health.countersign.platform.operations.WallClock;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,10 +26,10 @@ import java.util.UUID;
 final class ServiceTokenSettings {
     private static final String KEY = "tokens.key";
 
-    private final ConsortiumFiles files;
+    private final ConsortiumDirectoryLayout files;
     private final ConsortiumDocument document;
     private final Set<OrganizationId> published = new HashSet<>();
-    private final Map<OrganizationId, LocalIssuer> localIssuers = new HashMap<>();
+    private final Map<OrganizationId, LocalTokenIssuer> localIssuers = new HashMap<>();
 
     /** The location from which a service reads the other services' public token keys. */
     enum KeySets {
@@ -42,13 +42,13 @@ final class ServiceTokenSettings {
         SHARED
     }
 
-    ServiceTokenSettings(ConsortiumFiles files, ConsortiumDocument document) {
+    ServiceTokenSettings(ConsortiumDirectoryLayout files, ConsortiumDocument document) {
         this.files = files;
         this.document = document;
     }
 
     /** Returns the {@code auth.outbound} settings. */
-    Map<String, Object> outbound(OrganizationId organization, ProgramPorts ports, Audiences audiences) {
+    Map<String, Object> outbound(OrganizationId organization, ProgramPorts ports, TokenAudiences audiences) {
         Map<String, Object> services = new LinkedHashMap<>();
         List<Organization> organizations = document.organizations();
         for (int n = 0; n < organizations.size(); n++) {
@@ -60,7 +60,7 @@ final class ServiceTokenSettings {
         Map<String, Object> outbound = new LinkedHashMap<>();
         outbound.put("services", services);
         if (!audiences.separate()) {
-            outbound.put("audience", Audiences.COMMON);
+            outbound.put("audience", TokenAudiences.COMMON);
         }
         outbound.put("local", Map.of("issuer", issuer(organization), "key", KEY));
         return outbound;
@@ -109,7 +109,7 @@ final class ServiceTokenSettings {
     }
 
     /** Stores the public token keys of members on other machines in an organization's folder. */
-    static void storeMemberKeys(ConsortiumFiles files, OrganizationId organization, Collection<Contact> members)
+    static void storeMemberKeys(ConsortiumDirectoryLayout files, OrganizationId organization, Collection<Contact> members)
             throws IOException {
         for (Contact member : members) {
             OrganizationId other = member.organization();
@@ -119,8 +119,8 @@ final class ServiceTokenSettings {
         }
     }
 
-    static LocalIssuer local(ConsortiumFiles files, OrganizationId organization) throws IOException {
-        return LocalIssuer.loadOrCreate(
+    static LocalTokenIssuer local(ConsortiumDirectoryLayout files, OrganizationId organization) throws IOException {
+        return LocalTokenIssuer.loadOrCreate(
                 files.organization(organization).resolve(KEY), issuer(organization), WallClock.system());
     }
 
@@ -128,13 +128,13 @@ final class ServiceTokenSettings {
      * Generates an additional key for signing the service's access tokens. The service starts to use it once a new
      * version of the consortium agreement lists it.
      */
-    static LocalIssuer generateNextKey(ConsortiumFiles files, OrganizationId organization) throws IOException {
+    static LocalTokenIssuer generateNextKey(ConsortiumDirectoryLayout files, OrganizationId organization) throws IOException {
         Path file = files.organization(organization)
                 .resolve(KEY + "." + UUID.randomUUID().toString().substring(0, 8));
-        return LocalIssuer.loadOrCreate(file, issuer(organization), WallClock.system());
+        return LocalTokenIssuer.loadOrCreate(file, issuer(organization), WallClock.system());
     }
 
-    static Path keySet(ConsortiumFiles files, OrganizationId holder, OrganizationId owner) {
+    static Path keySet(ConsortiumDirectoryLayout files, OrganizationId holder, OrganizationId owner) {
         return files.organization(holder).resolve("jwks-" + issuer(owner) + ".json");
     }
 

@@ -23,12 +23,12 @@ public record SettingsFile(Path file, JsonNode tree) {
     private static final YAMLMapper YAML = new YAMLMapper();
 
     /** Reads the settings files of one organization. */
-    public static List<SettingsFile> of(ConsortiumFiles files, OrganizationId organization) {
+    public static List<SettingsFile> of(ConsortiumDirectoryLayout files, OrganizationId organization) {
         return readFolder(files.organization(organization));
     }
 
     /** Reads the settings files of all organizations in the directory. */
-    static List<SettingsFile> all(ConsortiumFiles files) throws IOException {
+    static List<SettingsFile> all(ConsortiumDirectoryLayout files) throws IOException {
         List<SettingsFile> all = new ArrayList<>();
         try (Stream<Path> folders = Files.list(files.organizations())) {
             for (Path folder : folders.sorted().toList()) {

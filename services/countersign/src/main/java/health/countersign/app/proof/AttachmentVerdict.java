@@ -27,7 +27,7 @@ public record AttachmentVerdict(long referenced, long files, List<String> flaws)
      *
      * @param referenced the SHA-256 digest of each referenced attachment
      */
-    static AttachmentVerdict of(Pack pack, CardId card, Set<Digest> referenced) throws IOException {
+    static AttachmentVerdict of(PackReader pack, CardId card, Set<Digest> referenced) throws IOException {
         List<Digest> files = pack.attachments(card);
         List<String> flaws = new ArrayList<>();
         for (Digest plain : files) {
@@ -42,7 +42,7 @@ public record AttachmentVerdict(long referenced, long files, List<String> flaws)
         return new AttachmentVerdict(referenced.size(), files.size() - flaws.size(), flaws);
     }
 
-    private static Digest digest(Pack pack, CardId card, Digest plain) throws IOException {
+    private static Digest digest(PackReader pack, CardId card, Digest plain) throws IOException {
         try (InputStream file = pack.attachment(card, plain)) {
             return Sha256Accumulator.of(file);
         }

@@ -2,7 +2,7 @@ package health.countersign.app.proof;
 
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.EndorsedChange;
-import health.countersign.domain.Finding;
+import health.countersign.domain.ReviewFinding;
 import health.countersign.domain.Header;
 import health.countersign.domain.ReviewResponse.Refusal;
 import java.time.Instant;
@@ -104,7 +104,7 @@ public record ChangeEvidence(
     }
 
     private static List<String> codes(Refusal refusal) {
-        return refusal.reasons().stream().map(Finding::code).toList();
+        return refusal.reasons().stream().map(ReviewFinding::code).toList();
     }
 
     /** Returns the evidence as a JSON tree, for machine-readable output. */

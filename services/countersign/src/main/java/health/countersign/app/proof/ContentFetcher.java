@@ -6,7 +6,7 @@ import health.countersign.client.RestClient;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Citation;
-import health.countersign.domain.LeafField;
+import health.countersign.domain.DisclosableField;
 import health.countersign.domain.MalformedException;
 import health.countersign.json.JsonLimits;
 import health.countersign.json.MalformedJsonException;
@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  */
 public record ContentFetcher(RestClient api) {
     private static final String ALL_FIELDS =
-            Stream.of(LeafField.values()).map(LeafField::wire).collect(Collectors.joining(","));
+            Stream.of(DisclosableField.values()).map(DisclosableField::wire).collect(Collectors.joining(","));
 
     /**
      * The content of a card, as far as the exporting organization may read it.

@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
  * and compare the result with the content hash in the change's header. No Merkle path is needed, because all leaves are
  * present.
  *
- * @param leaves seven leaves for each entry, in the order of {@link health.countersign.domain.LeafField}
+ * @param leaves seven leaves for each entry, in the order of {@link health.countersign.domain.DisclosableField}
  */
 public record DisclosedContent(ChangeId change, List<Leaf> leaves) {
     private static final int MAX_LEAVES = 70_000;

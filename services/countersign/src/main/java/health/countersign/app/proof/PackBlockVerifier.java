@@ -65,7 +65,7 @@ final class PackBlockVerifier {
      * Reads and verifies the pack's ledger blocks, one per line. It skips lines that are not a block in canonical JSON,
      * and blocks that are not in ascending order of height.
      */
-    void read(PackLines lines) throws IOException {
+    void read(PackLineReader lines) throws IOException {
         for (Optional<byte[]> line = lines.next(); line.isPresent(); line = lines.next()) {
             PackFormat.parseCanonical(line.get(), PackFormat.PROOF_LIMITS, BlockProof::of)
                     .filter(block -> block.header().height() > lastHeight)
@@ -80,12 +80,12 @@ final class PackBlockVerifier {
         blocks.put(lastHeight, new VerifiedBlock(block, flaws));
     }
 
-    ChainVerdict verdict() {
+    LedgerBlocksVerdict verdict() {
         LedgerChain latest = chains.get(chains.size() - 1);
         long validBlocks = blocks.values().stream()
                 .filter(block -> block.flaw(chains).isEmpty())
                 .count();
-        return new ChainVerdict(latest.chain(), latest.validators().size(), verifiers.size() > 1, validBlocks);
+        return new LedgerBlocksVerdict(latest.chain(), latest.validators().size(), verifiers.size() > 1, validBlocks);
     }
 
     /**

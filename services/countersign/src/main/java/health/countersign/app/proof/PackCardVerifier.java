@@ -43,7 +43,7 @@ final class PackCardVerifier {
         }
     }
 
-    CardVerdict verify(Pack pack, PackLines lines) throws IOException {
+    CardVerdict verify(PackReader pack, PackLineReader lines) throws IOException {
         for (Optional<byte[]> next = lines.next(); next.isPresent(); next = lines.next()) {
             line++;
             verify(next.get());

@@ -6,8 +6,8 @@ import health.countersign.domain.CardId;
 import health.countersign.ledger.Ledger;
 import health.countersign.ledger.LedgerException.LedgerUnavailable;
 import health.countersign.ledger.Transaction;
-import health.countersign.ledger.tendermint.CommittedBlock;
-import health.countersign.ledger.tendermint.TendermintNode;
+import health.countersign.ledger.tendermint.BlockProofSource;
+import health.countersign.ledger.tendermint.TendermintRpcClient;
 import health.countersign.ledger.tendermint.TransactionProof;
 import health.countersign.store.content.Attachment;
 import java.io.IOException;
@@ -26,14 +26,14 @@ public final class PackExport {
     private static final int BLOCKS_PER_CHUNK = 256;
 
     private final PackWriter pack;
-    private Optional<TendermintNode> proofs = Optional.empty();
+    private Optional<TendermintRpcClient> proofs = Optional.empty();
 
     public PackExport(PackWriter pack) {
         this.pack = pack;
     }
 
     /** Enables inclusion proofs from the given node for all transactions that are added afterward. */
-    public void enableProofs(TendermintNode node) throws IOException {
+    public void enableProofs(TendermintRpcClient node) throws IOException {
         pack.openProofs();
         proofs = Optional.of(node);
     }
@@ -85,7 +85,7 @@ public final class PackExport {
             pack.add(lanes.indexOf(tx.assetId()), tx);
         }
         if (proofs.isPresent() && !ours.isEmpty()) {
-            CommittedBlock committed = proofs.get().block(block.height()).await();
+            BlockProofSource committed = proofs.get().block(block.height()).await();
             pack.add(committed.proof());
             for (Transaction tx : ours) {
                 TransactionProof proof = committed

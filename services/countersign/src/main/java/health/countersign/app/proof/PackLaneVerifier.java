@@ -6,7 +6,7 @@ import health.countersign.domain.Batch;
 import health.countersign.domain.BatchValidator;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
-import health.countersign.domain.LaneOverlay;
+import health.countersign.domain.MutableLaneState;
 import health.countersign.domain.MalformedException;
 import health.countersign.domain.ReviewResponse.Refusal;
 import health.countersign.json.MalformedJsonException;
@@ -42,7 +42,7 @@ final class PackLaneVerifier {
     private final LedgerVerifier verifier;
     private final Set<CardId> cards;
     private final boolean selectedOnly;
-    private final LaneOverlay state;
+    private final MutableLaneState state;
     private final Map<ChangeId, ChangeEvidence> validChanges = new LinkedHashMap<>();
     private final List<Violation> flaws = new ArrayList<>();
     private long transactions;
@@ -59,14 +59,14 @@ final class PackLaneVerifier {
         this.verifier = verifier;
         this.cards = cards;
         this.selectedOnly = selectedOnly;
-        this.state = LaneOverlay.genesis(lane, id);
+        this.state = MutableLaneState.genesis(lane, id);
     }
 
     /**
      * Verifies the lane, and calls {@code onVerified} after each transaction. Inclusion proofs are checked only if
      * {@code blocks} is present.
      */
-    LaneReport verify(PackLines lines, Optional<PackBlockVerifier> blocks, PackLines proofs, Runnable onVerified)
+    LaneReport verify(PackLineReader lines, Optional<PackBlockVerifier> blocks, PackLineReader proofs, Runnable onVerified)
             throws IOException {
         boolean connected = true;
         Optional<byte[]> line = lines.next();
@@ -88,7 +88,7 @@ final class PackLaneVerifier {
         return validChanges.values();
     }
 
-    private boolean verify(byte[] line, Optional<PackBlockVerifier> blocks, PackLines proofs) throws IOException {
+    private boolean verify(byte[] line, Optional<PackBlockVerifier> blocks, PackLineReader proofs) throws IOException {
         Optional<Transaction> read = read(line);
         if (read.isEmpty()) {
             addFlaw("", transactions, UNREADABLE);

@@ -25,7 +25,7 @@ import java.util.stream.IntStream;
  *
  * @param only the single card to verify, if any; errors in other cards are then ignored
  */
-public record PackVerifier(Pack pack, SignatureVerifier signatures, Optional<CardId> only) {
+public record PackVerifier(PackReader pack, SignatureVerifier signatures, Optional<CardId> only) {
     /**
      * Verifies the consortium, the lanes and the contents. If the consortium is invalid, nothing else is verified,
      * because all other checks depend on it.
@@ -33,7 +33,7 @@ public record PackVerifier(Pack pack, SignatureVerifier signatures, Optional<Car
      * @param onVerified called after each verified transaction
      * @throws MalformedPackException if a line is unterminated or too long
      */
-    public PackReport run(Optional<Consortium> trusted, Runnable onVerified) throws IOException {
+    public PackVerificationReport run(Optional<Consortium> trusted, Runnable onVerified) throws IOException {
         Optional<Consortium> read = readConsortium();
         if (read.isEmpty()) {
             return failedReport(ConsortiumVerdict.Violation.CONSORTIUM);
@@ -52,7 +52,7 @@ public record PackVerifier(Pack pack, SignatureVerifier signatures, Optional<Car
         return verify(consortium, consortiumVerdict(consortium, trusted.isPresent()), onVerified);
     }
 
-    private PackReport verify(Consortium consortium, ConsortiumVerdict verdict, Runnable onVerified)
+    private PackVerificationReport verify(Consortium consortium, ConsortiumVerdict verdict, Runnable onVerified)
             throws IOException {
         LedgerVerifier verifier = new LedgerVerifier(consortium, signatures);
         if (consortium.chain().isPresent() || lanes(consortium)[0] != 0) {
@@ -65,8 +65,8 @@ public record PackVerifier(Pack pack, SignatureVerifier signatures, Optional<Car
         for (int lane : lanes(consortium)) {
             PackLaneVerifier laneVerifier =
                     new PackLaneVerifier(lane, consortium.lanes().get(lane), verifier, cards(), only.isPresent());
-            try (PackLines lines = pack.lane(lane);
-                    PackLines proofs = pack.proofs(lane)) {
+            try (PackLineReader lines = pack.lane(lane);
+                    PackLineReader proofs = pack.proofs(lane)) {
                 LaneReport report = laneVerifier.verify(lines, blocks, proofs, onVerified);
                 if (only.isEmpty() || !report.isValid()) {
                     lanes.add(report);
@@ -76,7 +76,7 @@ public record PackVerifier(Pack pack, SignatureVerifier signatures, Optional<Car
         }
         List<AmendmentReport> amendments =
                 AmendmentReport.upTo(verifier.epochs().latest().epoch());
-        return new PackReport(verdict, amendments, blocks.map(PackBlockVerifier::verdict), lanes, cards(validChanges));
+        return new PackVerificationReport(verdict, amendments, blocks.map(PackBlockVerifier::verdict), lanes, cards(validChanges));
     }
 
     /**
@@ -84,8 +84,8 @@ public record PackVerifier(Pack pack, SignatureVerifier signatures, Optional<Car
      * lanes and the ledger blocks.
      */
     private void findEpochs(Consortium consortium, LedgerVerifier verifier) throws IOException {
-        try (PackLines lines = pack.lane(0);
-                PackLines proofs = pack.proofs(0)) {
+        try (PackLineReader lines = pack.lane(0);
+                PackLineReader proofs = pack.proofs(0)) {
             new PackLaneVerifier(0, consortium.lanes().get(0), verifier, Set.of(), true)
                     .verify(lines, Optional.empty(), proofs, () -> {});
         } catch (MalformedPackException truncated) {
@@ -101,7 +101,7 @@ public record PackVerifier(Pack pack, SignatureVerifier signatures, Optional<Car
     private Optional<PackBlockVerifier> verifyBlocks(Epoch latest) throws IOException {
         Optional<PackBlockVerifier> blocks = latest.chain().map(chain -> new PackBlockVerifier(latest, signatures));
         if (blocks.isPresent()) {
-            try (PackLines lines = pack.blocks()) {
+            try (PackLineReader lines = pack.blocks()) {
                 blocks.get().read(lines);
             }
         }
@@ -124,7 +124,7 @@ public record PackVerifier(Pack pack, SignatureVerifier signatures, Optional<Car
                 .collect(Collectors.groupingBy(change -> change.header().card()));
         List<CardVerdict> cards = new ArrayList<>();
         for (CardId card : cards()) {
-            try (PackLines lines = pack.card(card)) {
+            try (PackLineReader lines = pack.card(card)) {
                 cards.add(new PackCardVerifier(card, changes.getOrDefault(card, List.of())).verify(pack, lines));
             }
         }
@@ -157,7 +157,7 @@ public record PackVerifier(Pack pack, SignatureVerifier signatures, Optional<Car
         return new ConsortiumVerdict(name, compared, Optional.empty());
     }
 
-    private static PackReport failedReport(ConsortiumVerdict.Violation violation) {
-        return new PackReport(ConsortiumVerdict.of(violation), List.of(), Optional.empty(), List.of(), List.of());
+    private static PackVerificationReport failedReport(ConsortiumVerdict.Violation violation) {
+        return new PackVerificationReport(ConsortiumVerdict.of(violation), List.of(), Optional.empty(), List.of(), List.of());
     }
 }

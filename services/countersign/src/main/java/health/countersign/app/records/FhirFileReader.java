@@ -38,11 +38,11 @@ public final class FhirFileReader {
 
     /**
      * Reads files, and folders recursively. This method blocks. Unreadable input is reported in {@link
-     * FhirRecords#failures}.
+     * FhirFileContents#failures}.
      *
      * @param input the stream to read for the path {@code -}
      */
-    public static FhirRecords read(List<Path> paths, InputStream input) {
+    public static FhirFileContents read(List<Path> paths, InputStream input) {
         FhirFileReader reader = new FhirFileReader();
         for (Path path : paths) {
             if (path.toString().equals("-")) {
@@ -65,16 +65,16 @@ public final class FhirFileReader {
         byte[] raw = file.readAllBytes();
         FhirFileReader reader = new FhirFileReader();
         reader.add(name, () -> new ByteArrayInputStream(raw));
-        FhirRecords records = reader.records();
+        FhirFileContents records = reader.records();
         if (!records.failures().isEmpty()) {
             throw new MalformedException("", records.failures().get(0).text());
         }
         return records.entries();
     }
 
-    private FhirRecords records() {
-        return new FhirRecords(
-                GeneratedNames.complete(entries),
+    private FhirFileContents records() {
+        return new FhirFileContents(
+                FullUrlGenerator.complete(entries),
                 failures,
                 ignored,
                 mistakes.lines().limit(MAX_MISTAKES).toList());
@@ -106,7 +106,7 @@ public final class FhirFileReader {
         try (InputStream file = source.get()) {
             byte[] text = FileDecoder.read(file);
             byte[] json = isXml(text) ? XmlToJsonConverter.toJson(new String(text, StandardCharsets.UTF_8)) : text;
-            new FileParser(name, json, entries, failures, mistakes).parse();
+            new FhirJsonFileParser(name, json, entries, failures, mistakes).parse();
         } catch (MalformedXmlException malformed) {
             failures.add(new ReadFailure(name, malformed.line(), malformed.column(), malformed.getMessage()));
         } catch (UndecodableFileException undecodable) {

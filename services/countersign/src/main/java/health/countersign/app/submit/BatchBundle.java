@@ -3,7 +3,7 @@ package health.countersign.app.submit;
 import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.app.records.SourceEntry;
 import health.countersign.domain.CardId;
-import health.countersign.fhir.JsonEdits;
+import health.countersign.fhir.JsonEditor;
 import health.countersign.fhir.value.FoundReference;
 import health.countersign.rules.resource.FhirJson;
 import io.vertx.core.buffer.Buffer;
@@ -103,7 +103,7 @@ final class BatchBundle {
             return body;
         }
         JsonNode tree = FhirJson.read(body);
-        JsonEdits edits = new JsonEdits();
+        JsonEditor edits = new JsonEditor();
         FoundReference.in(tree).forEach(found -> {
             String pointer = found.pointer() + "/reference";
             String text = tree.at(pointer).asText();

@@ -1,7 +1,7 @@
 package health.countersign.app.submit;
 
 import health.countersign.app.submit.EntryResult.State;
-import health.countersign.member.link.DuplicateWarning;
+import health.countersign.member.link.DuplicatePatientWarningPolicy;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.LinkedHashMap;
@@ -61,7 +61,7 @@ record BundleEntryResponse(JsonObject entry) {
 
     /** Returns whether the service warned that a new Patient may already have another card. */
     boolean isPossibleDuplicate() {
-        return codes().contains(DuplicateWarning.CODE);
+        return codes().contains(DuplicatePatientWarningPolicy.CODE);
     }
 
     private Set<String> codes() {
@@ -74,7 +74,7 @@ record BundleEntryResponse(JsonObject entry) {
      */
     String reason() {
         return issues()
-                .filter(issue -> !code(issue).equals(DuplicateWarning.CODE))
+                .filter(issue -> !code(issue).equals(DuplicatePatientWarningPolicy.CODE))
                 .collect(Collectors.toMap(
                         BundleEntryResponse::code,
                         BundleEntryResponse::message,

@@ -116,7 +116,7 @@ public final class ImportRun {
         List<SourceResource> group = groups.poll();
         return group == null
                 ? Future.succeededFuture()
-                : new GroupSubmission(this, group).run().compose(v -> sendNextGroup(groups));
+                : new PatientGroupSubmitter(this, group).run().compose(v -> sendNextGroup(groups));
     }
 
     OrganizationId author(Section section) {

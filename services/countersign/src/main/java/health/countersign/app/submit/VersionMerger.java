@@ -1,7 +1,7 @@
 package health.countersign.app.submit;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import health.countersign.fhir.identity.PatientUpdates;
+import health.countersign.fhir.identity.PatientUpdatePolicy;
 import health.countersign.fhir.value.FhirReference;
 import health.countersign.rules.resource.EntryVersionMatcher;
 import health.countersign.rules.resource.FhirJson;
@@ -52,7 +52,7 @@ final class VersionMerger {
         JsonNode before = FhirJson.read(other.latest().body());
         JsonNode after = FhirJson.read(item.latest().body());
         return item.latest().isPatient()
-                ? PatientUpdates.isSameExportedPatient(before, after)
+                ? PatientUpdatePolicy.isSameExportedPatient(before, after)
                 : hasSameSubjects(other, item) && EntryVersionMatcher.isLikelyMatch(before, after);
     }
 

@@ -6,7 +6,7 @@ import health.countersign.app.console.ExitCode;
 import health.countersign.consortium.amendment.AmendmentBuilder;
 import health.countersign.consortium.amendment.AmendmentFile;
 import health.countersign.consortium.amendment.ConsortiumHistory;
-import health.countersign.consortium.amendment.EpochDrafts;
+import health.countersign.consortium.amendment.EpochDraftValidator;
 import health.countersign.consortium.keys.KeyDirectory;
 import health.countersign.domain.Amendment;
 import health.countersign.domain.Batch;
@@ -17,7 +17,7 @@ import health.countersign.domain.Organization;
 import health.countersign.domain.OrganizationId;
 import health.countersign.ledger.ConsortiumFile;
 import health.countersign.ledger.Ed25519;
-import health.countersign.ledger.LaneTransactions;
+import health.countersign.ledger.LaneTransactionBuilder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -252,7 +252,7 @@ class AmendingTest {
         Epoch before = Epoch.first(founded);
         Amendment agreed = service.epoch().amendment().orElseThrow();
         AmendmentFile file = new AmendmentFile(new ConsortiumHistory(founded, before), agreed, Optional.empty());
-        Function<Optional<Amendment>, String> draft = carried -> new LaneTransactions(before.document())
+        Function<Optional<Amendment>, String> draft = carried -> new LaneTransactionBuilder(before.document())
                 .draft(
                         founded.lanes().get(0),
                         new Batch(
@@ -267,7 +267,7 @@ class AmendingTest {
                                 carried))
                 .text();
         BiPredicate<Integer, String> sealed = (lane, text) ->
-                EpochDrafts.parse(file, lane, text, Ed25519.preferred()).isPresent();
+                EpochDraftValidator.parse(file, lane, text, Ed25519.preferred()).isPresent();
 
         assertThat(sealed.test(0, draft.apply(Optional.of(agreed)))).isTrue();
         assertThat(sealed.test(1, draft.apply(Optional.of(agreed)))).isFalse();

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.app.CountersignMain;
 import health.countersign.app.console.ExitCode;
-import health.countersign.app.consortium.ConsortiumFiles;
+import health.countersign.app.consortium.ConsortiumDirectoryLayout;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
@@ -39,7 +39,7 @@ public record CommandResult(int exit, String text, List<String> lines) {
     }
 
     /** Runs a command of the product with {@code --dir} set to the given consortium directory. */
-    public static CommandResult runIn(ConsortiumFiles files, String... words) {
+    public static CommandResult runIn(ConsortiumDirectoryLayout files, String... words) {
         return run(Stream.concat(
                         Stream.of(words), Stream.of("--dir", files.directory().toString()))
                 .toArray(String[]::new));

@@ -8,7 +8,7 @@ import health.countersign.domain.Event.AmendmentSigned;
 import health.countersign.domain.ProtocolFeature;
 import health.countersign.json.JsonLimits;
 import health.countersign.json.StrictJson;
-import health.countersign.ledger.AmendmentStatus;
+import health.countersign.ledger.AmendmentSigningStatus;
 import health.countersign.ledger.AmendmentTracker;
 import health.countersign.ledger.Ed25519;
 import io.vertx.core.Vertx;
@@ -83,14 +83,14 @@ public final class FakeMemberService implements AutoCloseable {
 
     private Map<String, Object> receive(Amendment amendment) {
         tracker.accept(new AmendmentSigned(amendment));
-        AmendmentStatus status = tracker.find(amendment.fingerprint()).orElseThrow();
+        AmendmentSigningStatus status = tracker.find(amendment.fingerprint()).orElseThrow();
         if (status.isComplete()) {
             epoch = epoch.next(status.amendment());
         }
         return tree(status);
     }
 
-    private static Map<String, Object> tree(AmendmentStatus status) {
+    private static Map<String, Object> tree(AmendmentSigningStatus status) {
         return Map.of("amendment", status.amendment().tree());
     }
 

@@ -3,7 +3,7 @@ package health.countersign.app.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.app.console.ExitCode;
-import health.countersign.consortium.keys.ConsortiumFounding;
+import health.countersign.consortium.keys.LocalConsortiumCreator;
 import health.countersign.domain.Consortium;
 import health.countersign.ledger.ConsortiumFile;
 import health.countersign.ledger.Ed25519;
@@ -49,7 +49,7 @@ class FoundingApartTest {
         Consortium founded = consortium("ward");
         assertThat(List.of(consortium("desk"), consortium("lab"))).containsOnly(founded);
         assertThat(founded.document().sealPolicy().text()).isEqualTo("2 of (desk, lab, ward)");
-        assertThat(ConsortiumFounding.readGenesis(root.resolve("lab/genesis.json")))
+        assertThat(LocalConsortiumCreator.readGenesis(root.resolve("lab/genesis.json")))
                 .extracting(Transaction::id)
                 .isEqualTo(founded.lanes());
     }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import health.countersign.app.console.CommandFailure;
-import health.countersign.consortium.founding.AgreementFile;
+import health.countersign.consortium.founding.AgreementFileReader;
 import health.countersign.consortium.founding.AgreementFormatter;
 import health.countersign.consortium.founding.FoundingException;
 import health.countersign.consortium.keys.Agreement;
@@ -31,7 +31,7 @@ class AgreementFileTest {
 
     @Test
     void parsesFoundersAndTerms() throws Exception {
-        Agreement agreement = AgreementFile.read(write(AGREEMENT));
+        Agreement agreement = AgreementFileReader.read(write(AGREEMENT));
 
         assertThat(agreement.id()).isEqualTo("valley");
         assertThat(agreement.lanes()).isEqualTo(2);
@@ -44,7 +44,7 @@ class AgreementFileTest {
     void errorIncludesFileAndJsonPointer() throws Exception {
         Path file = write(AGREEMENT.replace("any(role:medical)", "any(role:medical"));
 
-        assertThatThrownBy(() -> AgreementFile.read(file))
+        assertThatThrownBy(() -> AgreementFileReader.read(file))
                 .isInstanceOf(FoundingException.class)
                 .hasMessageContaining(file.toString())
                 .hasMessageContaining("/sections/identity/policy");
@@ -54,7 +54,7 @@ class AgreementFileTest {
     void errorIncludesJsonPointerOnlyOnce() throws Exception {
         Path file = write(AGREEMENT.replace("\"lanes\": 2", "\"lanes\": true"));
 
-        assertThatThrownBy(() -> AgreementFile.read(file))
+        assertThatThrownBy(() -> AgreementFileReader.read(file))
                 .satisfies(failure -> assertThat(failure.getMessage()).containsOnlyOnce("/lanes"));
     }
 
@@ -62,15 +62,15 @@ class AgreementFileTest {
     void rejectsUnknownField() throws Exception {
         Path file = write(AGREEMENT.replace("\"lanes\": 2", "\"lanes\": 2, \"lane\": 3"));
 
-        assertThatThrownBy(() -> AgreementFile.read(file)).isInstanceOf(FoundingException.class);
+        assertThatThrownBy(() -> AgreementFileReader.read(file)).isInstanceOf(FoundingException.class);
     }
 
     @Test
     void rejectsUnsatisfiablePolicy() throws Exception {
-        Agreement agreement = AgreementFile.read(write(AGREEMENT.replace("2 of (lab", "4 of (lab")));
-        ConsortiumFiles files = new ConsortiumFiles(directory.resolve("data"));
+        Agreement agreement = AgreementFileReader.read(write(AGREEMENT.replace("2 of (lab", "4 of (lab")));
+        ConsortiumDirectoryLayout files = new ConsortiumDirectoryLayout(directory.resolve("data"));
 
-        assertThatThrownBy(() -> ConsortiumFolder.openOrCreate(files, agreement))
+        assertThatThrownBy(() -> ConsortiumSettingsWriter.openOrCreate(files, agreement))
                 .isInstanceOf(CommandFailure.class)
                 .hasMessageContaining("4 of (lab, ward, desk)");
         assertThat(files.consortium()).doesNotExist();
@@ -80,17 +80,17 @@ class AgreementFileTest {
     void errorForTooLargeThresholdIncludesLimit() throws Exception {
         Path file = write(AGREEMENT.replace("2 of (lab", "65 of (lab"));
 
-        assertThatThrownBy(() -> AgreementFile.read(file)).hasMessageContainingAll("/seal", "between 1 and 64");
+        assertThatThrownBy(() -> AgreementFileReader.read(file)).hasMessageContainingAll("/seal", "between 1 and 64");
     }
 
     @Test
     void partnersAreSignedAndTheSealPolicyMayBeLeftOut() throws Exception {
-        Agreement agreement = AgreementFile.read(write(AGREEMENT.replace(
+        Agreement agreement = AgreementFileReader.read(write(AGREEMENT.replace(
                 "\"seal\": \"2 of (lab, ward, desk)\"",
                 "\"partners\": {\"ward\": [\"lab\", \"desk\"], \"lab\": [\"ward\"]}")));
 
-        ConsortiumDocument document = ConsortiumFolder.openOrCreate(
-                        new ConsortiumFiles(directory.resolve("data")), agreement)
+        ConsortiumDocument document = ConsortiumSettingsWriter.openOrCreate(
+                        new ConsortiumDirectoryLayout(directory.resolve("data")), agreement)
                 .consortium()
                 .document();
 
@@ -100,11 +100,11 @@ class AgreementFileTest {
 
     @Test
     void partnersThatAreRefusedLeaveNothingBehind() throws Exception {
-        Agreement agreement = AgreementFile.read(
+        Agreement agreement = AgreementFileReader.read(
                 write(AGREEMENT.replace("\"lanes\"", "\"partners\": {\"ward\": [\"lab\"]}, \"lanes\"")));
-        ConsortiumFiles files = new ConsortiumFiles(directory.resolve("data"));
+        ConsortiumDirectoryLayout files = new ConsortiumDirectoryLayout(directory.resolve("data"));
 
-        assertThatThrownBy(() -> ConsortiumFolder.openOrCreate(files, agreement))
+        assertThatThrownBy(() -> ConsortiumSettingsWriter.openOrCreate(files, agreement))
                 .isInstanceOf(CommandFailure.class)
                 .hasMessageContaining("lab could not open any card");
         assertThat(files.directory()).isEmptyDirectory();

@@ -19,7 +19,7 @@ import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Parties;
 import health.countersign.ledger.LedgerConsortiumFixture;
 import health.countersign.ledger.TestEpoch;
-import health.countersign.ledger.TestLane;
+import health.countersign.ledger.TestLaneBuilder;
 import health.countersign.ledger.Transaction;
 import java.util.List;
 
@@ -40,10 +40,10 @@ final class AmendedConsortiumFixture {
     final Header opening = FIRST.opening(card, Parties.ALL, HOSPITAL_A);
 
     /** Lane 0. */
-    final TestLane first = new TestLane(FIRST, 0);
+    final TestLaneBuilder first = new TestLaneBuilder(FIRST, 0);
 
     /** Lane 1, which contains the test card's changes. */
-    final TestLane lane = new TestLane(FIRST, 1).add(FIRST.endorsed(opening));
+    final TestLaneBuilder lane = new TestLaneBuilder(FIRST, 1).add(FIRST.endorsed(opening));
 
     /** Advances both lanes to consortium version 2. */
     AmendedConsortiumFixture enterSecond() {
@@ -81,10 +81,10 @@ final class AmendedConsortiumFixture {
         return epoch.endorsed(epoch.addition(card, Parties.ALL, author));
     }
 
-    PackFiles pack() {
-        PackFiles files = new PackFiles();
+    InMemoryPackEditor pack() {
+        InMemoryPackEditor files = new InMemoryPackEditor();
         files.put("consortium.json", CanonicalJson.bytes(FIRST.consortium().tree()));
-        for (TestLane each : List.of(first, lane, new TestLane(FIRST, 2), new TestLane(FIRST, 3))) {
+        for (TestLaneBuilder each : List.of(first, lane, new TestLaneBuilder(FIRST, 2), new TestLaneBuilder(FIRST, 3))) {
             files.putLines(
                     "lanes/%d.jsonl".formatted(each.state().lane()),
                     each.transactions().stream().map(Transaction::bytes).toList());

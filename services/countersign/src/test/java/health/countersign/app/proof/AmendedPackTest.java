@@ -20,7 +20,7 @@ import health.countersign.json.StrictJson;
 import health.countersign.ledger.Ed25519;
 import health.countersign.ledger.LedgerConsortiumFixture;
 import health.countersign.ledger.TestEpoch;
-import health.countersign.ledger.TestLane;
+import health.countersign.ledger.TestLaneBuilder;
 import health.countersign.ledger.Transaction;
 import health.countersign.ledger.tendermint.SingleValidatorChain;
 import health.countersign.ledger.tendermint.TransactionProof;
@@ -93,8 +93,8 @@ class AmendedPackTest {
     }
 
     @ParameterizedTest
-    @MethodSource("health.countersign.app.proof.EpochTampering#all")
-    void reportsCodeForEveryTampering(EpochTampering tampering) throws Exception {
+    @MethodSource("health.countersign.app.proof.EpochTamperingCase#all")
+    void reportsCodeForEveryTampering(EpochTamperingCase tampering) throws Exception {
         AmendedConsortiumFixture fixture = new AmendedConsortiumFixture();
         tampering.forge().accept(fixture);
 
@@ -142,7 +142,7 @@ class AmendedPackTest {
         SingleValidatorChain old = new SingleValidatorChain(FIRST.fixture().key(CLINIC, "node"));
         SingleValidatorChain next = new SingleValidatorChain(FIRST.fixture().key(INSURER, "node"));
         TestEpoch first = TestEpoch.first(FIRST.fixture(), old.chain());
-        TestLane lane = new TestLane(first, 0).enter(first.amend().agreed());
+        TestLaneBuilder lane = new TestLaneBuilder(first, 0).enter(first.amend().agreed());
         lane.enter(lane.epoch().amend().onChain(next.chain()).agreed());
         lane.enter(lane.epoch().amend().agreed()).enter(lane.epoch().amend().agreed());
         Path pack = directory.resolve("proven.zip");
@@ -231,7 +231,7 @@ class AmendedPackTest {
     }
 
     /** Appends one corrupted transaction for each pair of a search string and its replacement. */
-    private static void corrupt(TestLane lane, Batch batch, String... pairs) {
+    private static void corrupt(TestLaneBuilder lane, Batch batch, String... pairs) {
         for (int i = 0; i < pairs.length; i += 2) {
             String text = CanonicalJson.text(batch.tree());
             assertThat(text).contains(pairs[i]);
@@ -244,15 +244,15 @@ class AmendedPackTest {
         }
     }
 
-    private static Map<String, Object> tree(PackFiles files) throws IOException {
-        try (Pack pack = Pack.open(files.write(directory.resolve("json.zip")))) {
+    private static Map<String, Object> tree(InMemoryPackEditor files) throws IOException {
+        try (PackReader pack = PackReader.open(files.write(directory.resolve("json.zip")))) {
             return new PackVerifier(pack, Ed25519.preferred(), Optional.empty())
                     .run(Optional.empty(), () -> {})
                     .tree();
         }
     }
 
-    private static List<String> verifyWithBoth(PackFiles files, int exit) throws Exception {
+    private static List<String> verifyWithBoth(InMemoryPackEditor files, int exit) throws Exception {
         return independent.verifyWithBoth(exit, files.write(directory.resolve("pack.zip")), trusted);
     }
 }

@@ -6,7 +6,7 @@ import static health.countersign.ledger.LedgerConsortiumFixture.HOSPITAL_A;
 import static health.countersign.ledger.LedgerConsortiumFixture.HOSPITAL_B;
 import static health.countersign.ledger.LedgerConsortiumFixture.INSURER;
 
-import health.countersign.domain.Basis;
+import health.countersign.domain.ReviewScope;
 import health.countersign.domain.Batch;
 import health.countersign.domain.Bytes;
 import health.countersign.domain.CanonicalJson;
@@ -15,7 +15,7 @@ import health.countersign.domain.ChangeId;
 import health.countersign.domain.ContentReference;
 import health.countersign.domain.Digest;
 import health.countersign.domain.EndorsedChange;
-import health.countersign.domain.Finding;
+import health.countersign.domain.ReviewFinding;
 import health.countersign.domain.Header;
 import health.countersign.domain.HeaderExtensions;
 import health.countersign.domain.KeyId;
@@ -164,7 +164,7 @@ public final class PackFixture {
     /** Returns an approval that claims to come from {@code name} but is signed with the key of {@code signer}. */
     Approval approval(Proposal proposal, OrganizationId name, OrganizationId signer) {
         Header header = proposal.header();
-        Basis basis = members.consortium().document().reads(name, header.section()) ? Basis.CONTENT : Basis.HEADER;
+        ReviewScope basis = members.consortium().document().reads(name, header.section()) ? ReviewScope.CONTENT : ReviewScope.HEADER;
         byte[] bytes = Approval.signedBytes(header.consortium(), proposal.id(), name, basis, List.of());
         return new Approval(
                 proposal.id(),
@@ -176,7 +176,7 @@ public final class PackFixture {
 
     /** Returns an organization's refusal with a single reason. */
     Refusal refusal(ChangeId change, OrganizationId name) {
-        List<Finding> reasons = List.of(Finding.of("amount-differs"));
+        List<ReviewFinding> reasons = List.of(ReviewFinding.of("amount-differs"));
         byte[] bytes = Refusal.signedBytes(members.consortium().document().version(), change, name, reasons);
         return new Refusal(change, name, reasons, members.key(name, "approval").sign(bytes));
     }
@@ -214,8 +214,8 @@ public final class PackFixture {
      * Returns the files of a pack with the given transactions in the test card's lane, and with the given change
      * contents.
      */
-    PackFiles pack(List<Transaction> chain, DisclosedContent... disclosed) {
-        PackFiles files = new PackFiles();
+    InMemoryPackEditor pack(List<Transaction> chain, DisclosedContent... disclosed) {
+        InMemoryPackEditor files = new InMemoryPackEditor();
         files.put("consortium.json", CanonicalJson.bytes(members.consortium().tree()));
         for (int lane = 0; lane < LedgerConsortiumFixture.LANES; lane++) {
             List<Transaction> transactions = lane == LANE ? chain : List.of(members.genesis(lane));
@@ -231,7 +231,7 @@ public final class PackFixture {
         return files.describe();
     }
 
-    PackFiles validPack() {
+    InMemoryPackEditor validPack() {
         return pack(sealed(opening, first, second), openingContent, firstContent, secondContent);
     }
 }

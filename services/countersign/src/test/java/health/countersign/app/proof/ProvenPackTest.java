@@ -58,7 +58,7 @@ class ProvenPackTest {
     }
 
     /** A way to tamper with the pack, and the error code that verification must report for it. */
-    private record Forgery(String code, String name, Consumer<PackFiles> forge) {
+    private record Forgery(String code, String name, Consumer<InMemoryPackEditor> forge) {
         @Override
         public String toString() {
             return name;
@@ -98,7 +98,7 @@ class ProvenPackTest {
 
     @Test
     void verifiesBlocksCommittedByFourValidators() throws Exception {
-        List<String> lines = verifyWithBoth(PackFiles.read(recorded), ExitCode.OK);
+        List<String> lines = verifyWithBoth(InMemoryPackEditor.read(recorded), ExitCode.OK);
 
         assertThat(lines.get(1)).endsWith(" 5 valid blocks, signed by more than two thirds of 4 validators");
         assertThat(lines).contains("lane 1: valid, 4 transactions, 3 changes", "verified");
@@ -106,7 +106,7 @@ class ProvenPackTest {
 
     @Test
     void reportsBlockTimeOnlyForProvenChanges() throws Exception {
-        PackFiles files = PackFiles.read(recorded);
+        InMemoryPackEditor files = InMemoryPackEditor.read(recorded);
         CardId card = new PackFixture("laptop", 7).card;
         files.put("cards/%s.jsonl".formatted(card), new byte[0]).describe();
         files.edit(PROOFS, lines -> lines.set(3, "{}"));
@@ -125,7 +125,7 @@ class ProvenPackTest {
     @ParameterizedTest
     @MethodSource("forgeries")
     void reportsCodeForEveryForgery(Forgery forgery) throws Exception {
-        PackFiles forged = PackFiles.read(recorded);
+        InMemoryPackEditor forged = InMemoryPackEditor.read(recorded);
         forgery.forge().accept(forged);
 
         List<String> lines = verifyWithBoth(forged.describe(), ExitCode.NO);
@@ -135,7 +135,7 @@ class ProvenPackTest {
 
     @Test
     void oneOfFourVotesMayBeMissing() throws Exception {
-        PackFiles fewer = PackFiles.read(recorded);
+        InMemoryPackEditor fewer = InMemoryPackEditor.read(recorded);
         blockTree(tree -> dropVotes(tree, 1)).accept(fewer);
 
         verifyWithBoth(fewer, ExitCode.OK);
@@ -153,7 +153,7 @@ class ProvenPackTest {
 
     @Test
     void reportsPackAsForeignIfTrustedChainDiffers() throws Exception {
-        Consortium own = consortium(PackFiles.read(recorded));
+        Consortium own = consortium(InMemoryPackEditor.read(recorded));
         Consortium other = new PackFixture("laptop", 7)
                 .members.onChain(
                         new LedgerChain("another", own.chain().orElseThrow().validators()));
@@ -164,7 +164,7 @@ class ProvenPackTest {
 
     @Test
     void rejectsProofsIfConsortiumNamesNoChain() throws Exception {
-        PackFiles files = PackFiles.read(recorded);
+        InMemoryPackEditor files = InMemoryPackEditor.read(recorded);
         byte[] chainless = CanonicalJson.bytes(
                 new PackFixture("laptop", 7).members.consortium().tree());
 
@@ -175,7 +175,7 @@ class ProvenPackTest {
     void bothVerifiersAgreeOnEveryFlippedBit() throws Exception {
         Random random = new Random(5);
         for (int i = 0; i < FLIPS; i++) {
-            PackFiles flipped = PackFiles.read(recorded);
+            InMemoryPackEditor flipped = InMemoryPackEditor.read(recorded);
             String name = List.of(BLOCKS, PROOFS, "proofs/0.jsonl").get(i % 3);
             byte[] bytes = flipped.files().get(name);
             bytes[random.nextInt(bytes.length)] ^= (byte) (1 << random.nextInt(8));
@@ -188,7 +188,7 @@ class ProvenPackTest {
     }
 
     private static List<String> verifyWithChain(UnaryOperator<LedgerChain> other) throws Exception {
-        PackFiles files = PackFiles.read(recorded);
+        InMemoryPackEditor files = InMemoryPackEditor.read(recorded);
         LedgerChain own = consortium(files).chain().orElseThrow();
         Consortium agreed = new PackFixture("laptop", 7).members.onChain(other.apply(own));
         return verifyWithBoth(files.put("consortium.json", CanonicalJson.bytes(agreed.tree())), ExitCode.NO);
@@ -209,11 +209,11 @@ class ProvenPackTest {
         return new LedgerChain(chain.chain(), other);
     }
 
-    private static Consortium consortium(PackFiles files) {
+    private static Consortium consortium(InMemoryPackEditor files) {
         return Consortium.of(tree(files.files().get("consortium.json")));
     }
 
-    private static void withoutProofs(PackFiles files) {
+    private static void withoutProofs(InMemoryPackEditor files) {
         files.files().keySet().removeIf(name -> name.startsWith("proofs/") || name.equals(BLOCKS));
     }
 
@@ -221,11 +221,11 @@ class ProvenPackTest {
         Collections.swap(lines, 1, 2);
     }
 
-    private static Consumer<PackFiles> proof(String text, String other) {
+    private static Consumer<InMemoryPackEditor> proof(String text, String other) {
         return files -> files.edit(PROOFS, lines -> replace(lines, text, other));
     }
 
-    private static Consumer<PackFiles> block(String text, String other) {
+    private static Consumer<InMemoryPackEditor> block(String text, String other) {
         return files -> files.edit(BLOCKS, lines -> replace(lines, text, other));
     }
 
@@ -235,7 +235,7 @@ class ProvenPackTest {
         }
     }
 
-    private static Consumer<PackFiles> blockTree(Consumer<Map<String, Object>> edit) {
+    private static Consumer<InMemoryPackEditor> blockTree(Consumer<Map<String, Object>> edit) {
         return files -> files.edit(
                 BLOCKS,
                 lines -> lines.replaceAll(line -> {
@@ -274,7 +274,7 @@ class ProvenPackTest {
         }
     }
 
-    private static List<String> verifyWithBoth(PackFiles files, int exit) throws Exception {
+    private static List<String> verifyWithBoth(InMemoryPackEditor files, int exit) throws Exception {
         return independent.verifyWithBoth(exit, files.write(directory.resolve("pack.zip")));
     }
 }

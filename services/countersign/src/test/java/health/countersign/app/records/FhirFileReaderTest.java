@@ -47,7 +47,7 @@ class FhirFileReaderTest {
     @ParameterizedTest(name = "{0}")
     @MethodSource("forms")
     void readsSameTextFromEveryEncoding(String form, byte[] file) {
-        FhirRecords records = read(file);
+        FhirFileContents records = read(file);
 
         assertThat(records.failures()).isEmpty();
         assertThat(records.entries()).hasSize(1);
@@ -86,7 +86,7 @@ class FhirFileReaderTest {
     void reportsUnreadableLineAndReadsTheOthers() {
         String bundle = BUNDLE.formatted("batch").replace("\n", "");
 
-        FhirRecords records = read(PATIENT + "\r\n{\"resourceType\":\"Flag\",\"id\":\"f\",}\r\n\r\n" + bundle + "\n");
+        FhirFileContents records = read(PATIENT + "\r\n{\"resourceType\":\"Flag\",\"id\":\"f\",}\r\n\r\n" + bundle + "\n");
 
         assertThat(names(records)).containsExactly("Patient/p", "Patient/p", "Flag/f");
         assertThat(records.failures())
@@ -100,7 +100,7 @@ class FhirFileReaderTest {
 
         assertThat(names(FhirFileReader.read(List.of(list), InputStream.nullInputStream())))
                 .containsExactly("Patient/p");
-        FhirRecords broken = FhirFileReader.read(List.of(lines), InputStream.nullInputStream());
+        FhirFileContents broken = FhirFileReader.read(List.of(lines), InputStream.nullInputStream());
         assertThat(names(broken)).containsExactly("Patient/p");
         assertThat(broken.failures())
                 .singleElement()
@@ -109,7 +109,7 @@ class FhirFileReaderTest {
 
     @Test
     void reportsUnreadableEntryAndReadsTheOthers() {
-        FhirRecords records = read(BUNDLE.formatted("batch").replace("\"x\":1.00", "\"x\":1,\"x\":2"));
+        FhirFileContents records = read(BUNDLE.formatted("batch").replace("\"x\":1.00", "\"x\":1,\"x\":2"));
 
         assertThat(names(records)).containsExactly("Patient/p");
         assertThat(records.failures()).singleElement().satisfies(failure -> {
@@ -137,7 +137,7 @@ class FhirFileReaderTest {
     @ParameterizedTest
     @MethodSource("errors")
     void reportsCauseOfUnreadableInput(String text, String cause) {
-        FhirRecords records = read(text);
+        FhirFileContents records = read(text);
 
         assertThat(records.entries()).isEmpty();
         assertThat(records.failures())
@@ -148,7 +148,7 @@ class FhirFileReaderTest {
 
     @Test
     void rejectsAmbiguousCodePage() {
-        FhirRecords records =
+        FhirFileContents records =
                 read("{\"resourceType\":\"Patient\",\n\"x\":\"Dvořák\"}".getBytes(Charset.forName("windows-1250")));
 
         assertThat(records.entries()).isEmpty();
@@ -167,7 +167,7 @@ class FhirFileReaderTest {
             Files.writeString(folder.resolve(other), PATIENT);
         }
 
-        FhirRecords records =
+        FhirFileContents records =
                 FhirFileReader.read(List.of(folder, folder.resolve("gone.json")), InputStream.nullInputStream());
 
         assertThat(records.entries())
@@ -191,7 +191,7 @@ class FhirFileReaderTest {
         Files.write(folder.resolve("a.XML.gz"), gzip(bundle.getBytes(StandardCharsets.UTF_8)));
         Files.writeString(folder.resolve("pom.xml"), "<project>\n<a></project>");
 
-        FhirRecords records = FhirFileReader.read(List.of(folder), InputStream.nullInputStream());
+        FhirFileContents records = FhirFileReader.read(List.of(folder), InputStream.nullInputStream());
 
         assertThat(names(records)).containsExactly("Patient/p", "Flag/f");
         assertThat(records.failures())
@@ -200,15 +200,15 @@ class FhirFileReaderTest {
         assertThat(names(read(bundle))).containsExactly("Patient/p", "Flag/f");
     }
 
-    private static FhirRecords read(String text) {
+    private static FhirFileContents read(String text) {
         return read(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    private static FhirRecords read(byte[] file) {
+    private static FhirFileContents read(byte[] file) {
         return FhirFileReader.read(List.of(Path.of("-")), new ByteArrayInputStream(file));
     }
 
-    private static List<String> names(FhirRecords records) {
+    private static List<String> names(FhirFileContents records) {
         return records.entries().stream().map(SourceEntry::name).toList();
     }
 

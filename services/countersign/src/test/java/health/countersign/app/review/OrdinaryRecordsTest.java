@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.fhir.value.FoundReference;
-import health.countersign.processes.Samples;
-import health.countersign.rules.InMemoryCardState;
-import health.countersign.rules.resource.CareCitations;
+import health.countersign.processes.SampleDataLocator;
+import health.countersign.rules.InMemoryCardView;
+import health.countersign.rules.resource.RequiredCitationFinder;
 import health.countersign.rules.resource.EntrySummary;
 import health.countersign.rules.resource.FhirJson;
 import java.io.IOException;
@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class OrdinaryRecordsTest {
     static Stream<Arguments> cases() {
-        JsonNode file = InMemoryCardState.bundle(OrdinaryRecordsTest.class, "ordinary.json");
+        JsonNode file = InMemoryCardView.bundle(OrdinaryRecordsTest.class, "ordinary.json");
         return file.path("cases").valueStream().map(each -> {
             List<JsonNode> card = new ArrayList<>(List.of(file.path("patient")));
             card.addAll(each.path("card").valueStream().toList());
@@ -64,7 +64,7 @@ class OrdinaryRecordsTest {
         "patient, absolute-subject, ",
     })
     void sampleRecordsAreReviewedAsTheirReadmeSays(String onCard, String change, String refused) throws IOException {
-        Path records = Samples.folder("records");
+        Path records = SampleDataLocator.folder("records");
         List<JsonNode> card = new ArrayList<>();
         for (String name : onCard.split(" ", -1)) {
             card.add(read(records.resolve(name + ".json")));
@@ -78,7 +78,7 @@ class OrdinaryRecordsTest {
     @ParameterizedTest
     @CsvSource({"merge-link, m-new", "mother-child, baby1", "child-coverage, child1", "conditional-patient, cond1"})
     void sampleBundlesAreAcceptedOnTheirPatientsCard(String bundle, String patient) throws IOException {
-        List<JsonNode> resources = read(Samples.folder("records").resolve(bundle + ".json"))
+        List<JsonNode> resources = read(SampleDataLocator.folder("records").resolve(bundle + ".json"))
                 .path("entry")
                 .valueStream()
                 .map(entry -> entry.path("resource"))
@@ -105,7 +105,7 @@ class OrdinaryRecordsTest {
 
     @Test
     void specificationExamplesAreAcceptedOnTheirPatientsCard() throws IOException {
-        Path folder = Samples.folder("fhir-r4");
+        Path folder = SampleDataLocator.folder("fhir-r4");
         Map<String, Set<String>> refused = new TreeMap<>();
         Map<String, Integer> remarked = new TreeMap<>();
         List<Path> files;
@@ -164,7 +164,7 @@ class OrdinaryRecordsTest {
      * claim as billing care that never happened.
      */
     private static List<JsonNode> billedVisits(JsonNode resource, JsonNode person) {
-        return CareCitations.requiredBy(resource)
+        return RequiredCitationFinder.requiredBy(resource)
                 .map(FoundReference::reference)
                 .filter(reference -> reference.type().equals(Optional.of("Encounter")))
                 .<JsonNode>map(reference -> {

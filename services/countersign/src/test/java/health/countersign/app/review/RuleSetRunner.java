@@ -3,21 +3,21 @@ package health.countersign.app.review;
 import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.billing.BillingRules;
 import health.countersign.domain.ChangeId;
-import health.countersign.domain.Finding;
+import health.countersign.domain.ReviewFinding;
 import health.countersign.domain.Section;
 import health.countersign.fhir.value.FhirReference;
 import health.countersign.insurance.InsuranceRules;
 import health.countersign.medical.MedicalRules;
 import health.countersign.rules.CardEntry;
-import health.countersign.rules.InMemoryCardState;
+import health.countersign.rules.InMemoryCardView;
 import health.countersign.rules.ProposedChange;
 import health.countersign.rules.ReviewVerdict;
 import health.countersign.rules.RuleSet;
 import health.countersign.rules.RuleSettings;
-import health.countersign.rules.resource.CareCitations;
+import health.countersign.rules.resource.RequiredCitationFinder;
 import health.countersign.rules.resource.CitedEntry;
 import health.countersign.rules.resource.EntrySummary;
-import health.countersign.rules.rule.UniquenessKeys;
+import health.countersign.rules.rule.UniquenessKeyBuilder;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
@@ -37,7 +37,7 @@ final class RuleSetRunner {
 
     /** Creates a runner for a card that holds the given resources. */
     RuleSetRunner(List<JsonNode> card) {
-        this.card = card.stream().map(InMemoryCardState::entry).toList();
+        this.card = card.stream().map(InMemoryCardView::entry).toList();
     }
 
     /** Returns the codes with which at least one reviewer refuses the resource. */
@@ -50,7 +50,7 @@ final class RuleSetRunner {
         return codes(resource, ReviewVerdict::remarks);
     }
 
-    private Set<String> codes(JsonNode resource, Function<ReviewVerdict, List<Finding>> selector) {
+    private Set<String> codes(JsonNode resource, Function<ReviewVerdict, List<ReviewFinding>> selector) {
         RuleSettings settings = RuleSettings.defaults();
         return Stream.of(
                         review(resource, MedicalRules.ruleSet(settings), ALL),
@@ -58,23 +58,23 @@ final class RuleSetRunner {
                         review(resource, InsuranceRules.ruleSet(settings), NOT_MEDICAL))
                 .flatMap(Optional::stream)
                 .flatMap(verdict -> selector.apply(verdict).stream())
-                .map(Finding::code)
+                .map(ReviewFinding::code)
                 .collect(Collectors.toSet());
     }
 
     /** Returns one reviewer's verdict, or empty if the reviewer may not read the resource's section. */
     private Optional<ReviewVerdict> review(JsonNode resource, RuleSet ruleSet, Set<Section> reads) {
-        CardEntry entry = InMemoryCardState.entry(resource);
+        CardEntry entry = InMemoryCardView.entry(resource);
         if (!reads.contains(entry.section())) {
             return Optional.empty();
         }
-        InMemoryCardState state = new InMemoryCardState(reads);
-        state.apply(InMemoryCardState.EARLIER, card);
-        ProposedChange bare = InMemoryCardState.change(entry, Map.of(), citations(entry));
+        InMemoryCardView state = new InMemoryCardView(reads);
+        state.apply(InMemoryCardView.EARLIER, card);
+        ProposedChange bare = InMemoryCardView.change(entry, Map.of(), citations(entry));
         Map<String, Optional<ChangeId>> touches = new HashMap<>();
         touches.put(entry.name(), state.find(FhirReference.of(entry.name())).flatMap(CardEntry::version));
-        UniquenessKeys.of(entry, bare).forEach(fact -> touches.put(fact, Optional.empty()));
-        return Optional.of(ruleSet.review(InMemoryCardState.change(entry, touches, citations(entry)), state));
+        UniquenessKeyBuilder.of(entry, bare).forEach(fact -> touches.put(fact, Optional.empty()));
+        return Optional.of(ruleSet.review(InMemoryCardView.change(entry, touches, citations(entry)), state));
     }
 
     /**
@@ -82,10 +82,10 @@ final class RuleSetRunner {
      * references.
      */
     private List<CitedEntry> citations(CardEntry claim) {
-        return CareCitations.requiredBy(claim.resource())
+        return RequiredCitationFinder.requiredBy(claim.resource())
                 .flatMap(found ->
                         card.stream().filter(entry -> found.reference().refersTo(entry.type(), entry.id())))
-                .map(care -> EntrySummary.of(care.resource()).cite(InMemoryCardState.EARLIER))
+                .map(care -> EntrySummary.of(care.resource()).cite(InMemoryCardView.EARLIER))
                 .toList();
     }
 }

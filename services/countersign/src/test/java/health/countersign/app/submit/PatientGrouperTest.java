@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import health.countersign.app.records.SourceEntry;
 import health.countersign.domain.CardId;
 import health.countersign.domain.OrganizationId;
-import health.countersign.processes.Samples;
+import health.countersign.processes.SampleDataLocator;
 import health.countersign.store.entry.ResourceIndex;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -181,7 +181,7 @@ class PatientGrouperTest {
 
     @Test
     void everyEntryOfTheSamplesIsSentOnce() throws IOException {
-        List<SourceEntry> entries = TestRecords.read(Samples.folder("synthea"));
+        List<SourceEntry> entries = TestRecords.read(SampleDataLocator.folder("synthea"));
 
         assertThat(entries).hasSize(1004);
         assertThat(PatientGrouper.groups(ReferenceIndex.of(entries)).stream().flatMap(List::stream))

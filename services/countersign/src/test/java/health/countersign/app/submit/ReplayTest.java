@@ -13,19 +13,19 @@ import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Section;
 import health.countersign.insurance.InsuranceRules;
 import health.countersign.medical.MedicalRules;
-import health.countersign.processes.Samples;
+import health.countersign.processes.SampleDataLocator;
 import health.countersign.rules.CardEntry;
-import health.countersign.rules.InMemoryCardState;
+import health.countersign.rules.InMemoryCardView;
 import health.countersign.rules.ProposedChange;
 import health.countersign.rules.ReviewVerdict;
 import health.countersign.rules.RuleSet;
 import health.countersign.rules.RuleSettings;
-import health.countersign.rules.resource.CareCitations;
+import health.countersign.rules.resource.RequiredCitationFinder;
 import health.countersign.rules.resource.CitedEntry;
 import health.countersign.rules.resource.EntrySummary;
 import health.countersign.rules.resource.FhirJson;
-import health.countersign.rules.resource.SectionTable;
-import health.countersign.rules.rule.UniquenessKeys;
+import health.countersign.rules.resource.ResourceSectionTable;
+import health.countersign.rules.rule.UniquenessKeyBuilder;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -68,7 +68,7 @@ class ReplayTest {
 
     @Test
     void noSampleEntryIsRefusedByAnyOrganization() throws IOException {
-        replay(TestRecords.read(Samples.folder("synthea")));
+        replay(TestRecords.read(SampleDataLocator.folder("synthea")));
 
         assertThat(refusals).isEmpty();
         assertThat(remarks).containsEntry("answer-pays-more", 9L * 5).containsEntry("outside-visit", 72L * 3);
@@ -87,13 +87,13 @@ class ReplayTest {
      */
     private void replayPerson(List<SourceResource> items) {
         CardId card = CardId.random();
-        Map<String, InMemoryCardState> states = new LinkedHashMap<>();
-        ruleSets().keySet().forEach(reviewer -> states.put(reviewer, new InMemoryCardState(sections(reviewer))));
+        Map<String, InMemoryCardView> states = new LinkedHashMap<>();
+        ruleSets().keySet().forEach(reviewer -> states.put(reviewer, new InMemoryCardView(sections(reviewer))));
         Map<String, CitedEntry> committed = new HashMap<>();
         for (SourceResource item : items) {
             JsonNode resource = FhirJson.read(item.latest().body().array());
             CardEntry entry = CardEntry.proposed(
-                    resource, SectionTable.r4().sectionOf(item.latest().type()));
+                    resource, ResourceSectionTable.r4().sectionOf(item.latest().type()));
             ChangeId id = id(card, items.indexOf(item));
             ProposedChange change = change(card, entry, committed);
             if (entry.section() == Section.MEDICAL) {
@@ -102,7 +102,7 @@ class ReplayTest {
                         EntrySummary.of(resource).cite(id));
             }
             ruleSets().forEach((reviewer, rules) -> {
-                InMemoryCardState state = states.get(reviewer);
+                InMemoryCardView state = states.get(reviewer);
                 if (state.canRead(entry.section())) {
                     collectFindings(reviewer, entry.name(), rules.review(change, state));
                 }
@@ -117,7 +117,7 @@ class ReplayTest {
     }
 
     private static ProposedChange change(CardId card, CardEntry entry, Map<String, CitedEntry> committed) {
-        List<CitedEntry> citations = CareCitations.requiredBy(entry.resource())
+        List<CitedEntry> citations = RequiredCitationFinder.requiredBy(entry.resource())
                 .flatMap(found ->
                         Stream.ofNullable(committed.get(found.reference().text())))
                 .distinct()
@@ -131,7 +131,7 @@ class ReplayTest {
         ProposedChange bare =
                 new ProposedChange(card, entry.section(), author, "", List.of(entry), Map.of(), citations);
         Map<String, Optional<ChangeId>> touches = Stream.concat(
-                        Stream.of(entry.name()), UniquenessKeys.of(entry, bare).stream())
+                        Stream.of(entry.name()), UniquenessKeyBuilder.of(entry, bare).stream())
                 .collect(Collectors.toMap(Function.identity(), name -> Optional.empty(), (one, two) -> one));
         return new ProposedChange(card, entry.section(), author, "", List.of(entry), touches, citations);
     }

@@ -3,7 +3,7 @@ package health.countersign.app.submit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.app.records.FhirFileReader;
-import health.countersign.app.records.FhirRecords;
+import health.countersign.app.records.FhirFileContents;
 import health.countersign.app.records.SourceEntry;
 import java.io.IOException;
 import java.io.InputStream;
@@ -27,7 +27,7 @@ final class TestRecords {
 
     /** Returns the entries of a file or of a folder's files, and asserts that all of them are readable. */
     static List<SourceEntry> read(Path folder) {
-        FhirRecords records = FhirFileReader.read(List.of(folder), InputStream.nullInputStream());
+        FhirFileContents records = FhirFileReader.read(List.of(folder), InputStream.nullInputStream());
         assertThat(records.failures()).isEmpty();
         return records.entries();
     }

@@ -1,7 +1,7 @@
 package health.countersign.gateway.delivery;
 
 import health.countersign.gateway.journal.MessageState;
-import health.countersign.gateway.journal.Reason;
+import health.countersign.gateway.journal.UndeliveredReason;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Set;
@@ -44,7 +44,7 @@ public record DeliveryResult(
     /**
      * Returns the result for a message that cannot be delivered yet and will be retried, with the reason's error codes.
      */
-    public static DeliveryResult waiting(Reason reason) {
+    public static DeliveryResult waiting(UndeliveredReason reason) {
         return new DeliveryResult(MessageState.WAITING, reason.text(), List.of(), reason.codes());
     }
 

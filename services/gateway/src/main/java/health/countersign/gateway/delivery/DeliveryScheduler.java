@@ -5,8 +5,8 @@ import health.countersign.gateway.journal.Journal;
 import health.countersign.gateway.journal.JournalEntry;
 import health.countersign.gateway.journal.JournalException;
 import health.countersign.gateway.journal.MessageState;
-import health.countersign.gateway.journal.Reason;
-import health.countersign.platform.ServiceContext;
+import health.countersign.gateway.journal.UndeliveredReason;
+import health.countersign.platform.VerticleDependencies;
 import io.micrometer.core.instrument.Gauge;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -64,7 +64,7 @@ public final class DeliveryScheduler {
             List<MessageFormat> formats,
             MemberServiceConnection service,
             DeliverySettings settings,
-            ServiceContext platform) {
+            VerticleDependencies platform) {
         this.vertx = vertx;
         this.journal = journal;
         this.formats = formats;
@@ -215,7 +215,7 @@ public final class DeliveryScheduler {
         return journal.recordAttempt(
                 message,
                 outcome.state(),
-                new Reason(outcome.reason(), outcome.codes()),
+                new UndeliveredReason(outcome.reason(), outcome.codes()),
                 outcome.entries(),
                 backoff,
                 outcome.blocking());

@@ -6,8 +6,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.OrganizationId;
 import health.countersign.gateway.journal.JournalEntry;
 import health.countersign.platform.auth.OutboundSettings;
-import health.countersign.platform.auth.OutboundTokens;
-import health.countersign.platform.client.BoundedClient;
+import health.countersign.platform.auth.OutboundTokenProvider;
+import health.countersign.platform.client.BoundedHttpClient;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -30,8 +30,8 @@ public final class MemberServiceConnection {
     private final Vertx vertx;
     private final String address;
     private final OrganizationId self;
-    private final OutboundTokens tokens;
-    private final BoundedClient client;
+    private final OutboundTokenProvider tokens;
+    private final BoundedHttpClient client;
     private boolean reachable = true;
 
     /** An HTTP status and body. The body is empty if the response is not a JSON object. */
@@ -42,8 +42,8 @@ public final class MemberServiceConnection {
         this.vertx = vertx;
         this.address = address.toString().replaceAll("/+$", "");
         this.self = self;
-        this.tokens = new OutboundTokens(vertx, tokens, self, clock, "cards:read cards:write");
-        this.client = new BoundedClient(vertx, TIMEOUT, MAX_BYTES);
+        this.tokens = new OutboundTokenProvider(vertx, tokens, self, clock, "cards:read cards:write");
+        this.client = new BoundedHttpClient(vertx, TIMEOUT, MAX_BYTES);
     }
 
     /** Returns a FHIR client for requests that do not belong to a message. */
@@ -104,7 +104,7 @@ public final class MemberServiceConnection {
                 body));
     }
 
-    private Future<Reply> send(Function<String, Future<BoundedClient.Reply>> request) {
+    private Future<Reply> send(Function<String, Future<BoundedHttpClient.Reply>> request) {
         return tokens.tokenFor(self)
                 .recover(
                         failure -> unavailable("The gateway failed to obtain an access token: " + failure.getMessage()))

@@ -9,7 +9,7 @@ import health.countersign.gateway.delivery.MessageFormat;
 import health.countersign.gateway.delivery.ParseResult;
 import health.countersign.gateway.hl7v2.map.PatientUpdate;
 import health.countersign.gateway.hl7v2.map.SenderDefaults;
-import health.countersign.gateway.hl7v2.map.Translation;
+import health.countersign.gateway.hl7v2.map.Hl7ToFhirTranslation;
 import health.countersign.gateway.hl7v2.wire.Acknowledgment;
 import health.countersign.gateway.hl7v2.wire.Hl7Batch;
 import health.countersign.gateway.hl7v2.wire.Hl7Error;
@@ -17,7 +17,7 @@ import health.countersign.gateway.hl7v2.wire.Hl7Message;
 import health.countersign.gateway.hl7v2.wire.InvalidMessageException;
 import health.countersign.gateway.journal.IncomingMessage;
 import health.countersign.gateway.journal.JournalEntry;
-import health.countersign.gateway.journal.Reason;
+import health.countersign.gateway.journal.UndeliveredReason;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -120,7 +120,7 @@ public final class Hl7Format implements MessageFormat {
     private ParsedMessage parse(Buffer content) {
         Hl7Message message = Hl7Message.read(content.getBytes(), charset);
         try {
-            Translation translation = Translation.of(message, defaults);
+            Hl7ToFhirTranslation translation = Hl7ToFhirTranslation.of(message, defaults);
             Set<String> patients = translation.subjects().stream()
                     .flatMap(update -> Stream.concat(Stream.of(update), update.former().stream()))
                     .flatMap(update -> update.lookupIdentifiers().stream())
@@ -157,14 +157,14 @@ public final class Hl7Format implements MessageFormat {
                         type.matches("\\w{3}(\\^\\w{3})?") ? type : "",
                         numbers,
                         patients,
-                        ack.error().map(Hl7Error::describe).map(Reason::of)),
+                        ack.error().map(Hl7Error::describe).map(UndeliveredReason::of)),
                 ack);
     }
 
     @Override
     public Future<DeliveryResult> deliver(JournalEntry message, Buffer content, FhirServer fhir) {
         return vertx.executeBlocking(
-                        () -> Translation.of(Hl7Message.read(content.getBytes(), charset), defaults), false)
+                        () -> Hl7ToFhirTranslation.of(Hl7Message.read(content.getBytes(), charset), defaults), false)
                 .compose(translation -> {
                     FhirServer server = translation.newRegistration() ? fhir.forNewRegistration() : fhir;
                     Future<DeliveryResult> done = Future.succeededFuture(DeliveryResult.delivered(List.of()));
@@ -181,7 +181,7 @@ public final class Hl7Format implements MessageFormat {
 
     private Future<DeliveryResult> deliver(PatientUpdate update, FhirServer fhir) {
         return update.former()
-                .map(former -> new MergeDelivery(fhir, update, former, defaults.organization()).run())
-                .orElseGet(() -> new PatientDelivery(fhir, update, defaults.organization()).run());
+                .map(former -> new PatientMergeWriter(fhir, update, former, defaults.organization()).run())
+                .orElseGet(() -> new PatientDataWriter(fhir, update, defaults.organization()).run());
     }
 }

@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.fhir.identity.IdentityDecision;
 import health.countersign.fhir.identity.IdentityReason;
-import health.countersign.fhir.identity.PatientIdentity;
-import health.countersign.fhir.identity.PatientUpdates;
+import health.countersign.fhir.identity.PatientIdentityComparator;
+import health.countersign.fhir.identity.PatientUpdatePolicy;
 import health.countersign.gateway.delivery.FhirServer;
 import health.countersign.gateway.hl7v2.map.PatientUpdate;
 import java.util.Comparator;
@@ -71,20 +71,20 @@ record PatientMatch(Optional<ObjectNode> patient, Optional<String> conflict) {
         Optional<ObjectNode> match = addressed.stream()
                 .filter(stored -> matches(update.role(), stored, sent))
                 .filter(stored -> conflicting.isEmpty()
-                        || PatientIdentity.compare(stored, sent).has(IdentityReason.NAME_AGREES))
+                        || PatientIdentityComparator.compare(stored, sent).has(IdentityReason.NAME_AGREES))
                 .findFirst();
         return new PatientMatch(
                 match,
                 conflicting
                         .filter(stored -> match.isEmpty())
-                        .map(stored -> describeConflict(update, PatientIdentity.compare(stored, sent))));
+                        .map(stored -> describeConflict(update, PatientIdentityComparator.compare(stored, sent))));
     }
 
     private static boolean matches(PatientUpdate.Role role, JsonNode stored, JsonNode sent) {
         boolean mayCorrect = role == PatientUpdate.Role.CORRECTS
-                || (role == PatientUpdate.Role.REGISTERS && PatientIdentity.isUnidentified(stored));
-        return PatientIdentity.compare(stored, sent).confirmsAddressee()
-                || (mayCorrect && PatientUpdates.isCorrection(stored, sent));
+                || (role == PatientUpdate.Role.REGISTERS && PatientIdentityComparator.isUnidentified(stored));
+        return PatientIdentityComparator.compare(stored, sent).confirmsAddressee()
+                || (mayCorrect && PatientUpdatePolicy.isCorrection(stored, sent));
     }
 
     /**
@@ -101,7 +101,7 @@ record PatientMatch(Optional<ObjectNode> patient, Optional<String> conflict) {
         Optional<ObjectNode> match = candidates.stream()
                 .filter(stored -> severalOfSystem
                         || !stored.path("identifier").findValues("system").contains(system))
-                .filter(stored -> isCertain(PatientIdentity.compare(stored, sent)))
+                .filter(stored -> isCertain(PatientIdentityComparator.compare(stored, sent)))
                 .findFirst();
         return new PatientMatch(match, Optional.empty());
     }
@@ -117,7 +117,7 @@ record PatientMatch(Optional<ObjectNode> patient, Optional<String> conflict) {
     private static PatientMatch byDemographics(PatientUpdate update, List<ObjectNode> addressed) {
         ObjectNode sent = update.patient().create();
         Optional<ObjectNode> match = addressed.stream()
-                .filter(stored -> PatientIdentity.compare(stored, sent).isSame())
+                .filter(stored -> PatientIdentityComparator.compare(stored, sent).isSame())
                 .findFirst();
         String reason = PLACEHOLDER.formatted(token(update.lookupIdentifiers().get(0)));
         return new PatientMatch(match, match.isPresent() ? Optional.empty() : Optional.of(reason));

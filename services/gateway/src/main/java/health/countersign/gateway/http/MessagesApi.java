@@ -14,7 +14,7 @@ import health.countersign.gateway.journal.JournalException;
 import health.countersign.gateway.journal.MessageState;
 import health.countersign.platform.http.ApiResponse;
 import health.countersign.platform.http.BearerAuthHandler;
-import health.countersign.platform.http.JsonBody;
+import health.countersign.platform.http.JsonBodyParser;
 import health.countersign.platform.http.ProblemException;
 import health.countersign.platform.http.Problems;
 import io.vertx.core.Future;
@@ -64,7 +64,7 @@ public record MessagesApi(
         MessageFormat format = receiver.format(context.request().getParam("format", ""))
                 .orElseThrow(() -> Problems.malformed("The parameter 'format' must be one of "
                         + receiver.formats().stream().map(MessageFormat::name).toList() + "."));
-        return receiver.accept(format, Buffer.buffer(JsonBody.bytes(context)))
+        return receiver.accept(format, Buffer.buffer(JsonBodyParser.bytes(context)))
                 .map(response -> new ApiResponse(200, Map.of("content-type", format.mediaType()), response));
     }
 
@@ -129,7 +129,7 @@ public record MessagesApi(
     }
 
     private Future<ApiResponse> resend(RoutingContext context) {
-        Buffer body = Buffer.buffer(JsonBody.bytes(context));
+        Buffer body = Buffer.buffer(JsonBodyParser.bytes(context));
         String by = BearerAuthHandler.caller(context).subject();
         return findMessage(context)
                 .compose(message ->
@@ -199,7 +199,7 @@ public record MessagesApi(
         return ApiResponse.json(status, Buffer.buffer(body.toString()));
     }
 
-    private MessageReports reports() {
-        return new MessageReports(journal, service);
+    private MessageReportBuilder reports() {
+        return new MessageReportBuilder(journal, service);
     }
 }

@@ -30,17 +30,17 @@ public final class Journal {
             WHERE mine.place =\s""";
 
     private final WorkerExecutor worker;
-    private final JournalFile file;
-    private final JournalKey key;
-    private final MessageTables messages;
+    private final JournalDatabase file;
+    private final JournalCipher key;
+    private final MessageRepository messages;
     private final InstantSource clock;
     private final Duration retention;
 
-    private Journal(WorkerExecutor worker, JournalFile file, JournalSettings settings, InstantSource clock) {
+    private Journal(WorkerExecutor worker, JournalDatabase file, JournalSettings settings, InstantSource clock) {
         this.worker = worker;
         this.file = file;
-        this.key = new JournalKey(settings.key());
-        this.messages = new MessageTables(file, key, clock);
+        this.key = new JournalCipher(settings.key());
+        this.messages = new MessageRepository(file, key, clock);
         this.clock = clock;
         this.retention = settings.keep();
     }
@@ -49,7 +49,7 @@ public final class Journal {
     public static Future<Journal> open(Vertx vertx, JournalSettings settings, InstantSource clock) {
         WorkerExecutor worker = vertx.createSharedWorkerExecutor("journal-" + UUID.randomUUID(), 1);
         return worker.executeBlocking(
-                        () -> new Journal(worker, JournalFile.open(settings.directory()), settings, clock))
+                        () -> new Journal(worker, JournalDatabase.open(settings.directory()), settings, clock))
                 .onFailure(failure -> worker.close())
                 .compose(journal -> journal.prepare()
                         .recover(failure -> journal.close().transform(closed -> Future.failedFuture(failure)))
@@ -139,7 +139,7 @@ public final class Journal {
     public Future<Void> recordAttempt(
             JournalEntry message,
             MessageState state,
-            Reason reason,
+            UndeliveredReason reason,
             List<String> entries,
             Duration pause,
             boolean blocking) {
@@ -171,7 +171,7 @@ public final class Journal {
                                 .orElseGet(() -> messages.save(
                                         message,
                                         MessageState.QUEUED,
-                                        details.withResult(Reason.NONE, List.of())
+                                        details.withResult(UndeliveredReason.NONE, List.of())
                                                 .with(step("resent", by)),
                                         0,
                                         Duration.ZERO)))));

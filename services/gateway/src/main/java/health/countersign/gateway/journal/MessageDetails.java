@@ -39,7 +39,7 @@ public record MessageDetails(
 
     static MessageDetails of(IncomingMessage incomingMessage, List<Step> history) {
         List<String> patients = incomingMessage.patients().stream().sorted().toList();
-        Reason reason = incomingMessage.rejection().orElse(Reason.NONE);
+        UndeliveredReason reason = incomingMessage.rejection().orElse(UndeliveredReason.NONE);
         return new MessageDetails(
                 incomingMessage.type(),
                 incomingMessage.numbers(),
@@ -61,7 +61,7 @@ public record MessageDetails(
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    MessageDetails withResult(Reason why, List<String> written) {
+    MessageDetails withResult(UndeliveredReason why, List<String> written) {
         List<String> all =
                 Stream.concat(entries.stream(), written.stream()).distinct().toList();
         return new MessageDetails(type, numbers, patients, why.text(), why.codes(), all, history);

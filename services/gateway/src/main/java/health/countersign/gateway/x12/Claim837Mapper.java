@@ -67,7 +67,7 @@ final class Claim837Mapper {
         mapper.mapHeader();
         mapper.mapTotal();
         mapper.mapParties();
-        ClaimCodes.add(source, mapper.claim);
+        ClaimCodeMapper.add(source, mapper.claim);
         mapper.insurance();
         mapper.mapItems();
         return mapper.claim;

@@ -1,7 +1,7 @@
 package health.countersign.gateway.x12;
 
 import health.countersign.gateway.journal.IncomingMessage;
-import health.countersign.gateway.journal.Reason;
+import health.countersign.gateway.journal.UndeliveredReason;
 import health.countersign.gateway.x12.Parsed837Claim.Batch;
 import health.countersign.gateway.x12.syntax.Interchange;
 import health.countersign.gateway.x12.syntax.Interchange.Group;
@@ -139,22 +139,22 @@ record ClaimFile(List<FunctionalGroup> parts, List<String> problems, List<Incomi
         return messages;
     }
 
-    private static Optional<Reason> rejection(Parsed837Claim claim, X12Settings settings) {
+    private static Optional<UndeliveredReason> rejection(Parsed837Claim claim, X12Settings settings) {
         return validate(claim)
                 .or(() -> claim.interchange().isTest() && !settings.takeTests()
-                        ? Optional.of(Reason.of(
+                        ? Optional.of(UndeliveredReason.of(
                                 "test-file",
                                 "The claim is valid but was not submitted, because the file is marked as" + " a test (ISA15 is T). Resend it with P (production), or enable the" + " gateway setting 'x12.take-tests'."))
                         : Optional.empty());
     }
 
-    private static Optional<Reason> validate(Parsed837Claim claim) {
+    private static Optional<UndeliveredReason> validate(Parsed837Claim claim) {
         try {
             Claim837Mapper.of(claim);
             PatientSearch.birthDate(claim);
             return Optional.empty();
         } catch (X12Exception invalid) {
-            return Optional.of(Reason.of(invalid.code(), invalid.getMessage()));
+            return Optional.of(UndeliveredReason.of(invalid.code(), invalid.getMessage()));
         }
     }
 
@@ -165,7 +165,7 @@ record ClaimFile(List<FunctionalGroup> parts, List<String> problems, List<Incomi
                         functionalGroup.interchange.number(),
                         functionalGroup.group.header().get(6)));
         return new IncomingMessage(
-                sent, "X12", distinct(numbers), Set.of(), Optional.of(Reason.of("x12-unreadable", problem)));
+                sent, "X12", distinct(numbers), Set.of(), Optional.of(UndeliveredReason.of("x12-unreadable", problem)));
     }
 
     private static List<String> distinct(Stream<String> numbers) {

@@ -73,7 +73,7 @@ public record ClaimIntake(
      * number of their file.
      */
     Future<List<Payment>> paymentsFor(String number) {
-        return fhir.search("Claim", Map.of("identifier", FhirSearchSupport.escape(number)))
+        return fhir.search("Claim", Map.of("identifier", FhirSearchEncoder.escape(number)))
                 .compose(claims -> paymentsFor(List.of(claims)));
     }
 
@@ -85,7 +85,7 @@ public record ClaimIntake(
     /** Returns the payments whose claim responses reached the organization's service at or after the given time. */
     Future<List<Payment>> paymentsSince(Instant since) {
         return SequentialFutures.map(
-                        PatientClaims.RESPONSE_TYPES, type -> fhir.search(type, Map.of("_lastUpdated", "ge" + since)))
+                        PatientClaimHistory.RESPONSE_TYPES, type -> fhir.search(type, Map.of("_lastUpdated", "ge" + since)))
                 .compose(responses -> {
                     Set<JsonNode> ids = ids(responses);
                     return payments(
@@ -127,7 +127,7 @@ public record ClaimIntake(
     }
 
     private Future<List<Payment>> paymentsOf(String reference) {
-        return PatientClaims.of(reference, fhir)
+        return PatientClaimHistory.of(reference, fhir)
                 .compose(patientClaims -> fhir.read(reference)
                         .map(patient -> patient.map(JsonNode.class::cast).orElse(MissingNode.getInstance()))
                         .map(patient -> patientClaims.claims().stream()

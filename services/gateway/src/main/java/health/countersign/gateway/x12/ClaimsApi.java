@@ -5,8 +5,8 @@ import health.countersign.gateway.delivery.UnavailableException;
 import health.countersign.gateway.journal.JournalException;
 import health.countersign.platform.http.ApiResponse;
 import health.countersign.platform.http.BearerAuthHandler;
-import health.countersign.platform.http.JsonBody;
-import health.countersign.platform.http.Prefer;
+import health.countersign.platform.http.JsonBodyParser;
+import health.countersign.platform.http.PreferHeaderParser;
 import health.countersign.platform.http.ProblemException;
 import health.countersign.platform.http.Problems;
 import io.vertx.core.Future;
@@ -47,7 +47,7 @@ public record ClaimsApi(ClaimIntake intake) {
             BearerAuthHandler.ownCaller(context, "cards:read", intake.self());
         }
 
-        return intake.submit(Buffer.buffer(JsonBody.bytes(context)), Prefer.waitTime(context, MAX_WAIT_SECONDS))
+        return intake.submit(Buffer.buffer(JsonBodyParser.bytes(context)), PreferHeaderParser.waitTime(context, MAX_WAIT_SECONDS))
                 .compose(submission -> {
                     if (submission.file().parts().isEmpty()) {
                         throw new ProblemException(

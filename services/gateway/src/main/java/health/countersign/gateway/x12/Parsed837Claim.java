@@ -1,7 +1,7 @@
 package health.countersign.gateway.x12;
 
 import health.countersign.gateway.x12.syntax.Delimiters;
-import health.countersign.gateway.x12.syntax.Digests;
+import health.countersign.gateway.x12.syntax.ContentIdGenerator;
 import health.countersign.gateway.x12.syntax.Envelope;
 import health.countersign.gateway.x12.syntax.Interchange;
 import health.countersign.gateway.x12.syntax.Interchange.EnvelopeError;
@@ -186,7 +186,7 @@ record Parsed837Claim(
 
     /** Returns the id of the FHIR Claim. It depends only on the claim's content, not on the file or the delimiters. */
     UUID id() {
-        return Digests.uuid(Stream.of(provider, subscriber, dependent, claim)
+        return ContentIdGenerator.uuid(Stream.of(provider, subscriber, dependent, claim)
                 .flatMap(loop -> loop.segments().stream())
                 .filter(segment -> !segment.is("HL"))
                 .map(Delimiters.DEFAULT::write)

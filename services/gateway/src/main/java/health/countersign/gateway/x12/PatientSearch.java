@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.fhir.identity.IdentityDecision;
 import health.countersign.fhir.identity.IdentityReason;
-import health.countersign.fhir.identity.PatientIdentity;
-import health.countersign.fhir.identity.Placeholders;
+import health.countersign.fhir.identity.PatientIdentityComparator;
+import health.countersign.fhir.identity.PlaceholderDetector;
 import health.countersign.gateway.delivery.FhirServer;
 import health.countersign.gateway.x12.syntax.Segment;
 import health.countersign.gateway.x12.syntax.X12Exception;
@@ -75,15 +75,15 @@ final class PatientSearch {
         ObjectNode claimed = claimedPatient(claim);
         List<Candidate> candidates = new ArrayList<>();
         List<String> identifiers = identifiers(claim).stream()
-                .filter(value -> !Placeholders.isIdentifier("", value))
+                .filter(value -> !PlaceholderDetector.isIdentifier("", value))
                 .toList();
         return SequentialFutures.each(
                         identifiers,
                         identifier -> candidates.stream().anyMatch(Candidate::matchesByName)
                                 ? Future.<List<ObjectNode>>succeededFuture(List.of())
-                                : fhir.search("Patient", Map.of("identifier", FhirSearchSupport.escape(identifier)))
+                                : fhir.search("Patient", Map.of("identifier", FhirSearchEncoder.escape(identifier)))
                                         .onSuccess(patients -> patients.forEach(patient -> candidates.add(new Candidate(
-                                                patient, identifier, PatientIdentity.compare(patient, claimed))))))
+                                                patient, identifier, PatientIdentityComparator.compare(patient, claimed))))))
                 .map(searched -> select(claim, candidates));
     }
 
@@ -102,7 +102,7 @@ final class PatientSearch {
                 .toList();
         if (patients.stream()
                 .anyMatch(patient ->
-                        PatientIdentity.compare(best.patient(), patient).contradicts())) {
+                        PatientIdentityComparator.compare(best.patient(), patient).contradicts())) {
             throw new X12Exception(
                     "patient-unknown",
                     ("Several different patients have the identifier %s and match the claim."

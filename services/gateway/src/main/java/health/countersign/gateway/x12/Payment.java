@@ -1,7 +1,7 @@
 package health.countersign.gateway.x12;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import health.countersign.gateway.x12.syntax.Digests;
+import health.countersign.gateway.x12.syntax.ContentIdGenerator;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.ArrayList;
@@ -29,8 +29,8 @@ record Payment(JsonNode patient, JsonNode claim, JsonNode response, BigDecimal p
      * Returns the payments that insurers report in their final responses to a claim. It uses ClaimResponse resources
      * first, and falls back to ExplanationOfBenefit resources if these report no payment.
      */
-    static List<Payment> of(JsonNode patient, JsonNode claim, PatientClaims patientClaims) {
-        for (String type : PatientClaims.RESPONSE_TYPES) {
+    static List<Payment> of(JsonNode patient, JsonNode claim, PatientClaimHistory patientClaims) {
+        for (String type : PatientClaimHistory.RESPONSE_TYPES) {
             List<Payment> payments = new ArrayList<>();
             patientClaims
                     .responsesTo(claim)
@@ -45,7 +45,7 @@ record Payment(JsonNode patient, JsonNode claim, JsonNode response, BigDecimal p
                                 claim,
                                 response,
                                 paid,
-                                Digests.uuid(key).toString()));
+                                ContentIdGenerator.uuid(key).toString()));
                     }));
             if (!payments.isEmpty()) {
                 return payments;

@@ -74,7 +74,7 @@ final class Remittance835Writer {
     }
 
     private static String sender(Payment payment) {
-        return PatientClaims.identifier(payment.claim(), Claim837Mapper.FILE_NUMBER)
+        return PatientClaimHistory.identifier(payment.claim(), Claim837Mapper.FILE_NUMBER)
                 .orElseThrow()
                 .path("system")
                 .asText()
@@ -136,7 +136,7 @@ final class Remittance835Writer {
                 .reduce(BigDecimal.ZERO, BigDecimal::add);
         body.add(Segment.of(
                 "CLP",
-                PatientClaims.identifier(claim, Claim837Mapper.CLAIM_NUMBER)
+                PatientClaimHistory.identifier(claim, Claim837Mapper.CLAIM_NUMBER)
                         .orElseThrow()
                         .path("value")
                         .asText(),

@@ -1,6 +1,6 @@
 package health.countersign.gateway.x12;
 
-import static health.countersign.gateway.x12.FhirSearchSupport.parameter;
+import static health.countersign.gateway.x12.FhirSearchEncoder.parameter;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.gateway.delivery.MemberServiceConnection;

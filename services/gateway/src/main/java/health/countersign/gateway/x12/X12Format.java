@@ -7,7 +7,7 @@ import health.countersign.gateway.delivery.MemberServiceConnection;
 import health.countersign.gateway.delivery.MessageFormat;
 import health.countersign.gateway.delivery.ParseResult;
 import health.countersign.gateway.journal.JournalEntry;
-import health.countersign.gateway.journal.Reason;
+import health.countersign.gateway.journal.UndeliveredReason;
 import health.countersign.gateway.x12.PatientSearch.MatchedPatient;
 import health.countersign.gateway.x12.VisitSearch.Visit;
 import health.countersign.gateway.x12.syntax.X12Exception;
@@ -46,20 +46,20 @@ public record X12Format(X12Settings settings, MemberServiceConnection service) i
         Parsed837Claim source = ClaimFile.singleClaim(content);
         ObjectNode claim = Claim837Mapper.of(source);
         return fhir.read("Claim/" + source.id())
-                .compose(stored -> stored.filter(existing -> !PatientClaims.isWithdrawn(existing))
+                .compose(stored -> stored.filter(existing -> !PatientClaimHistory.isWithdrawn(existing))
                         .map(existing -> Future.succeededFuture(duplicateResult(existing)))
                         .orElseGet(() -> PatientSearch.find(source, fhir)
                                 .compose(patients -> write(source, claim, patients, fhir))))
                 .recover(failure -> failure instanceof X12Exception unresolved
                         ? Future.succeededFuture(
-                                DeliveryResult.waiting(Reason.of(unresolved.code(), unresolved.getMessage())))
+                                DeliveryResult.waiting(UndeliveredReason.of(unresolved.code(), unresolved.getMessage())))
                         : Future.failedFuture(failure));
     }
 
     /** Returns the result for a claim that was submitted before, possibly in another file. */
     private static DeliveryResult duplicateResult(ObjectNode existing) {
         String name = "Claim/" + existing.path("id").asText();
-        return PatientClaims.isReplaced(existing)
+        return PatientClaimHistory.isReplaced(existing)
                 ? DeliveryResult.refused(
                         "claim-replaced: This claim was already submitted as %s and has since been replaced."
                                 .formatted(name))
@@ -102,7 +102,7 @@ public record X12Format(X12Settings settings, MemberServiceConnection service) i
     private static Future<ObjectNode> findPriorClaim(
             Parsed837Claim source, ObjectNode claim, List<MatchedPatient> patients, FhirServer fhir) {
         String number = source.claimLevel().first("REF", "F8").get(2);
-        return SequentialFutures.map(patients, patient -> PatientClaims.of("Patient/" + patient.id(), fhir))
+        return SequentialFutures.map(patients, patient -> PatientClaimHistory.of("Patient/" + patient.id(), fhir))
                 .map(accounts -> {
                     List<ObjectNode> priors = accounts.stream()
                             .flatMap(patientClaims -> patientClaims.priorClaims(claim, number).stream())

@@ -8,9 +8,9 @@ import health.countersign.domain.OrganizationId;
 import health.countersign.gateway.GatewaySettings;
 import health.countersign.gateway.GatewayVerticle;
 import health.countersign.gateway.hl7v2.wire.MllpFrameDecoder;
-import health.countersign.platform.ServiceContext;
-import health.countersign.platform.auth.LocalIssuer;
-import health.countersign.platform.operations.Health;
+import health.countersign.platform.VerticleDependencies;
+import health.countersign.platform.auth.LocalTokenIssuer;
+import health.countersign.platform.operations.HealthCheckRegistry;
 import health.countersign.platform.operations.WallClock;
 import health.countersign.platform.settings.Settings;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -50,12 +50,12 @@ final class GatewayFixture {
     final StubService service = new StubService(vertx);
     private final HttpClient client = HttpClient.newHttpClient();
     private final Path directory;
-    private final LocalIssuer issuer;
+    private final LocalTokenIssuer issuer;
     private GatewayVerticle gateway;
 
     GatewayFixture(Path directory) throws IOException {
         this.directory = directory;
-        this.issuer = LocalIssuer.loadOrCreate(directory.resolve("issuer.key"), "local", WallClock.system());
+        this.issuer = LocalTokenIssuer.loadOrCreate(directory.resolve("issuer.key"), "local", WallClock.system());
         issuer.publish(directory.resolve("jwks.json"));
         start(Map.of());
     }
@@ -89,7 +89,7 @@ final class GatewayFixture {
         SimpleMeterRegistry metrics = new SimpleMeterRegistry();
         gateway = new GatewayVerticle(
                 Settings.read(GatewaySettings.class, directory, settings, Map.of()),
-                new ServiceContext(WallClock.system(), metrics, new Health(metrics)));
+                new VerticleDependencies(WallClock.system(), metrics, new HealthCheckRegistry(metrics)));
         vertx.deployVerticle(gateway).await();
     }
 

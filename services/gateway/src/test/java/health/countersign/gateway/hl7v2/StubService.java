@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.fhir.StructureValidator;
 import health.countersign.gateway.delivery.FhirServer;
-import health.countersign.platform.http.HttpApi;
+import health.countersign.platform.http.HttpServerFactory;
 import health.countersign.platform.http.HttpSettings;
 import health.countersign.platform.settings.Settings;
 import io.vertx.core.Vertx;
@@ -37,7 +37,7 @@ final class StubService {
     final int port;
 
     StubService(Vertx vertx) {
-        Router router = HttpApi.router(vertx, Settings.of(HttpSettings.class, Map.of("port", 0)));
+        Router router = HttpServerFactory.router(vertx, Settings.of(HttpSettings.class, Map.of("port", 0)));
         router.route().handler(context -> {
             if (unavailable.get()) {
                 context.request().connection().close();

@@ -1,9 +1,9 @@
 package health.countersign.gateway.x12;
 
-import static health.countersign.gateway.x12.Examples.INSTITUTIONAL;
-import static health.countersign.gateway.x12.Examples.PROFESSIONAL;
-import static health.countersign.gateway.x12.Examples.SETTINGS;
-import static health.countersign.gateway.x12.Examples.read;
+import static health.countersign.gateway.x12.ExampleClaimFiles.INSTITUTIONAL;
+import static health.countersign.gateway.x12.ExampleClaimFiles.PROFESSIONAL;
+import static health.countersign.gateway.x12.ExampleClaimFiles.SETTINGS;
+import static health.countersign.gateway.x12.ExampleClaimFiles.read;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_16LE;
@@ -16,7 +16,7 @@ import health.countersign.gateway.journal.IncomingMessage;
 import health.countersign.gateway.journal.JournalEntry;
 import health.countersign.gateway.journal.MessageDetails;
 import health.countersign.gateway.journal.MessageState;
-import health.countersign.gateway.journal.Reason;
+import health.countersign.gateway.journal.UndeliveredReason;
 import io.vertx.core.buffer.Buffer;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -126,16 +126,16 @@ class ClaimFileTest {
         ClaimFile file = read(PROFESSIONAL + INSTITUTIONAL.replace('*', '|'));
 
         assertThat(file.messages()).extracting(IncomingMessage::type).containsExactly("837P", "837P", "837I");
-        assertThat(Examples.segments(report(file).acknowledgment())).contains("AK9*A*1*1*1", "AK9|A|1|1|1");
+        assertThat(ExampleClaimFiles.segments(report(file).acknowledgment())).contains("AK9*A*1*1*1", "AK9|A|1|1|1");
     }
 
     @Test
     void rejectsClaimWithWrongTotalAndAcceptsTheOther() {
         SubmissionReport report = report(read(PROFESSIONAL.replace("P-1001*185.50", "P-1001*185.51")));
 
-        assertThat(Examples.segments(report.acknowledgment()))
+        assertThat(ExampleClaimFiles.segments(report.acknowledgment()))
                 .containsSequence("AK1*HC*4711*005010X222A1", "AK2*837*0001*005010X222A1", "IK5*A", "AK9*A*1*1*1");
-        assertThat(Examples.segments(report.status()))
+        assertThat(ExampleClaimFiles.segments(report.status()))
                 .containsSubsequence(
                         "TRN*2*BATCH-0310",
                         "QTY*90*1",
@@ -169,7 +169,7 @@ class ClaimFileTest {
         ClaimFile file = read(PROFESSIONAL.replace(right, wrong));
 
         assertThat(file.messages().get(0).rejection().orElseThrow().text()).contains(reason);
-        assertThat(Examples.segments(report(file).status()))
+        assertThat(ExampleClaimFiles.segments(report(file).status()))
                 .anyMatch(segment -> segment.matches("STC\\*A[37].*\\*U\\*.*"));
     }
 
@@ -193,7 +193,7 @@ class ClaimFileTest {
         assertThat(file.messages())
                 .singleElement()
                 .matches(stored -> stored.rejection().isPresent());
-        assertThat(Examples.segments(report(file).acknowledgment())).contains(segment);
+        assertThat(ExampleClaimFiles.segments(report(file).acknowledgment())).contains(segment);
         assertThat(report(file).status()).isEmpty();
     }
 
@@ -274,8 +274,8 @@ class ClaimFileTest {
                                 incomingMessage.type(),
                                 incomingMessage.numbers(),
                                 List.of(),
-                                incomingMessage.rejection().orElse(Reason.NONE).text(),
-                                incomingMessage.rejection().orElse(Reason.NONE).codes(),
+                                incomingMessage.rejection().orElse(UndeliveredReason.NONE).text(),
+                                incomingMessage.rejection().orElse(UndeliveredReason.NONE).codes(),
                                 List.of(),
                                 List.of()))))
                 .toList();

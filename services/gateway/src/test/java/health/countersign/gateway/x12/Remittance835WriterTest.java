@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 class Remittance835WriterTest {
     private final ObjectNode claim =
-            Claim837Mapper.of(Examples.read(Examples.PROFESSIONAL).claims().get(0));
+            Claim837Mapper.of(ExampleClaimFiles.read(ExampleClaimFiles.PROFESSIONAL).claims().get(0));
 
     @Test
     void itemLevelAdjudicationProducesBalancedLines() throws IOException {
@@ -99,10 +99,10 @@ class Remittance835WriterTest {
 
     private List<Payment> payments(ObjectNode... responses) {
         return Payment.of(
-                FhirServer.JSON.createObjectNode(), claim, new PatientClaims(List.of(claim), List.of(responses)));
+                FhirServer.JSON.createObjectNode(), claim, new PatientClaimHistory(List.of(claim), List.of(responses)));
     }
 
     private List<String> remittance(ObjectNode response) {
-        return Examples.segments(Remittance835Writer.write(payments(response), "billing-office", ZoneOffset.UTC));
+        return ExampleClaimFiles.segments(Remittance835Writer.write(payments(response), "billing-office", ZoneOffset.UTC));
     }
 }

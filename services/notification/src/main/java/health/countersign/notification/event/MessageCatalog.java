@@ -1,6 +1,6 @@
 package health.countersign.notification.event;
 
-import health.countersign.domain.Finding;
+import health.countersign.domain.ReviewFinding;
 import health.countersign.domain.Rejection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,7 +22,7 @@ public record MessageCatalog(Map<String, String> byCode) {
      * Returns the JSON form of the defects that a review found. Each has its code, its JSON pointer and, if the catalog
      * has one, its message.
      */
-    public List<Map<String, Object>> findings(List<Finding> findings) {
+    public List<Map<String, Object>> findings(List<ReviewFinding> findings) {
         return findings.stream().map(this::finding).toList();
     }
 
@@ -36,7 +36,7 @@ public record MessageCatalog(Map<String, String> byCode) {
         return tree;
     }
 
-    private Map<String, Object> finding(Finding finding) {
+    private Map<String, Object> finding(ReviewFinding finding) {
         Map<String, Object> tree = code(finding.code());
         tree.put("pointer", finding.pointer());
         return tree;

@@ -16,7 +16,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads new versions of the consortium document from their Kafka topic into {@link ConsortiumVersions}. It retries
+ * Reads new versions of the consortium document from their Kafka topic into {@link ConsortiumVersionTracker}. It retries
  * until the Kafka ACLs allow it to read that topic. Confined to one Vert.x context.
  */
 final class AmendmentReader {
@@ -28,12 +28,12 @@ final class AmendmentReader {
 
     private final Vertx vertx;
     private final EventLog log;
-    private final ConsortiumVersions versions;
+    private final ConsortiumVersionTracker versions;
     private Optional<EventReader> reader = Optional.empty();
     private Future<Void> opening = Future.succeededFuture();
     private Optional<Long> timer = Optional.empty();
 
-    AmendmentReader(Vertx vertx, EventLog log, ConsortiumVersions versions) {
+    AmendmentReader(Vertx vertx, EventLog log, ConsortiumVersionTracker versions) {
         this.vertx = vertx;
         this.log = log.optionalView();
         this.versions = versions;

@@ -16,7 +16,7 @@ import health.countersign.domain.Proposal;
 import health.countersign.domain.PublicKey;
 import health.countersign.domain.Seal;
 import health.countersign.domain.SignatureVerifier;
-import health.countersign.ledger.EpochContext;
+import health.countersign.ledger.EpochTransactionRules;
 import health.countersign.ledger.UnsignedTransaction;
 import health.countersign.notification.event.EventPosition;
 import health.countersign.notification.event.VerifiedEvent;
@@ -36,7 +36,7 @@ import org.slf4j.LoggerFactory;
  * arbitrary records, so other events produce no notifications. Signature checks are slow, so do not call this on an
  * event loop.
  */
-record EventVerifier(Consortium consortium, ConsortiumVersions versions, SignatureVerifier verifier) {
+record EventVerifier(Consortium consortium, ConsortiumVersionTracker versions, SignatureVerifier verifier) {
     private static final Logger LOG = LoggerFactory.getLogger(EventVerifier.class);
 
     /**
@@ -117,7 +117,7 @@ record EventVerifier(Consortium consortium, ConsortiumVersions versions, Signatu
         return logged;
     }
 
-    private boolean inAnyVersion(Predicate<EpochContext> condition) {
+    private boolean inAnyVersion(Predicate<EpochTransactionRules> condition) {
         return versions.agreed().stream().anyMatch(condition);
     }
 
@@ -126,7 +126,7 @@ record EventVerifier(Consortium consortium, ConsortiumVersions versions, Signatu
                         == candidate.position().lane()
                 && inAnyVersion(epochContext -> epochContext.validator().hasAuthorSignature(proposal));
         Optional<Epoch> named = versions.agreed().stream()
-                .map(EpochContext::epoch)
+                .map(EpochTransactionRules::epoch)
                 .filter(epoch ->
                         epoch.document().version().equals(proposal.header().consortium()))
                 .findFirst();
@@ -165,7 +165,7 @@ record EventVerifier(Consortium consortium, ConsortiumVersions versions, Signatu
      * or does not match the lane position stated in its event. Organizations refuse to sign such a batch.
      */
     private Optional<VerifiedEvent> verifyDraft(
-            VerifiedEvent candidate, BatchDrafted drafted, EpochContext epochContext) {
+            VerifiedEvent candidate, BatchDrafted drafted, EpochTransactionRules epochContext) {
         try {
             UnsignedTransaction draft = epochContext
                     .transactions()

@@ -13,8 +13,8 @@ import java.util.List;
  *
  * @param begin the start position; earlier events are read only to rebuild state and are not published
  */
-record LiveNotificationPublisher(NotificationBuffer buffer, LastActivity activity, SubscriptionPosition begin)
-        implements LaneSequencers.Listener {
+record LiveNotificationPublisher(NotificationBuffer buffer, MemberActivityTracker activity, SubscriptionPosition begin)
+        implements LaneSequencerFeeder.Listener {
     @Override
     public boolean isFull() {
         return false; // the buffer evicts its oldest entries

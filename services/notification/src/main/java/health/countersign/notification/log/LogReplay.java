@@ -14,12 +14,12 @@ import java.util.Optional;
  * Rereads from the log, for one subscription, the notifications that the in-memory buffer no longer holds. It reads a
  * little ahead and pauses while they are not consumed.
  */
-final class LogReplay implements LaneSequencers.Listener {
+final class LogReplay implements LaneSequencerFeeder.Listener {
     private static final int MAX_QUEUED = 2_000;
 
     private final Deque<PositionedNotification> entries = new ArrayDeque<>();
     private final Runnable signal;
-    private LaneSequencers sequencers;
+    private LaneSequencerFeeder sequencers;
     private EventReader reader;
     private boolean wasFull;
     private boolean closed;
@@ -33,7 +33,7 @@ final class LogReplay implements LaneSequencers.Listener {
         this.signal = signal;
     }
 
-    void attach(LaneSequencers from, EventReader logReader) {
+    void attach(LaneSequencerFeeder from, EventReader logReader) {
         this.sequencers = from;
         this.reader = logReader;
         if (closed) {

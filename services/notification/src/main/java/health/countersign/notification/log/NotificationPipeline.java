@@ -38,10 +38,10 @@ public final class NotificationPipeline {
     private final AmendmentReader amendments;
     private final VerifiedEventSource source;
     private final int size;
-    private final LastActivity lastActivity = new LastActivity();
+    private final MemberActivityTracker lastActivity = new MemberActivityTracker();
     private RestartCheckpoint checkpoint;
     private NotificationBuffer window;
-    private LaneSequencers sequencers;
+    private LaneSequencerFeeder sequencers;
     private EventReader reader;
     /**
      * The timer that writes restart checkpoints. It starts only after the existing Kafka records have been read,
@@ -60,7 +60,7 @@ public final class NotificationPipeline {
             Vertx vertx,
             EventLog log,
             ConsortiumConfig config,
-            ConsortiumVersions versions,
+            ConsortiumVersionTracker versions,
             SignatureVerifier verifier,
             int size) {
         this.vertx = vertx;
@@ -77,10 +77,10 @@ public final class NotificationPipeline {
         checkpoint = from;
         return amendments
                 .start()
-                .compose(v -> log.bounds(LogArchive.all(document().lanes())))
+                .compose(v -> log.bounds(LogReplayFactory.all(document().lanes())))
                 .compose(bounds -> checkpoint
                         .read()
-                        .compose(restored -> restored.map(saved -> LogArchive.mend(log, saved))
+                        .compose(restored -> restored.map(saved -> LogReplayFactory.mend(log, saved))
                                 .orElseGet(Future::succeededFuture)
                                 .compose(v -> read(bounds, restored))));
     }
@@ -90,7 +90,7 @@ public final class NotificationPipeline {
         Map<TopicLane, Long> oldest = new HashMap<>();
         bounds.forEach((lane, bound) -> oldest.put(lane, Math.max(bound.oldest(), bound.end() - size)));
         SubscriptionPosition start = SubscriptionPosition.at(IntStream.range(0, lanes)
-                .mapToObj(lane -> LogArchive.offsets(lane, oldest::get))
+                .mapToObj(lane -> LogReplayFactory.offsets(lane, oldest::get))
                 .toList());
         SubscriptionPosition begin = restored.filter(position -> isResumable(position, bounds, oldest))
                 .orElse(start);
@@ -98,9 +98,9 @@ public final class NotificationPipeline {
         oldest.forEach((lane, offset) -> from.put(lane, Math.max(offset, begin.lookback(lane))));
         window = new NotificationBuffer(size, begin, start);
         List<LaneEventSequencer> laneSequencers = IntStream.range(0, lanes)
-                .mapToObj(lane -> createSequencer(lane, LogArchive.offsets(lane, from::get), begin, begin != start))
+                .mapToObj(lane -> createSequencer(lane, LogReplayFactory.offsets(lane, from::get), begin, begin != start))
                 .toList();
-        sequencers = new LaneSequencers(
+        sequencers = new LaneSequencerFeeder(
                 vertx, log, source, laneSequencers, new LiveNotificationPublisher(window, lastActivity, begin));
         return sequencers
                 .read("notification", from)
@@ -158,12 +158,12 @@ public final class NotificationPipeline {
         return window;
     }
 
-    public LastActivity lastActivity() {
+    public MemberActivityTracker lastActivity() {
         return lastActivity;
     }
 
     public SubscriptionReader.ReplayFactory archive() {
-        return new LogArchive(
+        return new LogReplayFactory(
                 vertx, log, source, document().lanes(), (lane, fallback) -> createCache(fallback), sequencers::lane);
     }
 

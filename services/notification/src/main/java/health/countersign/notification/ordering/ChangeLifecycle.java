@@ -1,6 +1,6 @@
 package health.countersign.notification.ordering;
 
-import health.countersign.domain.BatchPosition;
+import health.countersign.domain.BatchDraftId;
 import health.countersign.domain.Event.ChangeCommitted;
 import health.countersign.domain.Event.ProposalEndorsed;
 import health.countersign.domain.Event.ProposalExpired;
@@ -184,7 +184,7 @@ public final class ChangeLifecycle {
     }
 
     Optional<Notification> onSealed(
-            VerifiedEvent verified, BatchPosition batch, Collection<OrganizationId> organizations) {
+            VerifiedEvent verified, BatchDraftId batch, Collection<OrganizationId> organizations) {
         sealed = true;
         return once(!isEnded(), () -> {
             Map<String, Object> data = new LinkedHashMap<>();

@@ -1,6 +1,6 @@
 package health.countersign.notification.ordering;
 
-import health.countersign.domain.BatchPosition;
+import health.countersign.domain.BatchDraftId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Epoch;
 import health.countersign.domain.OrganizationId;
@@ -10,18 +10,18 @@ import java.util.TreeSet;
 
 /** A batch that the validator has proposed, with the organizations that have signed it so far. */
 final class DraftedBatch {
-    private final BatchPosition position;
+    private final BatchDraftId position;
     private final Epoch epoch;
     private final Set<OrganizationId> signers = new TreeSet<>();
     private List<ChangeId> changes;
 
-    DraftedBatch(BatchPosition position, Epoch epoch, List<ChangeId> changes) {
+    DraftedBatch(BatchDraftId position, Epoch epoch, List<ChangeId> changes) {
         this.position = position;
         this.epoch = epoch;
         this.changes = changes;
     }
 
-    BatchPosition position() {
+    BatchDraftId position() {
         return position;
     }
 

@@ -1,7 +1,7 @@
 package health.countersign.notification.stream;
 
 import health.countersign.domain.CanonicalJson;
-import health.countersign.domain.HashChain;
+import health.countersign.domain.HashChainPosition;
 import health.countersign.domain.HashChainVerifier;
 import health.countersign.json.JsonLimits;
 import health.countersign.json.StrictJson;
@@ -50,7 +50,7 @@ public record AuditLogFile(Path file) {
             Map<?, ?> tree = parseLine(line);
             return audit.accept(AuditRecord.chain(tree), AuditRecord.of(tree).row());
         } catch (RuntimeException malformed) {
-            return audit.accept(HashChain.EMPTY, line);
+            return audit.accept(HashChainPosition.EMPTY, line);
         }
     }
 
@@ -106,7 +106,7 @@ public record AuditLogFile(Path file) {
     private static void append(FileChannel channel, List<AuditRecord> reads) throws IOException {
         byte[] tail = tail(channel);
         int end = lastBreak(tail, tail.length);
-        HashChain chain = end == 0 ? HashChain.EMPTY : lastLink(tail, end);
+        HashChainPosition chain = end == 0 ? HashChainPosition.EMPTY : lastLink(tail, end);
         StringBuilder lines = new StringBuilder();
         for (AuditRecord read : reads) {
             chain = chain.next(read.row());
@@ -141,7 +141,7 @@ public record AuditLogFile(Path file) {
         return at;
     }
 
-    private static HashChain lastLink(byte[] tail, int end) {
+    private static HashChainPosition lastLink(byte[] tail, int end) {
         int begin = lastBreak(tail, end - 1);
         return AuditRecord.chain(parseLine(new String(tail, begin, end - 1 - begin, StandardCharsets.UTF_8)));
     }

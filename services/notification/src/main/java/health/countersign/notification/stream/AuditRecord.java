@@ -1,6 +1,6 @@
 package health.countersign.notification.stream;
 
-import health.countersign.domain.HashChain;
+import health.countersign.domain.HashChainPosition;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -24,7 +24,7 @@ public record AuditRecord(
     }
 
     /** Returns the JSON object for this entry's line in the audit log. */
-    Map<String, Object> tree(HashChain chain) {
+    Map<String, Object> tree(HashChainPosition chain) {
         Map<String, Object> tree = new HashMap<>();
         tree.put("at", at);
         tree.put("organization", organization);
@@ -47,7 +47,7 @@ public record AuditRecord(
                 Optional.ofNullable((String) tree.get("reason")));
     }
 
-    public static HashChain chain(Map<?, ?> tree) {
-        return new HashChain((Long) tree.get(NUMBER), (String) tree.get("hash"));
+    public static HashChainPosition chain(Map<?, ?> tree) {
+        return new HashChainPosition((Long) tree.get(NUMBER), (String) tree.get("hash"));
     }
 }

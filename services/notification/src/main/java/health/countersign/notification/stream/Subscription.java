@@ -51,7 +51,7 @@ public final class Subscription implements SubscriptionReader.Listener {
     private final Vertx vertx;
     private final OrganizationId subscriber;
     private final Filter filter;
-    private final SubscriptionContext streams;
+    private final SubscriptionDependencies streams;
     private final SubscriptionPosition position;
     private final boolean skipDeleted;
     private final Optional<Instant> since;
@@ -63,7 +63,7 @@ public final class Subscription implements SubscriptionReader.Listener {
     private boolean scheduled;
 
     public Subscription(
-            Vertx vertx, SubscriptionContext streams, OrganizationId subscriber, Request request, Sink sink) {
+            Vertx vertx, SubscriptionDependencies streams, OrganizationId subscriber, Request request, Sink sink) {
         this.vertx = vertx;
         this.streams = streams;
         this.subscriber = subscriber;

@@ -30,7 +30,7 @@ final class DeliveryEnqueuer {
 
     private static final Logger LOG = LoggerFactory.getLogger(DeliveryEnqueuer.class);
 
-    private final WebhookContext shared;
+    private final WebhookDependencies shared;
     private final String id;
     private final Subscriber subscriber;
     private final Outbox outbox;
@@ -48,7 +48,7 @@ final class DeliveryEnqueuer {
      *
      * @param onChange runs whenever there is something to save
      */
-    DeliveryEnqueuer(WebhookContext shared, SubscriptionRecords rows, Outbox outbox, Runnable onChange) {
+    DeliveryEnqueuer(WebhookDependencies shared, SubscriptionRowStore rows, Outbox outbox, Runnable onChange) {
         Checkpoint from = rows.checkpoint();
         this.shared = shared;
         this.id = rows.id();
@@ -132,9 +132,9 @@ final class DeliveryEnqueuer {
     }
 
     /** A stream that retains its cursor while it is closed. */
-    private final class ResumableStream implements Notifications.Listener {
+    private final class ResumableStream implements NotificationSource.Listener {
         private final Optional<ReplayRequest> replay;
-        private Optional<Notifications.OpenStream> stream = Optional.empty();
+        private Optional<NotificationSource.OpenStream> stream = Optional.empty();
         private String cursor;
 
         ResumableStream(String cursor, Optional<ReplayRequest> replay) {
@@ -151,16 +151,16 @@ final class DeliveryEnqueuer {
         }
 
         String cursor() {
-            return stream.map(Notifications.OpenStream::cursor).orElse(cursor);
+            return stream.map(NotificationSource.OpenStream::cursor).orElse(cursor);
         }
 
         void pump() {
-            stream.ifPresent(Notifications.OpenStream::pump);
+            stream.ifPresent(NotificationSource.OpenStream::pump);
         }
 
         void close() {
             cursor = cursor();
-            stream.ifPresent(Notifications.OpenStream::close);
+            stream.ifPresent(NotificationSource.OpenStream::close);
             stream = Optional.empty();
         }
 

@@ -1,6 +1,6 @@
 package health.countersign.notification.webhook;
 
-import health.countersign.platform.table.SharedTable;
+import health.countersign.platform.table.KafkaBackedTable;
 import io.vertx.core.Future;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -22,8 +22,8 @@ final class Dispatcher {
     private static final long CHECK_MILLIS = 30_000;
     private static final Logger LOG = LoggerFactory.getLogger(Dispatcher.class);
 
-    private final WebhookContext shared;
-    private final SharedTable table;
+    private final WebhookDependencies shared;
+    private final KafkaBackedTable table;
     private final byte[] secret;
     private final Map<String, Sender> senders = new HashMap<>();
     private final Set<String> orphanedKeys = new HashSet<>();
@@ -34,7 +34,7 @@ final class Dispatcher {
     private volatile int pending;
     private volatile long disabled;
 
-    Dispatcher(WebhookContext shared, SharedTable table, byte[] secret) {
+    Dispatcher(WebhookDependencies shared, KafkaBackedTable table, byte[] secret) {
         this.shared = shared;
         this.table = table;
         this.secret = secret;
@@ -47,10 +47,10 @@ final class Dispatcher {
     void start() {
         table.listen(keys -> keys.stream()
                 .filter(this::needsReload)
-                .map(SubscriptionRecords::prefix)
+                .map(SubscriptionRowStore::prefix)
                 .distinct()
                 .forEach(this::reload));
-        SubscriptionRecords.prefixes(table, "").forEach(this::reload);
+        SubscriptionRowStore.prefixes(table, "").forEach(this::reload);
     }
 
     /**
@@ -58,17 +58,17 @@ final class Dispatcher {
      * progress written by this replica does not, unless the subscription was deleted in the meantime.
      */
     private boolean needsReload(String key) {
-        String prefix = SubscriptionRecords.prefix(key);
+        String prefix = SubscriptionRowStore.prefix(key);
         String part = key.substring(prefix.length());
         boolean ofSender = Stream.of(
-                        SubscriptionRecords.CHECKPOINT, SubscriptionRecords.PENDING, SubscriptionRecords.ENDED)
+                        SubscriptionRowStore.CHECKPOINT, SubscriptionRowStore.PENDING, SubscriptionRowStore.ENDED)
                 .anyMatch(part::startsWith);
         return !closed && !prefix.isEmpty() && !(ofSender && senders.containsKey(prefix));
     }
 
     private void reload(String prefix) {
-        SubscriptionRecords rows = new SubscriptionRecords(table, secret, prefix);
-        if (rows.read(SubscriptionRecords.DEFINITION).isPresent()) {
+        SubscriptionRowStore rows = new SubscriptionRowStore(table, secret, prefix);
+        if (rows.read(SubscriptionRowStore.DEFINITION).isPresent()) {
             senders.computeIfAbsent(prefix, first -> new Sender(shared, rows, this::saveSoon))
                     .reload();
             return;

@@ -45,9 +45,9 @@ final class Outbox {
     private PendingWrites pendingWrites = new PendingWrites();
     private int size;
 
-    Outbox(SubscriptionRecords rows) {
-        logged = new ArrayDeque<>(rows.parts(SubscriptionRecords.ENDED));
-        for (String part : rows.parts(SubscriptionRecords.PENDING)) {
+    Outbox(SubscriptionRowStore rows) {
+        logged = new ArrayDeque<>(rows.parts(SubscriptionRowStore.ENDED));
+        for (String part : rows.parts(SubscriptionRowStore.PENDING)) {
             rows.read(part).map(Delivery::of).ifPresent(delivery -> {
                 size++;
                 enqueue(delivery);
@@ -71,7 +71,7 @@ final class Outbox {
 
     void add(Delivery delivery) {
         size++;
-        save(SubscriptionRecords.PENDING, delivery, () -> enqueue(delivery));
+        save(SubscriptionRowStore.PENDING, delivery, () -> enqueue(delivery));
     }
 
     /**
@@ -87,16 +87,16 @@ final class Outbox {
     }
 
     void retry(Delivery delivery) {
-        save(SubscriptionRecords.PENDING, delivery, () -> offer(delivery));
+        save(SubscriptionRowStore.PENDING, delivery, () -> offer(delivery));
     }
 
     void finish(Delivery delivery) {
         size--;
-        save(SubscriptionRecords.ENDED, delivery, () -> advance(delivery.queue()));
+        save(SubscriptionRowStore.ENDED, delivery, () -> advance(delivery.queue()));
         pendingWrites
                 .rows()
-                .put(SubscriptionRecords.part(SubscriptionRecords.PENDING, delivery.number()), Optional.empty());
-        logged.add(SubscriptionRecords.part(SubscriptionRecords.ENDED, delivery.number()));
+                .put(SubscriptionRowStore.part(SubscriptionRowStore.PENDING, delivery.number()), Optional.empty());
+        logged.add(SubscriptionRowStore.part(SubscriptionRowStore.ENDED, delivery.number()));
         if (logged.size() > MAX_LOGGED) {
             pendingWrites.rows().put(logged.remove(), Optional.empty());
         }
@@ -117,7 +117,7 @@ final class Outbox {
     }
 
     private void save(String kind, Delivery delivery, Runnable afterCommit) {
-        pendingWrites.rows().put(SubscriptionRecords.part(kind, delivery.number()), Optional.of(delivery.json()));
+        pendingWrites.rows().put(SubscriptionRowStore.part(kind, delivery.number()), Optional.of(delivery.json()));
         pendingWrites.afterCommit().add(afterCommit);
     }
 

@@ -26,8 +26,8 @@ final class Sender {
     private static final double JITTER = 0.1;
     private static final Logger LOG = LoggerFactory.getLogger(Sender.class);
 
-    private final WebhookContext shared;
-    private final SubscriptionRecords rows;
+    private final WebhookDependencies shared;
+    private final SubscriptionRowStore rows;
     private final OrganizationId organization;
     private final Runnable requestSave;
     private final Outbox outbox;
@@ -47,7 +47,7 @@ final class Sender {
     private int inFlight;
 
     /** Creates a sender, which stays idle until {@link #reload} is called. */
-    Sender(WebhookContext shared, SubscriptionRecords rows, Runnable requestSave) {
+    Sender(WebhookDependencies shared, SubscriptionRowStore rows, Runnable requestSave) {
         this.shared = shared;
         this.rows = rows;
         this.organization = rows.subscriber().organization();
@@ -63,7 +63,7 @@ final class Sender {
     void reload() {
         endpoint = rows.endpoint();
         secrets = rows.secrets();
-        List<String> commands = rows.parts(SubscriptionRecords.ORDERS);
+        List<String> commands = rows.parts(SubscriptionRowStore.ORDERS);
         executed.retainAll(commands);
         for (String command : commands) {
             if (executed.add(command)) {
@@ -76,7 +76,7 @@ final class Sender {
     }
 
     private void execute(JsonObject command) {
-        switch (LeaderCommand.valueOf(command.getString("order"))) {
+        switch (SubscriptionCommand.valueOf(command.getString("order"))) {
             case TEST -> enqueuer.announce(Delivery.Kind.TEST, "test", command.getString("id"), Map.of());
             case REPLAY -> enqueuer.replay(ReplayRequest.of(command));
             case RESUME -> {
@@ -134,7 +134,7 @@ final class Sender {
     }
 
     private boolean isAuthorized(Delivery delivery) {
-        Notifications notifications = shared.notifications();
+        NotificationSource notifications = shared.notifications();
         return notifications.isMember(organization)
                 && delivery.section()
                         .map(section -> notifications.reads(organization, section))
@@ -205,7 +205,7 @@ final class Sender {
         Checkpoint checkpoint = enqueuer.checkpoint(disabled);
         if (!checkpoint.equals(saved)) {
             saved = checkpoint;
-            pendingWrites.rows().put(SubscriptionRecords.CHECKPOINT, Optional.of(checkpoint.json()));
+            pendingWrites.rows().put(SubscriptionRowStore.CHECKPOINT, Optional.of(checkpoint.json()));
         }
         unsavedCommands.forEach(command -> pendingWrites.rows().put(command, Optional.empty()));
         unsavedCommands.clear();

@@ -6,9 +6,9 @@ import health.countersign.domain.StrictObjectReader;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.http.ApiResponse;
 import health.countersign.platform.http.BearerAuthHandler;
-import health.countersign.platform.http.JsonBody;
+import health.countersign.platform.http.JsonBodyParser;
 import health.countersign.platform.http.Problems;
-import health.countersign.platform.http.PurposeOfUse;
+import health.countersign.platform.http.PurposeOfUseParser;
 import health.countersign.platform.http.RequestViolation;
 import health.countersign.platform.table.TableUnavailableException;
 import io.vertx.core.Future;
@@ -30,7 +30,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Handles {@code /v1/subscriptions}: the webhooks of the caller's organization. */
-public record SubscriptionsApi(Notifications notifications, Subscriptions subscriptions) {
+public record SubscriptionsApi(NotificationSource notifications, WebhookSubscriptionService subscriptions) {
     /** The OAuth scope that a token needs to manage webhook subscriptions, in addition to {@code cards:read}. */
     public static final String SCOPE = "subscriptions:write";
 
@@ -41,7 +41,7 @@ public record SubscriptionsApi(Notifications notifications, Subscriptions subscr
     private static final Logger LOG = LoggerFactory.getLogger(SubscriptionsApi.class);
 
     private interface Action {
-        Future<ApiResponse> apply(RoutingContext context, SubscriptionRecords rows);
+        Future<ApiResponse> apply(RoutingContext context, SubscriptionRowStore rows);
     }
 
     /** Adds the routes, each behind a handler that requires a valid token. */
@@ -57,10 +57,10 @@ public record SubscriptionsApi(Notifications notifications, Subscriptions subscr
         router.get(ITEM + "/deliveries").handler(bearer).handler(withSubscription(SubscriptionsApi::deliveries));
         router.post(ITEM + "/test")
                 .handler(bearer)
-                .handler(withSubscription((context, rows) -> sendCommand(rows, LeaderCommand.TEST)));
+                .handler(withSubscription((context, rows) -> sendCommand(rows, SubscriptionCommand.TEST)));
         router.post(ITEM + "/resume")
                 .handler(bearer)
-                .handler(withSubscription((context, rows) -> sendCommand(rows, LeaderCommand.RESUME)));
+                .handler(withSubscription((context, rows) -> sendCommand(rows, SubscriptionCommand.RESUME)));
         router.post(ITEM + "/replays").handler(bearer).handler(withSubscription(this::replay));
     }
 
@@ -95,16 +95,16 @@ public record SubscriptionsApi(Notifications notifications, Subscriptions subscr
                     .exception();
         }
         return failure instanceof TableUnavailableException
-                ? Webhooks.unavailable().exception()
+                ? WebhookCoordinator.unavailable().exception()
                 : failure;
     }
 
     private static Future<StrictObjectReader> body(RoutingContext context) {
-        int length = JsonBody.bytes(context).length;
+        int length = JsonBodyParser.bytes(context).length;
         if (length > MAX_BODY_BYTES) {
             return Future.failedFuture(Problems.tooLarge("The request body exceeds the limit of 128 KiB."));
         }
-        return length == 0 ? Future.succeededFuture(StrictObjectReader.of(Map.of())) : JsonBody.fields(context);
+        return length == 0 ? Future.succeededFuture(StrictObjectReader.of(Map.of())) : JsonBodyParser.fields(context);
     }
 
     private Future<ApiResponse> create(RoutingContext context, Caller caller) {
@@ -128,7 +128,7 @@ public record SubscriptionsApi(Notifications notifications, Subscriptions subscr
         return new Subscriber(
                 caller.organization(),
                 caller.subject(),
-                PurposeOfUse.of(request),
+                PurposeOfUseParser.of(request),
                 tree,
                 notifications.address(request));
     }
@@ -140,7 +140,7 @@ public record SubscriptionsApi(Notifications notifications, Subscriptions subscr
         }
         return key.map(text -> new JsonObject()
                 .put("key", text)
-                .put("digest", Digest.of(JsonBody.bytes(context)).hex()));
+                .put("digest", Digest.of(JsonBodyParser.bytes(context)).hex()));
     }
 
     private Future<ApiResponse> list(Caller caller) {
@@ -151,37 +151,37 @@ public record SubscriptionsApi(Notifications notifications, Subscriptions subscr
                 .map(all -> json(200, new JsonObject().put("subscriptions", all)));
     }
 
-    private static Future<ApiResponse> delete(RoutingContext context, SubscriptionRecords rows) {
+    private static Future<ApiResponse> delete(RoutingContext context, SubscriptionRowStore rows) {
         return rows.delete()
                 .onSuccess(v -> log(context, rows, "deleted a webhook subscription"))
                 .map(new ApiResponse(204, Map.of(), Buffer.buffer()));
     }
 
-    private Future<ApiResponse> changeEndpoint(RoutingContext context, SubscriptionRecords rows) {
+    private Future<ApiResponse> changeEndpoint(RoutingContext context, SubscriptionRowStore rows) {
         return body(context)
                 .compose(fields -> subscriptions.changeEndpoint(rows, fields))
                 .onSuccess(v -> log(context, rows, "changed the endpoint of a webhook subscription"))
                 .map(v -> json(200, toJson(rows)));
     }
 
-    private Future<ApiResponse> rotate(RoutingContext context, SubscriptionRecords rows) {
+    private Future<ApiResponse> rotate(RoutingContext context, SubscriptionRowStore rows) {
         return body(context)
                 .compose(fields -> subscriptions.rotate(rows, fields))
                 .map(next ->
                         json(201, new JsonObject().put("secret", next.secret()).put("publicKey", next.publicKey())));
     }
 
-    private Future<ApiResponse> sendCommand(SubscriptionRecords rows, LeaderCommand command) {
+    private Future<ApiResponse> sendCommand(SubscriptionRowStore rows, SubscriptionCommand command) {
         return subscriptions.sendCommand(rows, command, new JsonObject()).map(SubscriptionsApi::accepted);
     }
 
-    private Future<ApiResponse> replay(RoutingContext context, SubscriptionRecords rows) {
+    private Future<ApiResponse> replay(RoutingContext context, SubscriptionRowStore rows) {
         return body(context)
                 .compose(fields -> subscriptions.replay(rows, fields))
                 .map(SubscriptionsApi::accepted);
     }
 
-    private static Future<ApiResponse> deliveries(RoutingContext context, SubscriptionRecords rows) {
+    private static Future<ApiResponse> deliveries(RoutingContext context, SubscriptionRowStore rows) {
         String before = context.request().getParam("before", "9".repeat(18));
         String state = context.request().getParam("state", "all");
         if (!before.matches("\\d{1,18}")) {
@@ -190,7 +190,7 @@ public record SubscriptionsApi(Notifications notifications, Subscriptions subscr
         if (!Set.of("all", "pending", "ended").contains(state)) {
             throw Problems.malformed("'state' must be all, pending or ended.");
         }
-        List<Delivery> page = Stream.of(SubscriptionRecords.PENDING, SubscriptionRecords.ENDED)
+        List<Delivery> page = Stream.of(SubscriptionRowStore.PENDING, SubscriptionRowStore.ENDED)
                 .filter(kind -> state.equals("all") || kind.startsWith(state))
                 .flatMap(kind -> latest(rows, kind, Long.parseLong(before)))
                 .sorted(Comparator.comparingLong(Delivery::number).reversed())
@@ -208,8 +208,8 @@ public record SubscriptionsApi(Notifications notifications, Subscriptions subscr
         return Future.succeededFuture(response.with("link", "<" + next + ">; rel=\"next\""));
     }
 
-    private static Stream<Delivery> latest(SubscriptionRecords rows, String kind, long before) {
-        String end = SubscriptionRecords.part(kind, before);
+    private static Stream<Delivery> latest(SubscriptionRowStore rows, String kind, long before) {
+        String end = SubscriptionRowStore.part(kind, before);
         return rows.parts(kind).stream()
                 .filter(part -> part.compareTo(end) < 0)
                 .sorted(Comparator.reverseOrder())
@@ -219,8 +219,8 @@ public record SubscriptionsApi(Notifications notifications, Subscriptions subscr
     }
 
     /** Returns the API representation of a subscription, without its secret. */
-    private static JsonObject toJson(SubscriptionRecords rows) {
-        JsonObject definition = rows.read(SubscriptionRecords.DEFINITION).orElseThrow(Problems::notFound);
+    private static JsonObject toJson(SubscriptionRowStore rows) {
+        JsonObject definition = rows.read(SubscriptionRowStore.DEFINITION).orElseThrow(Problems::notFound);
         Checkpoint checkpoint = rows.checkpoint();
         Subscriber subscriber = rows.subscriber();
         JsonObject json = new JsonObject()
@@ -232,7 +232,7 @@ public record SubscriptionsApi(Notifications notifications, Subscriptions subscr
                 .put("createdBy", subscriber.subject())
                 .put("publicKey", rows.secrets().publicKey())
                 .put("status", checkpoint.disabled().isPresent() ? "disabled" : "active")
-                .put("pending", rows.parts(SubscriptionRecords.PENDING).size())
+                .put("pending", rows.parts(SubscriptionRowStore.PENDING).size())
                 .put(
                         "replays",
                         checkpoint.replays().stream()
@@ -242,7 +242,7 @@ public record SubscriptionsApi(Notifications notifications, Subscriptions subscr
         return json;
     }
 
-    private static void log(RoutingContext context, SubscriptionRecords rows, String message) {
+    private static void log(RoutingContext context, SubscriptionRowStore rows, String message) {
         LOG.atInfo()
                 .addKeyValue("organization", BearerAuthHandler.caller(context).organization())
                 .addKeyValue("subscription", rows.id())

@@ -1,5 +1,5 @@
 /**
  * Webhook subscriptions as a REST resource, and their delivery according to Standard Webhooks. Any replica serves
- * {@code SubscriptionsApi}; the leader runs one {@code Sender} per subscription. Start with {@code Webhooks}.
+ * {@code SubscriptionsApi}; the leader runs one {@code Sender} per subscription. Start with {@code WebhookCoordinator}.
  */
 package health.countersign.notification.webhook;

@@ -9,13 +9,13 @@ import health.countersign.domain.ChangeId;
 import health.countersign.domain.EndorsedChange;
 import health.countersign.domain.Epoch;
 import health.countersign.domain.Header;
-import health.countersign.domain.LaneOverlay;
+import health.countersign.domain.MutableLaneState;
 import health.countersign.domain.LaneState;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.ProtocolFeature;
 import health.countersign.domain.Rejection;
 import health.countersign.domain.ReviewResponse.Refusal;
-import health.countersign.ledger.LaneTransactions;
+import health.countersign.ledger.LaneTransactionBuilder;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -42,9 +42,9 @@ final class BatchBuilder {
     private static final int NUMBER_BYTES = 96;
 
     private final LaneStateMachine.Components components;
-    private final ChangeGroups groups;
+    private final ChangeGroupFinder groups;
     private final Epoch epoch;
-    private final LaneTransactions transactions;
+    private final LaneTransactionBuilder transactions;
     private final String laneId;
 
     BatchBuilder(LaneStateMachine.Components components, String laneId) {
@@ -98,7 +98,7 @@ final class BatchBuilder {
         return stuck;
     }
 
-    private Optional<String> missingPrerequisite(OpenChange change) {
+    private Optional<String> missingPrerequisite(PendingChange change) {
         if (groups.isIncomplete(change)) {
             return Optional.of("another change in its group, which has not been proposed");
         }
@@ -119,11 +119,11 @@ final class BatchBuilder {
     /** A batch that is being filled. */
     private final class OpenBatch {
         private final CommittedLane ledger = components.ledger();
-        private final LaneOverlay overlay = new LaneOverlay(ledger);
+        private final MutableLaneState overlay = new MutableLaneState(ledger);
         private final List<EndorsedChange> changes = new ArrayList<>();
         private final List<CardSequenceNumber> numbers = new ArrayList<>();
         private final boolean numbered = epoch.allows(ProtocolFeature.NUMBERS);
-        private final Map<ChangeId, List<OpenChange>> blocked = new HashMap<>();
+        private final Map<ChangeId, List<PendingChange>> blocked = new HashMap<>();
         private final Map<ChangeId, BatchCondition> unsealable = new HashMap<>();
         private final int maxChanges;
         private final List<Refusal> lateRefusals;
@@ -154,11 +154,11 @@ final class BatchBuilder {
          * Adds a change to the batch, together with the changes that must be committed with it. Then adds the changes
          * that were waiting for them, as long as there is room.
          */
-        void consider(OpenChange first) {
-            Deque<OpenChange> ready = new ArrayDeque<>(List.of(first));
+        void consider(PendingChange first) {
+            Deque<PendingChange> ready = new ArrayDeque<>(List.of(first));
             while (!ready.isEmpty() && !full) {
-                OpenChange change = ready.remove();
-                List<OpenChange> group = groups.endorsed(change);
+                PendingChange change = ready.remove();
+                List<PendingChange> group = groups.endorsed(change);
                 if (group.isEmpty() || overlay.committed(change.id())) {
                     continue;
                 }
@@ -174,16 +174,16 @@ final class BatchBuilder {
         }
 
         /** Returns the dependencies of these changes on changes outside the list. */
-        private Stream<ChangeId> dependencies(List<OpenChange> group) {
+        private Stream<ChangeId> dependencies(List<PendingChange> group) {
             return group.stream()
                     .flatMap(change -> change.header().dependencies().stream())
                     .filter(need ->
                             group.stream().noneMatch(change -> change.id().equals(need)));
         }
 
-        private boolean mayFollow(List<OpenChange> group) {
-            LaneOverlay trial = new LaneOverlay(overlay);
-            for (OpenChange change : group) {
+        private boolean mayFollow(List<PendingChange> group) {
+            MutableLaneState trial = new MutableLaneState(overlay);
+            for (PendingChange change : group) {
                 if (hasEarlierRival(change) || !mayFollow(change, trial)) {
                     return false;
                 }
@@ -192,7 +192,7 @@ final class BatchBuilder {
             return true;
         }
 
-        private boolean mayFollow(OpenChange change, LaneState state) {
+        private boolean mayFollow(PendingChange change, LaneState state) {
             EndorsedChange endorsed = change.inBatch();
             Optional<BatchCondition> violation = components.check().continuityViolation(endorsed, state);
             if (violation.equals(Optional.of(BatchCondition.PARTIES))
@@ -208,7 +208,7 @@ final class BatchBuilder {
          * Returns whether another change in the same atomic group modifies the same version of the same item (has an
          * equal touch). Two such changes can never both be committed.
          */
-        private boolean conflictsWithGroup(OpenChange change) {
+        private boolean conflictsWithGroup(PendingChange change) {
             return groups.openMembers(change).stream()
                     .filter(other -> !other.id().equals(change.id()))
                     .anyMatch(other -> !Collections.disjoint(
@@ -220,7 +220,7 @@ final class BatchBuilder {
          * version of the same item. A competitor that depends on this change is ignored, because each would otherwise
          * wait for the other.
          */
-        private boolean hasEarlierRival(OpenChange change) {
+        private boolean hasEarlierRival(PendingChange change) {
             Header header = change.header();
             return header.touches().stream()
                     .flatMap(touch -> components.waiting().claimants(header.card(), touch).stream())
@@ -233,12 +233,12 @@ final class BatchBuilder {
          * Returns whether {@code change} depends on {@code wanted}, directly or transitively. Changes that must be
          * committed together are treated as one.
          */
-        private boolean waitsFor(OpenChange change, ChangeId wanted) {
+        private boolean waitsFor(PendingChange change, ChangeId wanted) {
             Set<ChangeId> seen = new HashSet<>();
-            Deque<OpenChange> pending = new ArrayDeque<>(List.of(change));
+            Deque<PendingChange> pending = new ArrayDeque<>(List.of(change));
             while (!pending.isEmpty()) {
-                List<OpenChange> group = groups.openMembers(pending.remove());
-                if (group.stream().map(OpenChange::id).anyMatch(wanted::equals)) {
+                List<PendingChange> group = groups.openMembers(pending.remove());
+                if (group.stream().map(PendingChange::id).anyMatch(wanted::equals)) {
                     return true;
                 }
                 dependencies(group)
@@ -252,9 +252,9 @@ final class BatchBuilder {
          * Adds an atomic group of changes to the batch if it fits, and returns whether it did. The first group of a
          * batch may exceed the maximum number of changes.
          */
-        private boolean tryAdd(List<OpenChange> group) {
+        private boolean tryAdd(List<PendingChange> group) {
             List<EndorsedChange> endorsed =
-                    group.stream().map(OpenChange::inBatch).toList();
+                    group.stream().map(PendingChange::inBatch).toList();
             int size = size(endorsed);
             if (changes.isEmpty() && bytes + size > Batch.MAX_BYTES) {
                 endorsed = group.stream()
@@ -284,7 +284,7 @@ final class BatchBuilder {
             overlay.apply(change.proposal());
         }
 
-        private Set<OrganizationId> minimalApprovers(OpenChange change) {
+        private Set<OrganizationId> minimalApprovers(PendingChange change) {
             Header header = change.header();
             Set<OrganizationId> approving = change.inBatch().approvals().stream()
                     .map(approval -> approval.organization())

@@ -16,9 +16,9 @@ import health.countersign.domain.ReviewResponse.Refusal;
 import health.countersign.domain.Seal;
 import health.countersign.domain.Signature;
 import health.countersign.domain.SignatureVerifier;
-import health.countersign.ledger.AssemblyResult;
+import health.countersign.ledger.TransactionAssemblyResult;
 import health.countersign.ledger.LaneSpendingCondition.Branch;
-import health.countersign.ledger.LaneTransactions;
+import health.countersign.ledger.LaneTransactionBuilder;
 import health.countersign.ledger.Transaction;
 import health.countersign.ledger.UnsignedTransaction;
 import java.nio.charset.StandardCharsets;
@@ -42,7 +42,7 @@ final class BatchSignatureCollector {
     private final ConsortiumDocument document;
     private final ResolvedPolicy policy;
     private final SignatureVerifier verifier;
-    private final LaneTransactions transactions;
+    private final LaneTransactionBuilder transactions;
 
     BatchSignatureCollector(LaneStateMachine.Components components, SignatureVerifier verifier) {
         this.components = components;
@@ -215,7 +215,7 @@ final class BatchSignatureCollector {
                 });
     }
 
-    private AssemblyResult assembly(InFlightBatch current, Branch branch, Map<OrganizationId, Signature> seals) {
+    private TransactionAssemblyResult assembly(InFlightBatch current, Branch branch, Map<OrganizationId, Signature> seals) {
         return branch == Branch.SEAL
                 ? transactions.assemble(current.draft(), seals, verifier)
                 : transactions.recover(current.draft(), seals, verifier);

@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Marks changes as committed, rejected or expired, and applies the consequences to the changes that depend on them. */
-record ChangeFinalizer(ChangeStates changes, WaitIndex waiting, CommittedLane ledger) {
+record ChangeFinalizer(ChangeStateStore changes, PendingChangeIndex waiting, CommittedLane ledger) {
     private record Rejected(ChangeId change, Rejection rejection) {}
 
     /**
@@ -38,7 +38,7 @@ record ChangeFinalizer(ChangeStates changes, WaitIndex waiting, CommittedLane le
     }
 
     /** Expires a pending change whose deadline has passed, and rejects the changes that depend on it. */
-    void expire(OpenChange change, LaneOutput output) {
+    void expire(PendingChange change, LaneOutput output) {
         Deque<Rejected> rejected = new ArrayDeque<>();
         Event event = new ProposalExpired(
                 ChangeRef.of(change.proposal()), change.header().deadline());
@@ -51,7 +51,7 @@ record ChangeFinalizer(ChangeStates changes, WaitIndex waiting, CommittedLane le
      * modify the same earlier versions become stale.
      */
     void commit(ChangeId id, LaneOutput output) {
-        Optional<OpenChange> open = changes.open(id);
+        Optional<PendingChange> open = changes.open(id);
         Optional<FinalOutcome> before = changes.recordedOutcome(id);
         if (before.filter(FinalOutcome::committed).isPresent()) {
             return;
@@ -59,8 +59,8 @@ record ChangeFinalizer(ChangeStates changes, WaitIndex waiting, CommittedLane le
         if (before.isPresent()) {
             output.alarm("the ledger committed a change that the validator had already marked as rejected or expired");
         }
-        Optional<Proposal> proposal = open.map(OpenChange::proposal).or(() -> changes.proposal(id));
-        Set<OrganizationId> answered = open.map(OpenChange::answered)
+        Optional<Proposal> proposal = open.map(PendingChange::proposal).or(() -> changes.proposal(id));
+        Set<OrganizationId> answered = open.map(PendingChange::answered)
                 .or(() -> before.map(FinalOutcome::answered))
                 .orElse(Set.of());
         open.ifPresent(waiting::remove);
@@ -73,7 +73,7 @@ record ChangeFinalizer(ChangeStates changes, WaitIndex waiting, CommittedLane le
      * Returns a dependency of the change that is neither committed nor pending, for example because Kafka lost its
      * proposal.
      */
-    Optional<ChangeId> unknownDependency(OpenChange change) {
+    Optional<ChangeId> unknownDependency(PendingChange change) {
         return change.header().dependencies().stream()
                 .filter(need -> !ledger.committed(need) && changes.open(need).isEmpty())
                 .min(Comparator.naturalOrder());
@@ -136,7 +136,7 @@ record ChangeFinalizer(ChangeStates changes, WaitIndex waiting, CommittedLane le
 
     /** Ends a change as rejected or expired, unless the ledger has committed it. The ledger always takes precedence. */
     private void end(
-            OpenChange change, FinalOutcome.Kind kind, Event event, Deque<Rejected> rejected, LaneOutput output) {
+            PendingChange change, FinalOutcome.Kind kind, Event event, Deque<Rejected> rejected, LaneOutput output) {
         if (ledger.committed(change.id())) {
             commit(change.id(), output);
             return;
@@ -144,7 +144,7 @@ record ChangeFinalizer(ChangeStates changes, WaitIndex waiting, CommittedLane le
         for (ChangeId dependent : waiting.dependents(change.id())) {
             rejected.add(new Rejected(dependent, new Rejection.RequirementRejected(change.id())));
         }
-        new ChangeGroups(changes, waiting)
+        new ChangeGroupFinder(changes, waiting)
                 .previous(change)
                 .ifPresent(earlier ->
                         rejected.add(new Rejected(earlier.id(), new Rejection.RequirementRejected(change.id()))));

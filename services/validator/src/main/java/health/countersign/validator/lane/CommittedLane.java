@@ -28,7 +28,7 @@ final class CommittedLane implements LaneState {
     private static final String PARTIES = "parties|";
 
     private final StateTable table;
-    private final ChangeStates changes;
+    private final ChangeStateStore changes;
     private final LaneState ledger;
     private final int lane;
     private String head;
@@ -36,7 +36,7 @@ final class CommittedLane implements LaneState {
     private long version;
     private boolean unsure = true;
 
-    CommittedLane(StateTable table, ChangeStates changes, LaneState ledger, int lane, String genesis) {
+    CommittedLane(StateTable table, ChangeStateStore changes, LaneState ledger, int lane, String genesis) {
         this.table = table;
         this.changes = changes;
         this.ledger = ledger;

@@ -33,11 +33,11 @@ record EpochTransition(LaneStateMachine.Components components, ProposalProcessor
                 .forEach(id -> components.changes().open(id).ifPresent(change -> reevaluate(change, output)));
     }
 
-    private Stream<OpenChange> open() {
+    private Stream<PendingChange> open() {
         return components.waiting().open().stream().flatMap(id -> components.changes().open(id).stream());
     }
 
-    private void rejectIfOutdated(OpenChange change, LaneOutput output) {
+    private void rejectIfOutdated(PendingChange change, LaneOutput output) {
         if (epoch.invalidates(change.header())) {
             components.finalizer().reject(change.id(), new Rejection.ConsortiumChanged(epoch.version()), output);
         }
@@ -47,14 +47,14 @@ record EpochTransition(LaneStateMachine.Components components, ProposalProcessor
      * Re-evaluates a change under the new epoch. A reviewer with a new key must respond again; one that has left is no
      * longer needed.
      */
-    private void reevaluate(OpenChange change, LaneOutput output) {
-        List<ReceivedAnswer> valid = change.answers().stream()
+    private void reevaluate(PendingChange change, LaneOutput output) {
+        List<ReceivedReviewResponse> valid = change.answers().stream()
                 .filter(received -> components.check().isValidResponse(received.answer(), change.header()))
                 .toList();
-        OpenChange updated = new OpenChange(change.proposal(), valid, change.endorsed());
+        PendingChange updated = new PendingChange(change.proposal(), valid, change.endorsed());
         if (updated.endorsed().isPresent() && !isApproved(updated)) {
             components.waiting().remove(change);
-            updated = new OpenChange(change.proposal(), valid, OptionalLong.empty());
+            updated = new PendingChange(change.proposal(), valid, OptionalLong.empty());
             components.waiting().add(updated, components.ledger().unmet(updated.header()));
         }
         if (!updated.equals(change)) {
@@ -65,7 +65,7 @@ record EpochTransition(LaneStateMachine.Components components, ProposalProcessor
         }
     }
 
-    private boolean isApproved(OpenChange change) {
+    private boolean isApproved(PendingChange change) {
         Header header = change.header();
         return epoch.canApprove(header)
                 && components

@@ -1,12 +1,12 @@
 package health.countersign.validator.lane;
 
-import health.countersign.domain.BatchPosition;
+import health.countersign.domain.BatchDraftId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.EndorsedChange;
 import health.countersign.domain.Event.BatchDrafted;
 import health.countersign.domain.EventSerializer;
 import health.countersign.domain.StrictObjectReader;
-import health.countersign.ledger.LaneTransactions;
+import health.countersign.ledger.LaneTransactionBuilder;
 import health.countersign.ledger.UnsignedTransaction;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +21,7 @@ record InFlightBatch(UnsignedTransaction draft, List<String> late) {
         late = List.copyOf(late);
     }
 
-    BatchPosition position() {
+    BatchDraftId position() {
         return draft.position();
     }
 
@@ -37,7 +37,7 @@ record InFlightBatch(UnsignedTransaction draft, List<String> late) {
         return Map.of("drafted", EventSerializer.of(event()), "late", late);
     }
 
-    static InFlightBatch of(Object tree, LaneTransactions transactions, String laneId) {
+    static InFlightBatch of(Object tree, LaneTransactionBuilder transactions, String laneId) {
         StrictObjectReader fields = StrictObjectReader.of(tree);
         BatchDrafted drafted = (BatchDrafted) fields.object("drafted", EventSerializer::read);
         return new InFlightBatch(

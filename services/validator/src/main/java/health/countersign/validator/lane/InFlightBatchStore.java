@@ -1,6 +1,6 @@
 package health.countersign.validator.lane;
 
-import health.countersign.domain.BatchPosition;
+import health.countersign.domain.BatchDraftId;
 import health.countersign.domain.Event.BatchObjected;
 import health.countersign.domain.Event.BatchSealed;
 import health.countersign.domain.EventSerializer;
@@ -10,7 +10,7 @@ import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Seal;
 import health.countersign.domain.StrictObjectReader;
 import health.countersign.ledger.LaneSpendingCondition;
-import health.countersign.ledger.LaneTransactions;
+import health.countersign.ledger.LaneTransactionBuilder;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -53,7 +53,7 @@ final class InFlightBatchStore {
     private final PrefixCache dropped;
     private Optional<InFlightBatch> current;
 
-    InFlightBatchStore(StateTable table, LaneTransactions transactions, String laneId) {
+    InFlightBatchStore(StateTable table, LaneTransactionBuilder transactions, String laneId) {
         this.table = table;
         this.seals = new PrefixCache(table, SEAL);
         this.recoveries = new PrefixCache(table, RECOVERY);
@@ -66,7 +66,7 @@ final class InFlightBatchStore {
      * Parses the stored uncommitted batch. Returns empty if it belongs to another epoch, which can happen after the
      * state store has lost part of its changelog.
      */
-    private static Optional<InFlightBatch> restore(Object tree, LaneTransactions transactions, String laneId) {
+    private static Optional<InFlightBatch> restore(Object tree, LaneTransactionBuilder transactions, String laneId) {
         try {
             return Optional.of(InFlightBatch.of(tree, transactions, laneId));
         } catch (MalformedException e) {
@@ -109,7 +109,7 @@ final class InFlightBatchStore {
      * its signatures are no longer stored.
      */
     void discardInconsistent() {
-        Optional<BatchPosition> position = current.map(InFlightBatch::position);
+        Optional<BatchDraftId> position = current.map(InFlightBatch::position);
         List<Seal> sealed = Stream.of(LaneSpendingCondition.Branch.values())
                 .flatMap(branch -> seals(branch).values().stream())
                 .toList();

@@ -2,7 +2,7 @@ package health.countersign.validator.lane;
 
 import health.countersign.domain.Amendment;
 import health.countersign.domain.BatchCondition;
-import health.countersign.domain.BatchPosition;
+import health.countersign.domain.BatchDraftId;
 import health.countersign.domain.BatchValidator;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Consortium;
@@ -16,14 +16,14 @@ import health.countersign.domain.Event.EpochAsked;
 import health.countersign.domain.Event.ProposalSubmitted;
 import health.countersign.domain.Event.Ticked;
 import health.countersign.domain.Event.TransactionRefused;
-import health.countersign.domain.LaneOverlay;
+import health.countersign.domain.MutableLaneState;
 import health.countersign.domain.LaneState;
 import health.countersign.domain.ProtocolFeature;
 import health.countersign.domain.Rejection;
 import health.countersign.domain.SignatureVerifier;
 import health.countersign.ledger.AmendmentSignatureCounter;
-import health.countersign.ledger.EpochContext;
-import health.countersign.ledger.Epochs;
+import health.countersign.ledger.EpochTransactionRules;
+import health.countersign.ledger.EpochRegistry;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -36,24 +36,24 @@ import java.util.Optional;
 public final class LaneStateMachine {
     /** The state that the parts of the state machine share within one epoch. */
     record Components(
-            EpochContext rules,
-            ChangeStates changes,
-            WaitIndex waiting,
+            EpochTransactionRules rules,
+            ChangeStateStore changes,
+            PendingChangeIndex waiting,
             CommittedLane ledger,
             ChangeFinalizer finalizer,
-            LateRefusals late,
+            LateRefusalQueue late,
             InFlightBatchStore flight,
-            NextEpoch next) {
+            EpochRequestStore next) {
         BatchValidator check() {
             return rules.validator();
         }
 
-        Components withEpoch(EpochContext other) {
+        Components withEpoch(EpochTransactionRules other) {
             return new Components(other, changes, waiting, ledger, finalizer, late, flight, next);
         }
 
-        ChangeGroups groups() {
-            return new ChangeGroups(changes, waiting);
+        ChangeGroupFinder groups() {
+            return new ChangeGroupFinder(changes, waiting);
         }
 
         /**
@@ -65,7 +65,7 @@ public final class LaneStateMachine {
         }
     }
 
-    private final Epochs epochs;
+    private final EpochRegistry epochs;
     private final SignatureVerifier verifier;
     private final StateTable table;
     private final String laneId;
@@ -86,8 +86,8 @@ public final class LaneStateMachine {
                 consortium,
                 verifier,
                 table,
-                LaneOverlay.genesis(lane, consortium.lanes().get(lane)),
-                new Epochs(consortium, verifier));
+                MutableLaneState.genesis(lane, consortium.lanes().get(lane)),
+                new EpochRegistry(consortium, verifier));
     }
 
     /**
@@ -103,24 +103,24 @@ public final class LaneStateMachine {
             SignatureVerifier verifier,
             StateTable table,
             LaneState verifiedLane,
-            Epochs epochs) {
+            EpochRegistry epochs) {
         this.epochs = epochs;
         this.verifier = verifier;
         this.table = table;
         this.laneId = consortium.lanes().get(verifiedLane.lane());
-        ChangeStates changes = new ChangeStates(table, verifiedLane);
-        WaitIndex waitIndex = new WaitIndex(table);
+        ChangeStateStore changes = new ChangeStateStore(table, verifiedLane);
+        PendingChangeIndex waitIndex = new PendingChangeIndex(table);
         CommittedLane ledger = new CommittedLane(table, changes, verifiedLane, verifiedLane.lane(), laneId);
-        EpochContext epochContext = epochs.at(ledger.version());
+        EpochTransactionRules epochContext = epochs.at(ledger.version());
         Components restored = new Components(
                 epochContext,
                 changes,
                 waitIndex,
                 ledger,
                 new ChangeFinalizer(changes, waitIndex, ledger),
-                new LateRefusals(table),
+                new LateRefusalQueue(table),
                 new InFlightBatchStore(table, epochContext.transactions(), laneId),
-                new NextEpoch(table));
+                new EpochRequestStore(table));
         StateRepair.repair(restored);
         open(restored);
     }
@@ -258,7 +258,7 @@ public final class LaneStateMachine {
     }
 
     /** Returns the position of the batch that has been built but not yet committed. */
-    public Optional<BatchPosition> inFlight() {
+    public Optional<BatchDraftId> inFlight() {
         return components.flight().current().map(InFlightBatch::position);
     }
 

@@ -16,7 +16,7 @@ import health.countersign.domain.ReviewResponse;
 import health.countersign.domain.Section;
 import health.countersign.domain.SignatureVerifier;
 import health.countersign.domain.UnsatisfiablePolicyException;
-import health.countersign.ledger.Epochs;
+import health.countersign.ledger.EpochRegistry;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -30,19 +30,19 @@ final class ProposalProcessor {
     private static final int MAX_EARLY = 256;
 
     private final LaneStateMachine.Components components;
-    private final Epochs epochs;
+    private final EpochRegistry epochs;
     private final SignatureVerifier verifier;
     private final Epoch epoch;
     private final BatchValidator validator;
     private final LogClock clock;
-    private final ChangeStates changes;
-    private final WaitIndex waitIndex;
+    private final ChangeStateStore changes;
+    private final PendingChangeIndex waitIndex;
     private final CommittedLane ledger;
     private final ChangeFinalizer changeFinalizer;
-    private final LateRefusals late;
+    private final LateRefusalQueue late;
 
     ProposalProcessor(
-            LaneStateMachine.Components components, Epochs epochs, SignatureVerifier verifier, StateTable table) {
+            LaneStateMachine.Components components, EpochRegistry epochs, SignatureVerifier verifier, StateTable table) {
         this.components = components;
         this.epochs = epochs;
         this.verifier = verifier;
@@ -123,9 +123,9 @@ final class ProposalProcessor {
         if (changes.open(proposal.id()).isPresent()) {
             return;
         }
-        OpenChange change = OpenChange.of(proposal);
-        List<ReceivedAnswer> early = changes.takeEarly(proposal.id());
-        for (ReceivedAnswer received : early) {
+        PendingChange change = PendingChange.of(proposal);
+        List<ReceivedReviewResponse> early = changes.takeEarly(proposal.id());
+        for (ReceivedReviewResponse received : early) {
             if (change.answerOf(received.organization()).isEmpty()
                     && validator.isValidResponse(received.answer(), proposal.header())) {
                 change = change.with(received);
@@ -189,8 +189,8 @@ final class ProposalProcessor {
             }
             return;
         }
-        ReceivedAnswer received = new ReceivedAnswer(response, new LogTime(now(), logTime.order()));
-        Optional<OpenChange> open = changes.open(response.change());
+        ReceivedReviewResponse received = new ReceivedReviewResponse(response, new LogTime(now(), logTime.order()));
+        Optional<PendingChange> open = changes.open(response.change());
         if (open.isPresent()) {
             weigh(open.get(), received, output);
         } else {
@@ -201,8 +201,8 @@ final class ProposalProcessor {
         }
     }
 
-    private void storeEarly(ReceivedAnswer received, LaneOutput output) {
-        List<ReceivedAnswer> early = changes.early(received.answer().change());
+    private void storeEarly(ReceivedReviewResponse received, LaneOutput output) {
+        List<ReceivedReviewResponse> early = changes.early(received.answer().change());
         long own = early.stream()
                 .filter(other -> other.organization().equals(received.organization()))
                 .count();
@@ -213,8 +213,8 @@ final class ProposalProcessor {
         }
     }
 
-    private void weigh(OpenChange change, ReceivedAnswer received, LaneOutput output) {
-        Optional<ReceivedAnswer> first = change.answerOf(received.organization());
+    private void weigh(PendingChange change, ReceivedReviewResponse received, LaneOutput output) {
+        Optional<ReceivedReviewResponse> first = change.answerOf(received.organization());
         if (validator.withdraws(received.answer(), change.header())) {
             withdraw(change, output);
         } else if (first.isPresent()) {
@@ -223,7 +223,7 @@ final class ProposalProcessor {
                 output.alarm("an organization sent two conflicting review responses for the same change");
             }
         } else if (validator.isValidResponse(received.answer(), change.header())) {
-            OpenChange updated = change.with(received);
+            PendingChange updated = change.with(received);
             changes.save(updated);
             if (updated.endorsed().isEmpty()) {
                 decide(updated, output);
@@ -237,7 +237,7 @@ final class ProposalProcessor {
      * Rejects a change that its author has withdrawn. Does nothing if the change has reached its quorum, because
      * organizations may already be signing a batch that contains it.
      */
-    private void withdraw(OpenChange change, LaneOutput output) {
+    private void withdraw(PendingChange change, LaneOutput output) {
         if (change.endorsed().isEmpty()) {
             changeFinalizer.reject(change.id(), withdrawal(change.proposal()), output);
         }
@@ -263,7 +263,7 @@ final class ProposalProcessor {
     }
 
     /** Evaluates the review responses to a change that has no quorum yet. */
-    void decide(OpenChange change, LaneOutput output) {
+    void decide(PendingChange change, LaneOutput output) {
         policy(change.header())
                 .ifPresentOrElse(
                         policy -> decide(change, policy, output),
@@ -277,16 +277,16 @@ final class ProposalProcessor {
      * Decides the change from its approvals and refusals. It does not expire the change, because the lane's last
      * timestamp may be old; the next response or clock tick does.
      */
-    private void decide(OpenChange change, ResolvedPolicy policy, LaneOutput output) {
+    private void decide(PendingChange change, ResolvedPolicy policy, LaneOutput output) {
         Header header = change.header();
-        List<ReceivedAnswer> inTime = change.answers().stream()
+        List<ReceivedReviewResponse> inTime = change.answers().stream()
                 .filter(received -> !received.moment().time().isAfter(header.deadline()))
                 .toList();
         List<ReviewResponse> answers =
-                inTime.stream().map(ReceivedAnswer::answer).toList();
+                inTime.stream().map(ReceivedReviewResponse::answer).toList();
         Decision decision = Decision.decide(policy, answers);
         if (decision instanceof Decision.Endorsed endorsed) {
-            OpenChange complete = change.endorsedAt(waitIndex.freePosition(quorumPosition(policy, inTime)));
+            PendingChange complete = change.endorsedAt(waitIndex.freePosition(quorumPosition(policy, inTime)));
             changes.save(complete);
             waitIndex.endorsed(complete);
             output.publish(new ProposalEndorsed(ChangeRef.of(change.proposal()), endorsed.approving()));
@@ -296,10 +296,10 @@ final class ProposalProcessor {
     }
 
     /** Returns the log position of the response that completed the quorum. */
-    private static long quorumPosition(ResolvedPolicy policy, List<ReceivedAnswer> inTime) {
+    private static long quorumPosition(ResolvedPolicy policy, List<ReceivedReviewResponse> inTime) {
         for (int i = 1; i < inTime.size(); i++) {
             List<ReviewResponse> first =
-                    inTime.subList(0, i).stream().map(ReceivedAnswer::answer).toList();
+                    inTime.subList(0, i).stream().map(ReceivedReviewResponse::answer).toList();
             if (Decision.decide(policy, first) instanceof Decision.Endorsed) {
                 return inTime.get(i - 1).moment().order();
             }

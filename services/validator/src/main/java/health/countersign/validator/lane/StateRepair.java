@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  */
 final class StateRepair {
     private final LaneStateMachine.Components components;
-    private final Map<ChangeId, OpenChange> open = new LinkedHashMap<>();
+    private final Map<ChangeId, PendingChange> open = new LinkedHashMap<>();
 
     private StateRepair(LaneStateMachine.Components components) {
         this.components = components;
@@ -61,10 +61,10 @@ final class StateRepair {
      */
     private void endorse(EndorsedChange drafted) {
         LogTime longAgo = new LogTime(Instant.EPOCH, 0);
-        OpenChange change = new OpenChange(
+        PendingChange change = new PendingChange(
                 drafted.proposal(),
                 Stream.concat(drafted.approvals().stream(), drafted.refusals().stream())
-                        .map(answer -> new ReceivedAnswer(answer, longAgo))
+                        .map(answer -> new ReceivedReviewResponse(answer, longAgo))
                         .toList(),
                 OptionalLong.of(components.waiting().freePosition(0)));
         components.changes().takeEarly(change.id());
@@ -72,11 +72,11 @@ final class StateRepair {
         index(change);
     }
 
-    private void index(OpenChange change) {
-        WaitIndex waitIndex = components.waiting();
+    private void index(PendingChange change) {
+        PendingChangeIndex waitIndex = components.waiting();
         waitIndex.add(change, components.ledger().unmet(change.header()));
         change.endorsed().ifPresent(order -> {
-            OpenChange placed = waitIndex.isFreeFor(change) ? change : change.endorsedAt(waitIndex.freePosition(order));
+            PendingChange placed = waitIndex.isFreeFor(change) ? change : change.endorsedAt(waitIndex.freePosition(order));
             if (!placed.equals(change)) {
                 components.changes().save(placed);
             }

@@ -1,7 +1,7 @@
 package health.countersign.validator.stream;
 
 import health.countersign.domain.Backoff;
-import health.countersign.domain.BatchPosition;
+import health.countersign.domain.BatchDraftId;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
@@ -10,7 +10,7 @@ final class BatchResendBackoff {
     private static final Backoff MILLIS =
             Backoff.doubling(TimeUnit.SECONDS.toMillis(10), TimeUnit.MINUTES.toMillis(10));
 
-    private Optional<BatchPosition> batch;
+    private Optional<BatchDraftId> batch;
     private long due;
     private long pause = MILLIS.initial();
 
@@ -19,11 +19,11 @@ final class BatchResendBackoff {
      *
      * @param before the batch that was uncommitted when this process took over the lane; it is republished immediately
      */
-    BatchResendBackoff(Optional<BatchPosition> before) {
+    BatchResendBackoff(Optional<BatchDraftId> before) {
         this.batch = before;
     }
 
-    boolean isDue(Optional<BatchPosition> inFlight, long now) {
+    boolean isDue(Optional<BatchDraftId> inFlight, long now) {
         if (!inFlight.equals(batch)) {
             batch = inFlight;
             pause = MILLIS.initial();

@@ -9,10 +9,10 @@ import health.countersign.domain.LaneState;
 import health.countersign.domain.MalformedException;
 import health.countersign.domain.SignatureVerifier;
 import health.countersign.json.MalformedJsonException;
-import health.countersign.ledger.Epochs;
+import health.countersign.ledger.EpochRegistry;
 import health.countersign.platform.log.DeadLetter;
 import health.countersign.platform.log.EventCodec;
-import health.countersign.platform.log.SenderClock;
+import health.countersign.platform.log.SenderTimeHeader;
 import health.countersign.platform.log.Topic;
 import health.countersign.platform.log.TopicLane;
 import health.countersign.validator.lane.LaneOutput;
@@ -58,8 +58,8 @@ final class LaneProcessor implements Processor<byte[], byte[], byte[], byte[]> {
     private final BatchPacingSettings pace;
     private final LaneMetrics metrics;
     private final IntFunction<LaneState> ledger;
-    private final Epochs epochs;
-    private final StuckChanges stuck;
+    private final EpochRegistry epochs;
+    private final StuckChangeMonitor stuck;
     private ProcessorContext<byte[], byte[]> context;
     private LaneStateMachine machine;
     private int lane;
@@ -76,14 +76,14 @@ final class LaneProcessor implements Processor<byte[], byte[], byte[], byte[]> {
             BatchPacingSettings pace,
             LaneMetrics metrics,
             IntFunction<LaneState> ledger,
-            Epochs epochs) {
+            EpochRegistry epochs) {
         this.epochs = epochs;
         this.consortium = consortium;
         this.verifier = verifier;
         this.pace = pace;
         this.metrics = metrics;
         this.ledger = ledger;
-        this.stuck = new StuckChanges(metrics);
+        this.stuck = new StuckChangeMonitor(metrics);
     }
 
     /**
@@ -93,7 +93,7 @@ final class LaneProcessor implements Processor<byte[], byte[], byte[], byte[]> {
     public void init(ProcessorContext<byte[], byte[]> processorContext) {
         context = processorContext;
         lane = context.taskId().partition();
-        StoredTable table = new StoredTable(context.getStateStore(LaneTopology.STORE));
+        StreamsStateTable table = new StreamsStateTable(context.getStateStore(LaneTopology.STORE));
         machine = new LaneStateMachine(consortium, verifier, table, ledger.apply(lane), epochs);
         lastDraft = 0;
         lastCommit = 0;
@@ -136,7 +136,7 @@ final class LaneProcessor implements Processor<byte[], byte[], byte[], byte[]> {
             return;
         }
         Instant appended = Instant.ofEpochMilli(record.timestamp());
-        Optional<Instant> sent = SenderClock.read(record.headers());
+        Optional<Instant> sent = SenderTimeHeader.read(record.headers());
         for (int i = 0; i < events.size(); i++) {
             Event event = events.get(i);
             if (!topic.accepts(event) || !new TopicLane(topic, lane).accepts(event)) {

@@ -2,7 +2,7 @@ package health.countersign.validator.stream;
 
 import health.countersign.platform.log.BrokerAuthorizationMonitor;
 import health.countersign.platform.log.KafkaSettings;
-import health.countersign.platform.operations.FatalErrors;
+import health.countersign.platform.operations.FatalErrorHandler;
 import health.countersign.platform.operations.WallClock;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -149,7 +149,7 @@ public final class LaneStreams {
      */
     private StreamThreadExceptionResponse onThreadFailure(Throwable failure) {
         if (failure instanceof Error error) {
-            FatalErrors.escalate(error);
+            FatalErrorHandler.escalate(error);
         }
         if (authorizationMonitor.recordFailure(failure)) {
             return StreamThreadExceptionResponse.SHUTDOWN_CLIENT;

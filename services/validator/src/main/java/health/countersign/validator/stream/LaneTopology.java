@@ -3,7 +3,7 @@ package health.countersign.validator.stream;
 import health.countersign.domain.Consortium;
 import health.countersign.domain.LaneState;
 import health.countersign.domain.SignatureVerifier;
-import health.countersign.ledger.Epochs;
+import health.countersign.ledger.EpochRegistry;
 import health.countersign.platform.log.KafkaSettings;
 import health.countersign.platform.log.Topic;
 import java.nio.charset.StandardCharsets;
@@ -50,7 +50,7 @@ public final class LaneTopology {
             BatchPacingSettings pace,
             LaneMetrics metrics,
             IntFunction<LaneState> ledger,
-            Epochs epochs) {
+            EpochRegistry epochs) {
         Topology topology = new Topology();
         String[] sources = {"heard-proposals", "heard-answers", "heard-seals", "heard-outcomes"};
         Topic[] topics = {Topic.PROPOSALS, Topic.ANSWERS, Topic.SEALS, Topic.OUTCOMES};

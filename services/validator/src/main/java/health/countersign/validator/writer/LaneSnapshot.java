@@ -7,7 +7,7 @@ import health.countersign.domain.CardId;
 import health.countersign.domain.CardSequenceNumber;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Header;
-import health.countersign.domain.LaneOverlay;
+import health.countersign.domain.MutableLaneState;
 import health.countersign.domain.LaneState;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Parties;
@@ -26,7 +26,7 @@ import java.util.stream.LongStream;
 
 /**
  * The locally stored state of one lane, up to a transaction whose commit has been reported to Kafka. It is stored in
- * {@link LaneSnapshots}.
+ * {@link LaneSnapshotStore}.
  */
 final class LaneSnapshot implements LaneState {
     /** The placeholder offset for a commit event that is so old that Kafka no longer has it. */
@@ -34,7 +34,7 @@ final class LaneSnapshot implements LaneState {
 
     private static final String ALL = "*";
 
-    private final LaneSnapshots lanes;
+    private final LaneSnapshotStore lanes;
     private final int lane;
     private final String genesis;
     private String head;
@@ -47,7 +47,7 @@ final class LaneSnapshot implements LaneState {
      *
      * @param genesis the id of the lane's first transaction
      */
-    LaneSnapshot(LaneSnapshots lanes, int lane, String genesis) {
+    LaneSnapshot(LaneSnapshotStore lanes, int lane, String genesis) {
         this.lanes = lanes;
         this.lane = lane;
         this.genesis = genesis;
@@ -86,7 +86,7 @@ final class LaneSnapshot implements LaneState {
      */
     record Step(String transaction, long seq, List<Proposal> changes, Optional<Amendment> entered) {
         /** Applies this transaction to a lane. */
-        void applyTo(LaneOverlay lane) {
+        void applyTo(MutableLaneState lane) {
             changes.forEach(lane::apply);
             entered.ifPresent(amendment -> lane.enter(amendment.version()));
             lane.advance(transaction);

@@ -6,7 +6,7 @@ import health.countersign.domain.Event.TransactionAssembled;
 import health.countersign.domain.Event.TransactionRefused;
 import health.countersign.domain.LaneState;
 import health.countersign.json.MalformedJsonException;
-import health.countersign.ledger.Epochs;
+import health.countersign.ledger.EpochRegistry;
 import health.countersign.ledger.InvalidTransactionException;
 import health.countersign.ledger.LaneFollower;
 import health.countersign.ledger.Ledger;
@@ -237,7 +237,7 @@ public final class LedgerWriter {
     }
 
     /** Returns the consortium's epochs, which are read from lane 0, as far as this process has verified that lane. */
-    public Epochs epochs() {
+    public EpochRegistry epochs() {
         return verifiedLanes.epochs();
     }
 

@@ -10,7 +10,7 @@ import health.countersign.domain.EndorsedChange;
 import health.countersign.domain.Event;
 import health.countersign.domain.Event.BatchCommitted;
 import health.countersign.domain.Event.ChangeCommitted;
-import health.countersign.domain.LaneOverlay;
+import health.countersign.domain.MutableLaneState;
 import health.countersign.domain.LaneState;
 import health.countersign.domain.LedgerPosition;
 import health.countersign.domain.MalformedException;
@@ -38,14 +38,14 @@ final class VerifiedLane {
     private final LedgerVerifier verifier;
     private final LaneSnapshot snapshot;
     private final Deque<LaneSnapshot.Step> unpersisted = new ArrayDeque<>();
-    private final LaneStateSnapshot verified;
-    private LaneOverlay state;
+    private final SynchronizedLaneState verified;
+    private MutableLaneState state;
 
     VerifiedLane(LedgerVerifier verifier, LaneSnapshot snapshot) {
         this.verifier = verifier;
         this.snapshot = snapshot;
-        this.state = new LaneOverlay(snapshot);
-        this.verified = new LaneStateSnapshot(new LaneOverlay(snapshot));
+        this.state = new MutableLaneState(snapshot);
+        this.verified = new SynchronizedLaneState(new MutableLaneState(snapshot));
     }
 
     /**
@@ -73,8 +73,8 @@ final class VerifiedLane {
         state = current();
     }
 
-    private LaneOverlay current() {
-        LaneOverlay current = new LaneOverlay(snapshot);
+    private MutableLaneState current() {
+        MutableLaneState current = new MutableLaneState(snapshot);
         unpersisted.forEach(step -> step.applyTo(current));
         return current;
     }

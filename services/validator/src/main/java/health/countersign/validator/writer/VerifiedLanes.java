@@ -2,7 +2,7 @@ package health.countersign.validator.writer;
 
 import health.countersign.domain.Consortium;
 import health.countersign.domain.SignatureVerifier;
-import health.countersign.ledger.Epochs;
+import health.countersign.ledger.EpochRegistry;
 import health.countersign.ledger.LedgerVerifier;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -15,9 +15,9 @@ import java.util.stream.IntStream;
 public final class VerifiedLanes implements AutoCloseable {
     private final Consortium consortium;
     private final LedgerVerifier verifier;
-    private final LaneSnapshots store;
+    private final LaneSnapshotStore store;
 
-    private VerifiedLanes(Consortium consortium, SignatureVerifier signatures, LaneSnapshots store) {
+    private VerifiedLanes(Consortium consortium, SignatureVerifier signatures, LaneSnapshotStore store) {
         this.consortium = consortium;
         this.verifier = new LedgerVerifier(consortium, signatures);
         this.store = store;
@@ -30,7 +30,7 @@ public final class VerifiedLanes implements AutoCloseable {
      * @throws UncheckedIOException if it is not writable or another process holds it
      */
     public static VerifiedLanes open(Consortium consortium, SignatureVerifier signatures, Path directory) {
-        return new VerifiedLanes(consortium, signatures, LaneSnapshots.open(directory));
+        return new VerifiedLanes(consortium, signatures, LaneSnapshotStore.open(directory));
     }
 
     /** Returns the ids of the lanes, indexed by lane number. */
@@ -54,7 +54,7 @@ public final class VerifiedLanes implements AutoCloseable {
                 .toList();
     }
 
-    Epochs epochs() {
+    EpochRegistry epochs() {
         return verifier.epochs();
     }
 

@@ -1,11 +1,11 @@
 package health.countersign.validator.lane;
 
-import static health.countersign.validator.ValidatorMembers.BILLING;
-import static health.countersign.validator.ValidatorMembers.CLINIC;
-import static health.countersign.validator.ValidatorMembers.INSURER;
-import static health.countersign.validator.ValidatorMembers.NORTH;
-import static health.countersign.validator.ValidatorMembers.SOUTH;
-import static health.countersign.validator.ValidatorMembers.touch;
+import static health.countersign.validator.MemberSigningFixture.BILLING;
+import static health.countersign.validator.MemberSigningFixture.CLINIC;
+import static health.countersign.validator.MemberSigningFixture.INSURER;
+import static health.countersign.validator.MemberSigningFixture.NORTH;
+import static health.countersign.validator.MemberSigningFixture.SOUTH;
+import static health.countersign.validator.MemberSigningFixture.touch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.domain.Batch;

@@ -11,7 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import health.countersign.domain.Amendment;
 import health.countersign.domain.Batch;
 import health.countersign.domain.BatchCondition;
-import health.countersign.domain.BatchPosition;
+import health.countersign.domain.BatchDraftId;
 import health.countersign.domain.Bytes;
 import health.countersign.domain.CardId;
 import health.countersign.domain.CardSequenceNumber;
@@ -27,7 +27,7 @@ import health.countersign.domain.Event.ProposalRejected;
 import health.countersign.domain.Event.ProposalSubmitted;
 import health.countersign.domain.Event.TransactionAssembled;
 import health.countersign.domain.Header;
-import health.countersign.domain.LaneOverlay;
+import health.countersign.domain.MutableLaneState;
 import health.countersign.domain.LedgerPosition;
 import health.countersign.domain.Objection;
 import health.countersign.domain.OrganizationId;
@@ -59,8 +59,8 @@ import org.junit.jupiter.api.Test;
 class LaneEpochTest {
     private final LedgerConsortiumFixture fixture = new LedgerConsortiumFixture("laptop");
     private final LedgerVerifier verifier = new LedgerVerifier(fixture.consortium(), fixture.ed25519());
-    private final LaneOverlay ledgerLane =
-            LaneOverlay.genesis(0, fixture.consortium().lanes().get(0));
+    private final MutableLaneState ledgerLane =
+            MutableLaneState.genesis(0, fixture.consortium().lanes().get(0));
     private final MemoryTable table = new MemoryTable();
     private final List<Event> published = new ArrayList<>();
     private final List<String> violations = new ArrayList<>();
@@ -159,7 +159,7 @@ class LaneEpochTest {
     void changesContinueWhenMembersObjectToEpoch() {
         endorse(addition(HOSPITAL_A));
         process(new EpochAsked(epoch.amend().agreed()));
-        BatchPosition position = draft().orElseThrow().batch();
+        BatchDraftId position = draft().orElseThrow().batch();
         List<Objection.Violation> reasons = List.of(new Objection.Violation(Optional.empty(), BatchCondition.LOCK));
         for (OrganizationId by : List.of(CLINIC, INSURER, BILLING)) {
             Signature signature = epoch.key(by, "approval").sign(Objection.signedBytes(position, by, reasons));
@@ -320,7 +320,7 @@ class LaneEpochTest {
      * assembled transaction, or null if there is none.
      */
     private TransactionAssembled seal(BatchDrafted drafted, String use) {
-        BatchPosition position = drafted.batch();
+        BatchDraftId position = drafted.batch();
         epoch.epoch()
                 .members()
                 .forEach(by -> process(new BatchSealed(new Seal(

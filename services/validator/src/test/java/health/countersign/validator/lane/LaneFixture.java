@@ -14,7 +14,7 @@ import health.countersign.domain.Event.BatchSealed;
 import health.countersign.domain.Event.ProposalRejected;
 import health.countersign.domain.Event.ProposalSubmitted;
 import health.countersign.domain.Event.TransactionAssembled;
-import health.countersign.domain.LaneOverlay;
+import health.countersign.domain.MutableLaneState;
 import health.countersign.domain.LedgerPosition;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Proposal;
@@ -22,8 +22,8 @@ import health.countersign.domain.Rejection;
 import health.countersign.domain.ReviewResponse;
 import health.countersign.domain.Section;
 import health.countersign.domain.Touch;
-import health.countersign.ledger.Epochs;
-import health.countersign.validator.ValidatorMembers;
+import health.countersign.ledger.EpochRegistry;
+import health.countersign.validator.MemberSigningFixture;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,13 +35,13 @@ final class LaneFixture {
     static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
     static final Instant LATER = START.plusSeconds(100_000);
 
-    final ValidatorMembers members = new ValidatorMembers(1);
+    final MemberSigningFixture members = new MemberSigningFixture(1);
     final MemoryTable table = new MemoryTable();
     final List<Event> published = new ArrayList<>();
     final List<String> violations = new ArrayList<>();
     /** The state of the ledger, independent of the event log. */
-    final LaneOverlay ledgerLane =
-            LaneOverlay.genesis(0, members.consortium().lanes().get(0));
+    final MutableLaneState ledgerLane =
+            MutableLaneState.genesis(0, members.consortium().lanes().get(0));
 
     final CardId card = new CardId("00000000-0000-4000-8000-000000000001");
     LaneStateMachine machine = open();
@@ -50,10 +50,10 @@ final class LaneFixture {
     private LaneStateMachine open() {
         return new LaneStateMachine(
                 members.consortium(),
-                ValidatorMembers.ED25519,
+                MemberSigningFixture.ED25519,
                 table,
                 ledgerLane,
-                new Epochs(members.consortium(), ValidatorMembers.ED25519));
+                new EpochRegistry(members.consortium(), MemberSigningFixture.ED25519));
     }
 
     /** Simulates a crash and restart of the validator, in which only the lane's state store survives. */
@@ -96,12 +96,12 @@ final class LaneFixture {
     /** Submits the first version of a medical entry. */
     Proposal submitFirst(String name, Proposal... needs) {
         return submitMedical(
-                List.of(ValidatorMembers.touch(card, name, null)),
+                List.of(MemberSigningFixture.touch(card, name, null)),
                 Stream.of(needs).map(Proposal::id).toList());
     }
 
     Proposal submitMedical(List<Touch> touches, List<ChangeId> requires) {
-        return submit(members.proposal(ValidatorMembers.NORTH, card, Section.MEDICAL, touches, requires, LATER));
+        return submit(members.proposal(MemberSigningFixture.NORTH, card, Section.MEDICAL, touches, requires, LATER));
     }
 
     void approve(Proposal proposal, OrganizationId... by) {
@@ -111,7 +111,7 @@ final class LaneFixture {
     }
 
     Proposal endorse(Proposal proposal) {
-        approve(proposal, ValidatorMembers.SOUTH, ValidatorMembers.INSURER);
+        approve(proposal, MemberSigningFixture.SOUTH, MemberSigningFixture.INSURER);
         return proposal;
     }
 
@@ -130,7 +130,7 @@ final class LaneFixture {
         Proposal opening = submit(members.opening(card, LATER));
         endorse(opening);
         Proposal keys =
-                submitMedical(List.of(ValidatorMembers.touch(card, "keys|medical", null)), List.of(opening.id()));
+                submitMedical(List.of(MemberSigningFixture.touch(card, "keys|medical", null)), List.of(opening.id()));
         endorse(keys);
         commit(drafted());
         return keys;
@@ -166,9 +166,9 @@ final class LaneFixture {
     }
 
     TransactionAssembled assembled(BatchDrafted drafted) {
-        seal(drafted, ValidatorMembers.NORTH, ValidatorMembers.SOUTH);
+        seal(drafted, MemberSigningFixture.NORTH, MemberSigningFixture.SOUTH);
         return (TransactionAssembled)
-                seal(drafted, ValidatorMembers.INSURER).events().get(0);
+                seal(drafted, MemberSigningFixture.INSURER).events().get(0);
     }
 
     LaneOutput commit(BatchDrafted drafted) {

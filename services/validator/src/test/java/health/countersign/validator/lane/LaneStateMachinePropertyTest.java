@@ -20,7 +20,7 @@ class LaneStateMachinePropertyTest {
         scenario.run(600);
         scenario.settle();
 
-        new Oracle(scenario).verify();
+        new LaneScenarioChecker(scenario).verify();
     }
 
     @ParameterizedTest
@@ -31,7 +31,7 @@ class LaneStateMachinePropertyTest {
         scenario.run(600);
         scenario.settle();
 
-        Oracle oracle = new Oracle(scenario);
+        LaneScenarioChecker oracle = new LaneScenarioChecker(scenario);
         oracle.verify();
         oracle.verifyWinners();
     }

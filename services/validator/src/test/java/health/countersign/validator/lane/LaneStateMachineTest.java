@@ -1,11 +1,11 @@
 package health.countersign.validator.lane;
 
-import static health.countersign.validator.ValidatorMembers.BILLING;
-import static health.countersign.validator.ValidatorMembers.CLINIC;
-import static health.countersign.validator.ValidatorMembers.INSURER;
-import static health.countersign.validator.ValidatorMembers.NORTH;
-import static health.countersign.validator.ValidatorMembers.SOUTH;
-import static health.countersign.validator.ValidatorMembers.touch;
+import static health.countersign.validator.MemberSigningFixture.BILLING;
+import static health.countersign.validator.MemberSigningFixture.CLINIC;
+import static health.countersign.validator.MemberSigningFixture.INSURER;
+import static health.countersign.validator.MemberSigningFixture.NORTH;
+import static health.countersign.validator.MemberSigningFixture.SOUTH;
+import static health.countersign.validator.MemberSigningFixture.touch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.domain.BatchCondition;
@@ -24,7 +24,7 @@ import health.countersign.domain.Rejection;
 import health.countersign.domain.ReviewResponse.Approval;
 import health.countersign.domain.Section;
 import health.countersign.domain.Touch;
-import health.countersign.validator.ValidatorMembers;
+import health.countersign.validator.MemberSigningFixture;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -69,7 +69,7 @@ class LaneStateMachineTest {
     void anOpenChangeThatItsPartiesCannotEndorseIsRejectedWithTheNextAnswer() {
         Proposal opening = lane.members.opening(lane.card, LaneFixture.LATER);
         Proposal unendorsable = lane.members.withParties(List.of(NORTH, INSURER), opening);
-        new ChangeStates(lane.table, lane.ledgerLane).add(OpenChange.of(unendorsable));
+        new ChangeStateStore(lane.table, lane.ledgerLane).add(PendingChange.of(unendorsable));
         lane.reopen();
 
         lane.approve(unendorsable, INSURER);
@@ -284,11 +284,11 @@ class LaneStateMachineTest {
 
     @Test
     void proposalInWrongLaneIsViolation() {
-        var two = new ValidatorMembers(2);
+        var two = new MemberSigningFixture(2);
         CardId card = new CardId("00000000-0000-4000-8000-000000000001");
         int wrong = 1 - card.lane(2);
         LaneStateMachine machine =
-                new LaneStateMachine(two.consortium(), wrong, ValidatorMembers.ED25519, new MemoryTable());
+                new LaneStateMachine(two.consortium(), wrong, MemberSigningFixture.ED25519, new MemoryTable());
 
         LaneOutput output = machine.process(
                 new ProposalSubmitted(two.opening(card, LaneFixture.LATER), Bytes.of(new byte[1]), List.of()),

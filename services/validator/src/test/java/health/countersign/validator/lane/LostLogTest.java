@@ -1,6 +1,6 @@
 package health.countersign.validator.lane;
 
-import static health.countersign.validator.ValidatorMembers.touch;
+import static health.countersign.validator.MemberSigningFixture.touch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.domain.Batch;
@@ -11,7 +11,7 @@ import health.countersign.domain.Proposal;
 import health.countersign.domain.Rejection;
 import health.countersign.domain.Section;
 import health.countersign.domain.Touch;
-import health.countersign.validator.ValidatorMembers;
+import health.countersign.validator.MemberSigningFixture;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +29,7 @@ class LostLogTest {
 
     private Proposal medical(Touch touch, ChangeId need) {
         return lane.members.proposal(
-                ValidatorMembers.NORTH, lane.card, Section.MEDICAL, List.of(touch), List.of(need), SOON);
+                MemberSigningFixture.NORTH, lane.card, Section.MEDICAL, List.of(touch), List.of(need), SOON);
     }
 
     @Test
@@ -54,7 +54,7 @@ class LostLogTest {
         lane.submit(entry);
         lane.commitUnreported(opening, keys, entry);
 
-        lane.refuse(keys, ValidatorMembers.SOUTH, ValidatorMembers.CLINIC);
+        lane.refuse(keys, MemberSigningFixture.SOUTH, MemberSigningFixture.CLINIC);
         lane.process(new Ticked(0), new LogTime(LaneFixture.LATER, Optional.of(LaneFixture.LATER), 1_000));
         lane.submit(entry);
 
@@ -115,8 +115,8 @@ class LostLogTest {
         Proposal two = lane.submit(medical(touch(lane.card, "Observation/2", null), keys.id()));
         LogTime reused = new LogTime(LaneFixture.START.plusSeconds(1), 1_000);
         for (Proposal each : List.of(one, two)) {
-            lane.approve(each, ValidatorMembers.SOUTH);
-            lane.process(lane.members.approve(ValidatorMembers.INSURER, each).event(), reused);
+            lane.approve(each, MemberSigningFixture.SOUTH);
+            lane.process(lane.members.approve(MemberSigningFixture.INSURER, each).event(), reused);
         }
 
         assertThat(lane.changes(lane.drafted())).containsExactlyInAnyOrder(one.id(), two.id());
@@ -126,13 +126,13 @@ class LostLogTest {
     @Test
     void resentMessageRepublishesOutcome() {
         lane.submit(opening);
-        lane.refuse(opening, ValidatorMembers.SOUTH, ValidatorMembers.CLINIC, ValidatorMembers.INSURER);
+        lane.refuse(opening, MemberSigningFixture.SOUTH, MemberSigningFixture.CLINIC, MemberSigningFixture.INSURER);
         ProposalRejected rejected = lane.published(ProposalRejected.class).get(0);
         lane.reopen();
         int before = lane.published.size();
 
         lane.submit(opening);
-        lane.refuse(opening, ValidatorMembers.SOUTH);
+        lane.refuse(opening, MemberSigningFixture.SOUTH);
 
         assertThat(lane.published.subList(before, lane.published.size())).containsExactly(rejected, rejected);
     }

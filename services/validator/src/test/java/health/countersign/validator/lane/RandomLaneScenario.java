@@ -1,6 +1,6 @@
 package health.countersign.validator.lane;
 
-import static health.countersign.validator.ValidatorMembers.ALL;
+import static health.countersign.validator.MemberSigningFixture.ALL;
 
 import health.countersign.domain.Batch;
 import health.countersign.domain.BatchCondition;
@@ -24,7 +24,7 @@ import health.countersign.domain.ReviewResponse;
 import health.countersign.domain.Section;
 import health.countersign.domain.Touch;
 import health.countersign.domain.TouchKey;
-import health.countersign.validator.ValidatorMembers;
+import health.countersign.validator.MemberSigningFixture;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -69,8 +69,8 @@ final class RandomLaneScenario {
             cards.add(card);
             Proposal opening = lane.members.opening(card, LaneFixture.LATER);
             submit(opening);
-            answers.add(append(1, new ApprovalGiven(lane.members.approve(ValidatorMembers.SOUTH, opening))));
-            answers.add(append(1, new ApprovalGiven(lane.members.approve(ValidatorMembers.INSURER, opening))));
+            answers.add(append(1, new ApprovalGiven(lane.members.approve(MemberSigningFixture.SOUTH, opening))));
+            answers.add(append(1, new ApprovalGiven(lane.members.approve(MemberSigningFixture.INSURER, opening))));
         }
     }
 
@@ -130,10 +130,10 @@ final class RandomLaneScenario {
                 .anyMatch(each -> each.header().startsSection() && each.header().section() == Section.MEDICAL);
         if (!keys || random.nextInt(20) == 0) {
             return medical(
-                    card, List.of(ValidatorMembers.touch(card, TouchKey.keys(Section.MEDICAL), null)), ofCard.get(0));
+                    card, List.of(MemberSigningFixture.touch(card, TouchKey.keys(Section.MEDICAL), null)), ofCard.get(0));
         }
         Proposal requirement = ofCard.get(random.nextInt(ofCard.size()));
-        TouchKey key = ValidatorMembers.key(card, "entry" + random.nextInt(6));
+        TouchKey key = MemberSigningFixture.key(card, "entry" + random.nextInt(6));
         List<ChangeId> bases = ofCard.stream()
                 .filter(each -> each.header().touches().stream()
                         .anyMatch(touch -> touch.key().equals(key)))
@@ -147,7 +147,7 @@ final class RandomLaneScenario {
 
     private Proposal medical(CardId card, List<Touch> touches, Proposal requirement) {
         return lane.members.proposal(
-                ValidatorMembers.NORTH, card, Section.MEDICAL, touches, List.of(requirement.id()), deadline());
+                MemberSigningFixture.NORTH, card, Section.MEDICAL, touches, List.of(requirement.id()), deadline());
     }
 
     private void answer() {
@@ -197,7 +197,7 @@ final class RandomLaneScenario {
         }
         lane.maybeDrafted().ifPresent(drafted -> {
             drafts.add(lane.members.batch(drafted));
-            Oracle.assertSealable(lane, committed, lane.members.batch(drafted));
+            LaneScenarioChecker.assertSealable(lane, committed, lane.members.batch(drafted));
             inFlight = Optional.of(drafted);
             vote(drafted);
         });
@@ -259,7 +259,7 @@ final class RandomLaneScenario {
     }
 
     /** Commits the batch if it directly follows the lane's latest transaction, and reports the commit once or twice. */
-    private void commit(Batch batch, health.countersign.domain.BatchPosition position) {
+    private void commit(Batch batch, health.countersign.domain.BatchDraftId position) {
         String head = committed.isEmpty() ? lane.members.consortium().lanes().get(0) : id(committed.size());
         if (!batch.parent().equals(head)) {
             return;

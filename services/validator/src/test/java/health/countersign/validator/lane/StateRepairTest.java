@@ -1,9 +1,9 @@
 package health.countersign.validator.lane;
 
-import static health.countersign.validator.ValidatorMembers.CLINIC;
-import static health.countersign.validator.ValidatorMembers.INSURER;
-import static health.countersign.validator.ValidatorMembers.NORTH;
-import static health.countersign.validator.ValidatorMembers.SOUTH;
+import static health.countersign.validator.MemberSigningFixture.CLINIC;
+import static health.countersign.validator.MemberSigningFixture.INSURER;
+import static health.countersign.validator.MemberSigningFixture.NORTH;
+import static health.countersign.validator.MemberSigningFixture.SOUTH;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.domain.Batch;
@@ -16,7 +16,7 @@ import health.countersign.domain.Event.TransactionAssembled;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Proposal;
 import health.countersign.domain.Section;
-import health.countersign.validator.ValidatorMembers;
+import health.countersign.validator.MemberSigningFixture;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -106,7 +106,7 @@ class StateRepairTest {
                     NORTH,
                     lane.card,
                     Section.MEDICAL,
-                    List.of(ValidatorMembers.touch(lane.card, name, null)),
+                    List.of(MemberSigningFixture.touch(lane.card, name, null)),
                     List.of(need.id()),
                     deadline);
         }

@@ -12,7 +12,7 @@ import health.countersign.domain.Event.ProposalSubmitted;
 import health.countersign.domain.Event.Ticked;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Proposal;
-import health.countersign.validator.ValidatorMembers;
+import health.countersign.validator.MemberSigningFixture;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -112,7 +112,7 @@ class WrongClockTest {
     }
 
     private void answer(long second, Proposal proposal, Duration ahead, boolean withSenderTime) {
-        for (OrganizationId by : List.of(ValidatorMembers.SOUTH, ValidatorMembers.INSURER)) {
+        for (OrganizationId by : List.of(MemberSigningFixture.SOUTH, MemberSigningFixture.INSURER)) {
             process(new ApprovalGiven(lane.members.approve(by, proposal)), second, ahead, senderOffset(withSenderTime));
         }
     }

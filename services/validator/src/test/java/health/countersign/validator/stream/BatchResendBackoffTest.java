@@ -2,7 +2,7 @@ package health.countersign.validator.stream;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import health.countersign.domain.BatchPosition;
+import health.countersign.domain.BatchDraftId;
 import health.countersign.domain.Digest;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,12 +31,12 @@ class BatchResendBackoffTest {
                 .containsExactly(SECOND);
     }
 
-    private static Optional<BatchPosition> batch(long seq) {
-        return Optional.of(new BatchPosition(0, seq, 1, new Digest("ab".repeat(32))));
+    private static Optional<BatchDraftId> batch(long seq) {
+        return Optional.of(new BatchDraftId(0, seq, 1, new Digest("ab".repeat(32))));
     }
 
     private static List<Long> resendTimes(
-            BatchResendBackoff backoff, Optional<BatchPosition> inFlight, long from, long until) {
+            BatchResendBackoff backoff, Optional<BatchDraftId> inFlight, long from, long until) {
         List<Long> times = new ArrayList<>();
         for (long now = from; now < until; now += SECOND) {
             if (backoff.isDue(inFlight, now)) {

@@ -7,13 +7,13 @@ import health.countersign.domain.CardId;
 import health.countersign.domain.Event;
 import health.countersign.domain.Event.ApprovalGiven;
 import health.countersign.domain.Event.ProposalSubmitted;
-import health.countersign.domain.LaneOverlay;
+import health.countersign.domain.MutableLaneState;
 import health.countersign.domain.Proposal;
-import health.countersign.ledger.Epochs;
+import health.countersign.ledger.EpochRegistry;
 import health.countersign.platform.log.EventCodec;
 import health.countersign.platform.log.Topic;
 import health.countersign.platform.settings.Settings;
-import health.countersign.validator.ValidatorMembers;
+import health.countersign.validator.MemberSigningFixture;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -32,14 +32,14 @@ import org.junit.jupiter.api.io.TempDir;
 class LaneProcessorTest {
     private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
 
-    private final ValidatorMembers members = new ValidatorMembers(1);
+    private final MemberSigningFixture members = new MemberSigningFixture(1);
     private final LaneProcessor processor = new LaneProcessor(
             members.consortium(),
-            ValidatorMembers.ED25519,
+            MemberSigningFixture.ED25519,
             Settings.of(BatchPacingSettings.class, Map.of()),
             new LaneMetrics(new SimpleMeterRegistry()),
-            lane -> LaneOverlay.genesis(lane, members.consortium().lanes().get(lane)),
-            new Epochs(members.consortium(), ValidatorMembers.ED25519));
+            lane -> MutableLaneState.genesis(lane, members.consortium().lanes().get(lane)),
+            new EpochRegistry(members.consortium(), MemberSigningFixture.ED25519));
 
     @TempDir
     private Path directory;
@@ -95,7 +95,7 @@ class LaneProcessorTest {
         Proposal opening =
                 members.opening(new CardId("00000000-0000-4000-8000-%012d".formatted(card)), START.plusSeconds(600));
         send(context, Topic.PROPOSALS, new ProposalSubmitted(opening, Bytes.of(new byte[1]), List.of()));
-        for (var member : List.of(ValidatorMembers.SOUTH, ValidatorMembers.INSURER)) {
+        for (var member : List.of(MemberSigningFixture.SOUTH, MemberSigningFixture.INSURER)) {
             send(context, Topic.ANSWERS, new ApprovalGiven(members.approve(member, opening)));
         }
     }

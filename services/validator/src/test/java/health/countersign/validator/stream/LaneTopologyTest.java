@@ -26,7 +26,7 @@ import health.countersign.platform.log.EventCodec;
 import health.countersign.platform.log.KafkaSettings;
 import health.countersign.platform.log.Topic;
 import health.countersign.platform.settings.Settings;
-import health.countersign.validator.ValidatorMembers;
+import health.countersign.validator.MemberSigningFixture;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -48,7 +48,7 @@ class LaneTopologyTest {
     private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
 
     private final SimpleMeterRegistry metrics = new SimpleMeterRegistry();
-    private final ValidatorMembers members = new ValidatorMembers(1);
+    private final MemberSigningFixture members = new MemberSigningFixture(1);
     private final CardId card = new CardId("00000000-0000-4000-8000-000000000001");
 
     @TempDir
@@ -108,7 +108,7 @@ class LaneTopologyTest {
                 new ProposalSubmitted(
                         new Proposal(
                                 opening.header(),
-                                members.approve(ValidatorMembers.SOUTH, opening).signature()),
+                                members.approve(MemberSigningFixture.SOUTH, opening).signature()),
                         Bytes.of(new byte[1]),
                         List.of()));
 
@@ -179,10 +179,10 @@ class LaneTopologyTest {
     void stuckChangeRaisesAlarmAndIsLaterRejected() {
         ChangeId lost = ChangeId.of(members.opening(card, START).header());
         Proposal stuck = members.proposal(
-                ValidatorMembers.NORTH,
+                MemberSigningFixture.NORTH,
                 card,
                 Section.MEDICAL,
-                List.of(ValidatorMembers.touch(card, "Observation/1", lost)),
+                List.of(MemberSigningFixture.touch(card, "Observation/1", lost)),
                 List.of(),
                 START.plusSeconds(600));
         send(Topic.PROPOSALS, new ProposalSubmitted(stuck, Bytes.of(new byte[1]), List.of()));
@@ -232,12 +232,12 @@ class LaneTopologyTest {
     }
 
     private void approve(Proposal proposal) {
-        send(Topic.ANSWERS, new ApprovalGiven(members.approve(ValidatorMembers.SOUTH, proposal)));
-        send(Topic.ANSWERS, new ApprovalGiven(members.approve(ValidatorMembers.INSURER, proposal)));
+        send(Topic.ANSWERS, new ApprovalGiven(members.approve(MemberSigningFixture.SOUTH, proposal)));
+        send(Topic.ANSWERS, new ApprovalGiven(members.approve(MemberSigningFixture.INSURER, proposal)));
     }
 
     private void seal(BatchDrafted drafted) {
-        List.of(ValidatorMembers.NORTH, ValidatorMembers.SOUTH, ValidatorMembers.INSURER)
+        List.of(MemberSigningFixture.NORTH, MemberSigningFixture.SOUTH, MemberSigningFixture.INSURER)
                 .forEach(by -> send(Topic.SEALS, new BatchSealed(members.seal(by, drafted.batch()))));
     }
 

@@ -13,7 +13,7 @@ import health.countersign.domain.TouchKey;
 import health.countersign.ledger.LedgerVerifier;
 import health.countersign.ledger.Transaction;
 import health.countersign.platform.log.OffsetRange;
-import health.countersign.validator.ValidatorMembers;
+import health.countersign.validator.MemberSigningFixture;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -32,7 +32,7 @@ class LaneSnapshotTest {
     @TempDir
     private Path directory;
 
-    private final ValidatorMembers members = new ValidatorMembers(1);
+    private final MemberSigningFixture members = new MemberSigningFixture(1);
     private final String genesis = members.consortium().lanes().get(0);
     private final Proposal first = members.opening(CARD, Instant.ofEpochSecond(1));
     private final Proposal second = members.opening(ANOTHER, Instant.ofEpochSecond(1));
@@ -43,14 +43,14 @@ class LaneSnapshotTest {
     void storesReportedTransactionsAndVerifiesRestAgain() {
         storeFirst();
 
-        try (LaneSnapshots lanes = LaneSnapshots.open(directory)) {
+        try (LaneSnapshotStore lanes = LaneSnapshotStore.open(directory)) {
             VerifiedLane lane = verifiedLane(lanes);
             LaneSnapshot snapshot = lane.snapshot();
             assertThat(snapshot.head()).isEqualTo(firstTx.id());
             assertThat(snapshot.seq()).isEqualTo(1);
             assertThat(snapshot.committed(first.id())).isTrue();
             assertThat(snapshot.committed(second.id())).isFalse();
-            assertThat(snapshot.current(CARD, ValidatorMembers.key(CARD, TouchKey.CARD)))
+            assertThat(snapshot.current(CARD, MemberSigningFixture.key(CARD, TouchKey.CARD)))
                     .contains(first.id());
             assertThat(snapshot.parties(CARD)).contains(Parties.ALL);
             assertThat(snapshot.parties(ANOTHER)).isEmpty();
@@ -62,7 +62,7 @@ class LaneSnapshotTest {
     void readsOutcomesFromOffsetThatReportedHead() {
         storeFirst();
 
-        try (LaneSnapshots lanes = LaneSnapshots.open(directory)) {
+        try (LaneSnapshotStore lanes = LaneSnapshotStore.open(directory)) {
             CommitReporter same = reporter(lanes);
             assertThat(same.startOffset(new OffsetRange(0, 40))).isEqualTo(OFFSET);
             assertThat(same.isSameLog()).isFalse();
@@ -90,7 +90,7 @@ class LaneSnapshotTest {
             }
         }
 
-        try (LaneSnapshots lanes = LaneSnapshots.open(directory)) {
+        try (LaneSnapshotStore lanes = LaneSnapshotStore.open(directory)) {
             assertThat(verifiedLane(lanes).snapshot().head()).isEqualTo(genesis);
         }
     }
@@ -100,7 +100,7 @@ class LaneSnapshotTest {
      * event log.
      */
     private void storeFirst() {
-        try (LaneSnapshots lanes = LaneSnapshots.open(directory)) {
+        try (LaneSnapshotStore lanes = LaneSnapshotStore.open(directory)) {
             VerifiedLane lane = verifiedLane(lanes);
             lane.verifyAndApply(firstTx, 2);
             lane.verifyAndApply(secondTx, 3);
@@ -108,13 +108,13 @@ class LaneSnapshotTest {
         }
     }
 
-    private VerifiedLane verifiedLane(LaneSnapshots lanes) {
+    private VerifiedLane verifiedLane(LaneSnapshotStore lanes) {
         return new VerifiedLane(
-                new LedgerVerifier(members.consortium(), ValidatorMembers.ED25519),
+                new LedgerVerifier(members.consortium(), MemberSigningFixture.ED25519),
                 new LaneSnapshot(lanes, 0, genesis));
     }
 
-    private CommitReporter reporter(LaneSnapshots lanes) {
+    private CommitReporter reporter(LaneSnapshotStore lanes) {
         return new CommitReporter(Vertx.vertx(), verifiedLane(lanes));
     }
 

@@ -10,7 +10,7 @@ import health.countersign.domain.LaneState;
 import health.countersign.domain.Parties;
 import health.countersign.ledger.LedgerConsortiumFixture;
 import health.countersign.ledger.TestEpoch;
-import health.countersign.ledger.TestLane;
+import health.countersign.ledger.TestLaneBuilder;
 import health.countersign.ledger.Transaction;
 import java.nio.file.Path;
 import java.util.List;
@@ -39,7 +39,7 @@ class SnapshotEpochsTest {
 
     @BeforeEach
     void storeSnapshot() {
-        List<Transaction> lane = new TestLane(first, 0)
+        List<Transaction> lane = new TestLaneBuilder(first, 0)
                 .add(first.endorsed(opening))
                 .enter(second.amendment())
                 .add(second.endorsed(handover))
@@ -65,7 +65,7 @@ class SnapshotEpochsTest {
 
     @Test
     void discardsSnapshotAdvancedByEarlierRelease() {
-        try (LaneSnapshots stored = LaneSnapshots.open(directory)) {
+        try (LaneSnapshotStore stored = LaneSnapshotStore.open(directory)) {
             stored.put(Map.of(fixture.consortium().lanes().get(0) + "|head|", "ab".repeat(32) + " 4 1"));
         }
 

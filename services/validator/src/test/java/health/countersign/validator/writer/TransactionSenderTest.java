@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import health.countersign.domain.Batch;
-import health.countersign.domain.BatchPosition;
+import health.countersign.domain.BatchDraftId;
 import health.countersign.domain.CardId;
 import health.countersign.domain.Event.TransactionAssembled;
 import health.countersign.embedded.ledger.EmbeddedLedgerNode;
@@ -18,7 +18,7 @@ import health.countersign.ledger.LedgerException.LedgerRefused;
 import health.countersign.ledger.LedgerVerifier;
 import health.countersign.ledger.Transaction;
 import health.countersign.validator.FaultyLedgerProxy;
-import health.countersign.validator.ValidatorMembers;
+import health.countersign.validator.MemberSigningFixture;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.nio.file.Path;
@@ -40,29 +40,29 @@ class TransactionSenderTest {
     private Path directory;
 
     private final Vertx vertx = Vertx.vertx();
-    private final ValidatorMembers members = new ValidatorMembers(1);
+    private final MemberSigningFixture members = new MemberSigningFixture(1);
     private final String genesis = members.consortium().lanes().get(0);
     private final Batch batch = members.batch(1, genesis, members.opening(CardId.random(), Instant.ofEpochSecond(1)));
     private final Transaction tx = members.sealed(batch);
     private EmbeddedLedgerNode node;
     private FaultyLedgerProxy ledgerProxy;
     private BigchainDbLedger ledger;
-    private LaneSnapshots snapshots;
+    private LaneSnapshotStore snapshots;
     private LaneFollower follower;
     private TransactionSender transactionSender;
 
     @BeforeEach
     void start() throws Exception {
-        node = await(EmbeddedLedgerNode.start(vertx, LedgerSettings.in(directory), ValidatorMembers.ED25519));
+        node = await(EmbeddedLedgerNode.start(vertx, LedgerSettings.in(directory), MemberSigningFixture.ED25519));
         ledgerProxy = await(FaultyLedgerProxy.start(vertx, node.uri()));
         ledger = new BigchainDbLedger(
                 vertx, BigchainDbSettings.of(new BigchainDbSettings.Node(ledgerProxy.uri(), node.eventsUri())));
         await(ledger.post(members.geneses().get(0)));
-        snapshots = LaneSnapshots.open(directory.resolve("lanes"));
+        snapshots = LaneSnapshotStore.open(directory.resolve("lanes"));
         CommitReporter lane = new CommitReporter(
                 vertx,
                 new VerifiedLane(
-                        new LedgerVerifier(members.consortium(), ValidatorMembers.ED25519),
+                        new LedgerVerifier(members.consortium(), MemberSigningFixture.ED25519),
                         new LaneSnapshot(snapshots, 0, genesis)));
         follower = LaneFollower.start(
                 vertx,
@@ -121,7 +121,7 @@ class TransactionSenderTest {
         assertThat(TransactionSender.pauseMillis(10_000)).isLessThanOrEqualTo(5_000);
     }
 
-    private BatchPosition position() {
+    private BatchDraftId position() {
         return members.transactions().draft(genesis, batch).position();
     }
 }

@@ -27,7 +27,7 @@ import picocli.CommandLine.Option;
         })
 public final class CardCommand extends ConsoleCommand {
     @Mixin
-    private RecordOptions record;
+    private CardDisplayOptions record;
 
     @Option(names = "--all", description = "List inactive and older entries instead of only counting them.")
     private boolean all;

@@ -82,7 +82,7 @@ public final class ErasureCommand extends CommandGroup {
                     .json();
             String change = response.getString("change");
             console.line("proposed the erasure " + change);
-            LinkedErasureText.lines(response).forEach(console::line);
+            LinkedErasureFormatter.lines(response).forEach(console::line);
             console.line("next: each other organization that holds the data must approve or refuse the erasure." + " To see their responses, run:");
             console.line("  " + caller.appendTo(ShellCommand.of("erasure", "status", change)));
             return ExitCode.OK;
@@ -121,7 +121,7 @@ public final class ErasureCommand extends CommandGroup {
                 console.line("no pending erasures");
             }
             for (JsonObject each : reports) {
-                ErasureReport report = new ErasureReport(each);
+                ErasureReportFormatter report = new ErasureReportFormatter(each);
                 report.heading().forEach(console::line);
                 report.holders().forEach(holder -> console.line("  %-16s %s".formatted(holder, report.answer(holder))));
                 report.linkedCards().forEach(console::line);
@@ -146,7 +146,7 @@ public final class ErasureCommand extends CommandGroup {
         @Override
         protected int run(Console console) {
             ChangeId id = ArgumentCheck.change(change);
-            ErasureReport report = ErasureReport.fetch(caller, id, 0);
+            ErasureReportFormatter report = ErasureReportFormatter.fetch(caller, id, 0);
             sendAnswer(caller, id, JsonObject.of("approve", true));
             console.line("approved the erasure of " + report.subject());
             console.line(("Once all organizations that hold the data (%s) have approved, each of them destroys" + " the affected entries, including all versions and keys. ")
@@ -180,7 +180,7 @@ public final class ErasureCommand extends CommandGroup {
         protected int run(Console console) {
             ChangeId id = ArgumentCheck.change(change);
             LocalDate date = date();
-            ErasureReport report = ErasureReport.fetch(caller, id, 0);
+            ErasureReportFormatter report = ErasureReportFormatter.fetch(caller, id, 0);
             sendAnswer(caller, id, JsonObject.of("keepUntil", date.toString()));
             console.line(
                     "refused the erasure of %s: the data must be retained until %s".formatted(report.subject(), date));

@@ -75,7 +75,7 @@ final class ErasureStatusCommand extends ServiceCommand {
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
         while (true) {
             long left = Math.max(0, TimeUnit.NANOSECONDS.toSeconds(deadline - System.nanoTime()));
-            ErasureReport report = ErasureReport.fetch(caller, id, (int) Math.min(left, MAX_REQUEST_SECONDS));
+            ErasureReportFormatter report = ErasureReportFormatter.fetch(caller, id, (int) Math.min(left, MAX_REQUEST_SECONDS));
             Map<String, ReceiptState> receipts = report.isCommitted() ? verifyReceipts(id, report) : Map.of();
             int exit = exitCode(report, receipts.values());
             if (exit != ExitCode.NOT_YET || System.nanoTime() - deadline >= 0) {
@@ -90,7 +90,7 @@ final class ErasureStatusCommand extends ServiceCommand {
      * Verifies each organization's signed confirmation of the erasure. The members' public keys are fetched after the
      * report, so that they include every key that signed a confirmation in it.
      */
-    private Map<String, ReceiptState> verifyReceipts(ChangeId id, ErasureReport report) {
+    private Map<String, ReceiptState> verifyReceipts(ChangeId id, ErasureReportFormatter report) {
         Epoch latest = new MemberServiceClient(caller).history().latest();
         Map<String, ReceiptState> receipts = new HashMap<>();
         for (String holder : report.holders()) {
@@ -116,7 +116,7 @@ final class ErasureStatusCommand extends ServiceCommand {
         }
     }
 
-    private static int exitCode(ErasureReport report, Collection<ReceiptState> receipts) {
+    private static int exitCode(ErasureReportFormatter report, Collection<ReceiptState> receipts) {
         if (!report.isCommitted()) {
             return report.isDecided() ? ExitCode.NO : ExitCode.NOT_YET;
         }
@@ -129,7 +129,7 @@ final class ErasureStatusCommand extends ServiceCommand {
         return receipts.contains(ReceiptState.GONE) ? ExitCode.NO : ExitCode.OK;
     }
 
-    private void show(ErasureReport report, Map<String, ReceiptState> receipts) {
+    private void show(ErasureReportFormatter report, Map<String, ReceiptState> receipts) {
         Console console = Console.of(spec);
         report.heading().forEach(console::line);
         for (String holder : report.holders()) {

@@ -20,7 +20,7 @@ import health.countersign.domain.MalformedException;
 import health.countersign.ledger.BigchainDbLedger;
 import health.countersign.ledger.Ed25519;
 import health.countersign.ledger.LedgerException;
-import health.countersign.ledger.tendermint.TendermintNode;
+import health.countersign.ledger.tendermint.TendermintRpcClient;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.net.URI;
@@ -161,7 +161,7 @@ public final class ExportCommand extends ServiceCommand {
         BigchainDbLedger ledger = LedgerOptions.open(vertx, api);
         try {
             if (tendermint != null) {
-                export.enableProofs(new TendermintNode(vertx, tendermint));
+                export.enableProofs(new TendermintRpcClient(vertx, tendermint));
             }
             BlockScanner.Range range = new BlockScanner(ledger)
                     .range(consortium.lanes())

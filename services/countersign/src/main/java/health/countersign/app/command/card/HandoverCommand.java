@@ -82,7 +82,7 @@ public final class HandoverCommand extends ServiceCommand {
                 .toBuffer();
         Response accepted = caller.call(api -> api.post(path + "/parties", body, Optional.empty()));
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
-        return new HandoverReport(console, change -> caller.outcome(change, secondsUntil(deadline)))
+        return new HandoverOutcomePrinter(console, change -> caller.outcome(change, secondsUntil(deadline)))
                 .print(accepted.json(), parties);
     }
 

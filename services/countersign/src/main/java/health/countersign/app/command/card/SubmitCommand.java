@@ -6,14 +6,14 @@ import health.countersign.app.console.CommandFailure;
 import health.countersign.app.console.Console;
 import health.countersign.app.console.ExitCode;
 import health.countersign.app.records.FhirFileReader;
-import health.countersign.app.records.FhirRecords;
+import health.countersign.app.records.FhirFileContents;
 import health.countersign.app.records.ReadFailure;
 import health.countersign.app.records.SourceEntry;
 import health.countersign.app.submit.EntryResult;
 import health.countersign.app.submit.ImportRun;
 import health.countersign.client.Change;
-import health.countersign.fhir.JsonEdits;
-import health.countersign.rules.resource.SectionTable;
+import health.countersign.fhir.JsonEditor;
+import health.countersign.rules.resource.ResourceSectionTable;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -114,10 +114,10 @@ public final class SubmitCommand extends ServiceCommand {
 
     @Override
     protected int run(Console console) {
-        if (answers != null || files.stream().anyMatch(ClaimsSubmission::isX12)) {
+        if (answers != null || files.stream().anyMatch(ClaimFileSubmitter::isX12)) {
             return sendClaims(console);
         }
-        FhirRecords records = readRecords();
+        FhirFileContents records = readRecords();
         if (card != null) {
             caller.card(card);
         }
@@ -141,7 +141,7 @@ public final class SubmitCommand extends ServiceCommand {
 
     private int sendClaims(Console console) {
         for (Path file : files) {
-            if (!ClaimsSubmission.isX12(file)) {
+            if (!ClaimFileSubmitter.isX12(file)) {
                 throw CommandFailure.usage(
                         file + " is not a readable X12 file; submit X12 claims and FHIR files separately");
             }
@@ -150,7 +150,7 @@ public final class SubmitCommand extends ServiceCommand {
             throw CommandFailure.usage("--card, --base, --reason and --new-registration cannot be used with X12 files");
         }
         Duration timeout = Duration.ofSeconds(noWait ? 0 : seconds);
-        return new ClaimsSubmission(console, caller, timeout, Optional.ofNullable(answers))
+        return new ClaimFileSubmitter(console, caller, timeout, Optional.ofNullable(answers))
                 .send(files, spec.commandLine().getParseResult().hasMatchedOption("--as"));
     }
 
@@ -158,14 +158,14 @@ public final class SubmitCommand extends ServiceCommand {
      * Reads the FHIR files given as arguments. The error for a missing file mentions {@code --card}, because the user
      * may have passed a card id as a file name.
      */
-    private FhirRecords readRecords() {
+    private FhirFileContents readRecords() {
         for (Path file : files) {
             if (!file.toString().equals("-") && !Files.isReadable(file)) {
                 throw CommandFailure.usage(
                         "cannot read the file " + file + "; check the path, or use --card if this is a card ID");
             }
         }
-        FhirRecords records = FhirFileReader.read(files, System.in);
+        FhirFileContents records = FhirFileReader.read(files, System.in);
         if (records.entries().isEmpty()) {
             String failures = records.failures().stream().map(ReadFailure::text).collect(Collectors.joining("; "));
             throw CommandFailure.usage(
@@ -178,11 +178,11 @@ public final class SubmitCommand extends ServiceCommand {
      * Returns whether the input files can be submitted as a single change. All resources must belong to one section. At
      * most one may be a Patient, because each Patient creates its own card.
      */
-    private boolean isOneChange(FhirRecords records) {
+    private boolean isOneChange(FhirFileContents records) {
         long sections = records.entries().stream()
                 .map(SourceEntry::type)
                 .map(type ->
-                        SectionTable.r4().supports(type) ? SectionTable.r4().sectionOf(type) : type)
+                        ResourceSectionTable.r4().supports(type) ? ResourceSectionTable.r4().sectionOf(type) : type)
                 .distinct()
                 .count();
         long people = records.entries().stream()
@@ -202,13 +202,13 @@ public final class SubmitCommand extends ServiceCommand {
      * Submits all entries as a bulk import, in which the servers look up each patient's existing card. Returns the exit
      * code.
      */
-    private int sendAll(Console console, FhirRecords records, boolean singleChange) {
+    private int sendAll(Console console, FhirFileContents records, boolean singleChange) {
         if (noWait || !bases.isEmpty()) {
             throw CommandFailure.usage("--no-wait and --base require a single change:"
                     + " one resource, or several resources of the same section");
         }
         boolean onlyCaller = spec.commandLine().getParseResult().hasMatchedOption("--as");
-        RecordsSubmission submission = new RecordsSubmission(console, caller, onlyCaller, Duration.ofSeconds(seconds));
+        FhirFileSubmitter submission = new FhirFileSubmitter(console, caller, onlyCaller, Duration.ofSeconds(seconds));
         ImportRun.Result result = submission.send(records, Optional.ofNullable(card), reason, newRegistration);
         List<String> changes =
                 result.results().stream().map(EntryResult::change).distinct().toList();
@@ -223,7 +223,7 @@ public final class SubmitCommand extends ServiceCommand {
         return printOutcome(console, proposal);
     }
 
-    private Change buildChange(FhirRecords records) {
+    private Change buildChange(FhirFileContents records) {
         Change change = Change.of(reason);
         records.entries().forEach(entry -> change.entry(Buffer.buffer(withId(entry))));
         if (!bases.isEmpty()) {
@@ -233,7 +233,7 @@ public final class SubmitCommand extends ServiceCommand {
     }
 
     private static byte[] withId(SourceEntry entry) {
-        JsonEdits edits = new JsonEdits();
+        JsonEditor edits = new JsonEditor();
         if (entry.id().isEmpty()) {
             edits.add("", "id", entry.fullUrl().replace("urn:uuid:", ""));
         }

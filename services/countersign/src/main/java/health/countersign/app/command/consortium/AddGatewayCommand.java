@@ -4,7 +4,7 @@ import health.countersign.app.command.option.DirectoryOption;
 import health.countersign.app.console.Console;
 import health.countersign.app.console.ExitCode;
 import health.countersign.app.console.ShellCommand;
-import health.countersign.app.consortium.GatewayFolder;
+import health.countersign.app.consortium.GatewaySettingsWriter;
 import health.countersign.domain.OrganizationId;
 import java.io.IOException;
 import java.net.URI;
@@ -27,7 +27,7 @@ import picocli.CommandLine.Parameters;
         },
         footer = {"  countersign consortium add-gateway hospital-a --dir data"},
         exitCodeList = {"0:Success.", "2:Invalid usage.", "3:Cannot write files."})
-final class AddGatewayCommand extends FoundingStep {
+final class AddGatewayCommand extends ConsortiumFileCommand {
     @Parameters(
             paramLabel = "ORGANIZATION",
             description = "Organization that will run the gateway. Its folder must be in the consortium directory.")
@@ -44,7 +44,7 @@ final class AddGatewayCommand extends FoundingStep {
 
     @Override
     int execute(Console console) throws IOException {
-        GatewayFolder folder = new GatewayFolder(directory.files(), new OrganizationId(organization));
+        GatewaySettingsWriter folder = new GatewaySettingsWriter(directory.files(), new OrganizationId(organization));
         Path changed = folder.add(Optional.ofNullable(service));
         console.line("restart the service with the updated settings in " + changed + ", then run:");
         console.line("  " + ShellCommand.of("run", "gateway", "--settings", folder.settings()));

@@ -2,10 +2,10 @@ package health.countersign.app.command.consortium;
 
 import health.countersign.app.console.Console;
 import health.countersign.app.console.ExitCode;
-import health.countersign.app.consortium.ConsortiumFiles;
-import health.countersign.app.consortium.ConsortiumFolder;
+import health.countersign.app.consortium.ConsortiumDirectoryLayout;
+import health.countersign.app.consortium.ConsortiumSettingsWriter;
 import health.countersign.app.consortium.ProgramPorts;
-import health.countersign.consortium.founding.AgreementFile;
+import health.countersign.consortium.founding.AgreementFileReader;
 import health.countersign.consortium.keys.Agreement;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -32,7 +32,7 @@ import picocli.CommandLine.Parameters;
             "      --services 'https://records.{organization}.example'"
         },
         exitCodeList = {"0:Success.", "2:Invalid usage or invalid agreement.", "3:Cannot write files."})
-final class InitCommand extends FoundingStep {
+final class InitCommand extends ConsortiumFileCommand {
     @Parameters(paramLabel = "DIR", description = "Directory to create.")
     private Path directory;
 
@@ -50,18 +50,18 @@ final class InitCommand extends FoundingStep {
     private String services;
 
     @Mixin
-    private ChainOption chain;
+    private LedgerChainOption chain;
 
     @Mixin
-    private SettingsOptions settings;
+    private GeneratedSettingsOptions settings;
 
     @Override
     int execute(Console console) throws IOException {
-        Agreement founders = agreement == null ? Agreement.localExample() : AgreementFile.read(agreement);
-        ConsortiumFiles files = new ConsortiumFiles(directory);
-        ProgramPorts localPorts = settings.ports(ConsortiumFolder.size(files, founders));
+        Agreement founders = agreement == null ? Agreement.localExample() : AgreementFileReader.read(agreement);
+        ConsortiumDirectoryLayout files = new ConsortiumDirectoryLayout(directory);
+        ProgramPorts localPorts = settings.ports(ConsortiumSettingsWriter.size(files, founders));
         ProgramPorts ports = services == null ? localPorts : localPorts.servicesAt(services);
-        settings.write(console, directory, ConsortiumFolder.openOrCreate(files, founders, chain.read()), ports);
+        settings.write(console, directory, ConsortiumSettingsWriter.openOrCreate(files, founders, chain.read()), ports);
         console.line("for trials on one machine only: anyone who can read %s can sign for every member"
                 .formatted(directory));
         console.line("recovery keys are in %s: move them to offline storage".formatted(files.offline()));

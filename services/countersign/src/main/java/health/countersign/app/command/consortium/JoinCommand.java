@@ -3,8 +3,8 @@ package health.countersign.app.command.consortium;
 import health.countersign.app.console.CommandFailure;
 import health.countersign.app.console.Console;
 import health.countersign.app.console.ExitCode;
-import health.countersign.app.consortium.ConsortiumFiles;
-import health.countersign.app.consortium.ConsortiumFolder;
+import health.countersign.app.consortium.ConsortiumDirectoryLayout;
+import health.countersign.app.consortium.ConsortiumSettingsWriter;
 import health.countersign.app.consortium.ProgramPorts;
 import health.countersign.consortium.amendment.AmendmentFile;
 import health.countersign.consortium.amendment.AmendmentFormatter;
@@ -48,7 +48,7 @@ import picocli.CommandLine.Parameters;
             "2:Invalid usage or file.",
             "3:Cannot write files."
         })
-final class JoinCommand extends FoundingStep {
+final class JoinCommand extends ConsortiumFileCommand {
     @Parameters(index = "0", paramLabel = "DIR", description = "Directory that 'consortium prepare' created.")
     private Path directory;
 
@@ -62,14 +62,14 @@ final class JoinCommand extends FoundingStep {
     private String fingerprint;
 
     @Mixin
-    private OfflineOption offline;
+    private RecoveryKeyDirectoryOption offline;
 
     @Mixin
-    private SettingsOptions settings;
+    private GeneratedSettingsOptions settings;
 
     @Override
     int execute(Console console) throws IOException {
-        ConsortiumFiles files = new ConsortiumFiles(directory);
+        ConsortiumDirectoryLayout files = new ConsortiumDirectoryLayout(directory);
         MemberFile self = new FounderDirectory(directory, Ed25519.preferred()).ownMember();
         AmendmentFile file = AmendmentFile.read(List.of(amendment), Ed25519.preferred());
         requireJoinable(files, self, file);
@@ -88,13 +88,13 @@ final class JoinCommand extends FoundingStep {
         AmendmentFile signed = offline.keys(files, self.organization().id()).sign(file);
         signed.write(files.amendment(), Ed25519.preferred());
         ConsortiumFile.write(files.consortium(), signed.history().founded());
-        settings.write(console, directory, ConsortiumFolder.ofNewcomer(files, signed, self.organization()), ports);
+        settings.write(console, directory, ConsortiumSettingsWriter.ofNewcomer(files, signed, self.organization()), ports);
         console.line("signed; next: send %s to an existing member, who must run 'consortium agree' with it"
                 .formatted(files.amendment()));
         return ExitCode.OK;
     }
 
-    private void requireJoinable(ConsortiumFiles files, MemberFile self, AmendmentFile file) throws IOException {
+    private void requireJoinable(ConsortiumDirectoryLayout files, MemberFile self, AmendmentFile file) throws IOException {
         OrganizationId id = self.organization().id();
         if (file.before().members().contains(id)) {
             throw CommandFailure.usage(id + " is already a member; members sign amendments with 'consortium agree'");

@@ -1,8 +1,8 @@
 package health.countersign.app.command.consortium;
 
 import health.countersign.app.console.CommandFailure;
-import health.countersign.app.consortium.ConsortiumFiles;
-import health.countersign.app.consortium.KnownEndpoints;
+import health.countersign.app.consortium.ConsortiumDirectoryLayout;
+import health.countersign.app.consortium.MemberContactResolver;
 import health.countersign.consortium.amendment.AmendmentBuilder;
 import health.countersign.consortium.amendment.ConsortiumHistory;
 import health.countersign.consortium.founding.MemberFile;
@@ -48,9 +48,9 @@ final class NewKeysOptions {
     void addTo(
             AmendmentBuilder builder,
             ConsortiumHistory history,
-            ConsortiumFiles files,
+            ConsortiumDirectoryLayout files,
             OrganizationId self,
-            OfflineOption offline)
+            RecoveryKeyDirectoryOption offline)
             throws IOException {
         builder.requireFirstAmendment();
         builder.member(self);
@@ -62,7 +62,7 @@ final class NewKeysOptions {
                                     .formatted(self, recovery)
                             + "--lost-keys if it is lost");
         }
-        KnownEndpoints contacts = new KnownEndpoints(files, self, history);
+        MemberContactResolver contacts = new MemberContactResolver(files, self, history);
         String service = address == null
                 ? contacts.address(self)
                 : MemberFile.parseAddress(address).toString();

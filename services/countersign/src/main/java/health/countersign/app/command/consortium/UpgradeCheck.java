@@ -10,7 +10,7 @@ import health.countersign.app.console.ShellCommand;
 import health.countersign.app.consortium.SettingsFile;
 import health.countersign.client.Problem;
 import health.countersign.domain.ProtocolFeature;
-import health.countersign.platform.client.BoundedClient;
+import health.countersign.platform.client.BoundedHttpClient;
 import io.vertx.core.json.JsonArray;
 import java.net.URI;
 import java.time.Duration;
@@ -88,7 +88,7 @@ final class UpgradeCheck {
             throw CommandFailure.usage("--program: %s is not a valid HTTP or HTTPS URL (example: http://10.0.0.7:9400)"
                     .formatted(management));
         }
-        return Blocking.run(vertx -> new BoundedClient(vertx, TIMEOUT, MAX_BYTES)
+        return Blocking.run(vertx -> new BoundedHttpClient(vertx, TIMEOUT, MAX_BYTES)
                 .get(management.resolve("/version").toString(), Map.of())
                 .map(reply -> Problem.of(reply.status(), reply.body()).json().getValue("forms"))
                 .<Optional<List<?>>>map(features -> Optional.of(

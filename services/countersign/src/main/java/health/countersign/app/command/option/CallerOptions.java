@@ -4,8 +4,8 @@ import health.countersign.app.client.Blocking;
 import health.countersign.app.console.CommandFailure;
 import health.countersign.app.console.ExitCode;
 import health.countersign.app.console.ShellCommand;
-import health.countersign.app.consortium.LocalScopes;
-import health.countersign.app.consortium.LocalTokens;
+import health.countersign.app.consortium.LocalTokenScopes;
+import health.countersign.app.consortium.DirectoryTokenIssuer;
 import health.countersign.client.ProblemException;
 import health.countersign.client.Response;
 import health.countersign.client.RestClient;
@@ -95,7 +95,7 @@ public final class CallerOptions {
      * that token is used and {@code actor} is never called.
      */
     public Supplier<String> tokenFor(Supplier<OrganizationId> actor) {
-        return token(actor, (issuer, id) -> issuer.tokenAt(id, id, SUBJECT, LocalScopes.ALL));
+        return token(actor, (issuer, id) -> issuer.tokenAt(id, id, SUBJECT, LocalTokenScopes.ALL));
     }
 
     /** Returns the address that the user passed with {@code --url}, if any. */
@@ -111,16 +111,16 @@ public final class CallerOptions {
         return token(
                 this::organization,
                 (issuer, id) -> url == null
-                        ? issuer.notificationToken(id, SUBJECT, LocalScopes.ALL)
-                        : issuer.token(id, SUBJECT, LocalScopes.ALL));
+                        ? issuer.notificationToken(id, SUBJECT, LocalTokenScopes.ALL)
+                        : issuer.token(id, SUBJECT, LocalTokenScopes.ALL));
     }
 
     private Supplier<String> token(
-            Supplier<OrganizationId> actor, BiFunction<LocalTokens, OrganizationId, String> issue) {
+            Supplier<OrganizationId> actor, BiFunction<DirectoryTokenIssuer, OrganizationId, String> issue) {
         if (token != null) {
             return () -> token;
         }
-        LocalTokens issuer = LocalTokens.of(directory.files());
+        DirectoryTokenIssuer issuer = DirectoryTokenIssuer.of(directory.files());
         OrganizationId id = actor.get();
         return () -> issue.apply(issuer, id);
     }

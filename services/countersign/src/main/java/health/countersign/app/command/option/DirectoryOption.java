@@ -2,8 +2,8 @@ package health.countersign.app.command.option;
 
 import health.countersign.app.console.CommandFailure;
 import health.countersign.app.console.ShellCommand;
-import health.countersign.app.consortium.Addresses;
-import health.countersign.app.consortium.ConsortiumFiles;
+import health.countersign.app.consortium.ProgramAddresses;
+import health.countersign.app.consortium.ConsortiumDirectoryLayout;
 import health.countersign.domain.OrganizationId;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,12 +25,12 @@ public final class DirectoryOption {
     private Path directory;
 
     /** Returns the paths of the files in the directory. */
-    public ConsortiumFiles files() {
-        return new ConsortiumFiles(directory);
+    public ConsortiumDirectoryLayout files() {
+        return new ConsortiumDirectoryLayout(directory);
     }
 
     /** Returns the addresses of all programs, as recorded at their last start. */
-    public Addresses addresses() {
+    public ProgramAddresses addresses() {
         Path file = files().addresses();
         if (!Files.exists(file)) {
             throw CommandFailure.unreachable(
@@ -40,7 +40,7 @@ public final class DirectoryOption {
                     .withHint("up", ", or start one there: " + ShellCommand.of("up", "--dir", directory));
         }
         try {
-            return Addresses.read(file);
+            return ProgramAddresses.read(file);
         } catch (IOException damaged) {
             throw CommandFailure.unreachable(damaged.getMessage(), damaged);
         }

@@ -4,7 +4,7 @@ import health.countersign.domain.OrganizationId;
 import health.countersign.platform.access.AccessPlan;
 import health.countersign.platform.access.AccessRights;
 import health.countersign.platform.access.AccessRights.Difference;
-import health.countersign.platform.access.ExistingAcls;
+import health.countersign.platform.access.AclHistoryAnalyzer;
 import health.countersign.platform.access.Principal;
 import health.countersign.platform.log.EventLog;
 import health.countersign.platform.log.RecordBatch;
@@ -21,7 +21,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Grants Kafka ACLs to the current members of the consortium and revokes those of former members. */
-record AclUpdater(Vertx vertx, OperatorSettings settings, Membership membership) {
+record AclUpdater(Vertx vertx, OperatorSettings settings, MembershipTracker membership) {
     private static final String FOUNDERS_ONLY_NOTE =
             "No amendment in effect was found in Kafka, so ACLs are granted to the founders. If the" + " consortium was amended, Kafka has lost the amendments. In that case, save a member" + " service's response to GET /v1/consortium/amendments in a file." + " Then set 'amendments' in the settings to that file, and run this command again.";
 
@@ -55,7 +55,7 @@ record AclUpdater(Vertx vertx, OperatorSettings settings, Membership membership)
         });
     }
 
-    private Future<List<String>> update(ExistingAcls existing, Set<String> restored) {
+    private Future<List<String>> update(AclHistoryAnalyzer existing, Set<String> restored) {
         Set<OrganizationId> entitled = membership.entitled();
         List<String> unknown = existing.members().stream()
                 .filter(name -> !membership.knows(new OrganizationId(name)))

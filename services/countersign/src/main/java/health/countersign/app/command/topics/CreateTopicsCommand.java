@@ -70,9 +70,9 @@ final class CreateTopicsCommand extends ConsoleCommand {
         Epoch known = settings.amendments()
                 .map(saved -> applyAmendments(founded, saved))
                 .orElse(founded);
-        TopicCreation.create(settings, founded.document()).forEach(console::line);
+        TopicProvisioner.create(settings, founded.document()).forEach(console::line);
         if (rights) {
-            TopicCreation.updateAcls(settings, new Membership(known, Ed25519.preferred()), restored)
+            TopicProvisioner.updateAcls(settings, new MembershipTracker(known, Ed25519.preferred()), restored)
                     .forEach(console::note);
         }
         return ExitCode.OK;

@@ -3,7 +3,7 @@ package health.countersign.gateway.hl7v2.feed;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import health.countersign.domain.OrganizationId;
-import health.countersign.platform.auth.OutboundTokens;
+import health.countersign.platform.auth.OutboundTokenProvider;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -32,7 +32,7 @@ final class CommitEventReader {
     private final Vertx vertx;
     private final HttpClient client;
     private final String address;
-    private final OutboundTokens tokens;
+    private final OutboundTokenProvider tokens;
     private final OrganizationId self;
 
     /**
@@ -41,7 +41,7 @@ final class CommitEventReader {
      */
     record Event(String kind, String cursor, String data) {}
 
-    CommitEventReader(Vertx vertx, URI service, OutboundTokens tokens, OrganizationId self) {
+    CommitEventReader(Vertx vertx, URI service, OutboundTokenProvider tokens, OrganizationId self) {
         this.vertx = vertx;
         this.client = vertx.createHttpClient();
         this.address = service.toString().replaceAll("/+$", "")

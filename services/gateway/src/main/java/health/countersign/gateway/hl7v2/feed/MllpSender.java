@@ -13,7 +13,7 @@ import health.countersign.gateway.hl7v2.wire.MllpFrameDecoder;
 import health.countersign.gateway.hl7v2.wire.Segment;
 import health.countersign.gateway.journal.IncomingMessage;
 import health.countersign.gateway.journal.JournalEntry;
-import health.countersign.gateway.journal.Reason;
+import health.countersign.gateway.journal.UndeliveredReason;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -81,7 +81,7 @@ public final class MllpSender implements MessageFormat {
                 message.code() + "^" + message.event(),
                 numbers,
                 patients,
-                message.unreadable().map(Hl7Error::describe).map(Reason::of));
+                message.unreadable().map(Hl7Error::describe).map(UndeliveredReason::of));
         return new ParseResult(List.of(incomingMessage), stored -> Buffer.buffer());
     }
 

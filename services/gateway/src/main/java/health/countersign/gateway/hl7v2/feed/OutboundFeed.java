@@ -11,7 +11,7 @@ import health.countersign.gateway.hl7v2.feed.CommitEventReader.Event;
 import health.countersign.gateway.journal.Journal;
 import health.countersign.platform.SequentialFutures;
 import health.countersign.platform.auth.OutboundSettings;
-import health.countersign.platform.auth.OutboundTokens;
+import health.countersign.platform.auth.OutboundTokenProvider;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -66,7 +66,7 @@ public final class OutboundFeed {
         this.eventReader = new CommitEventReader(
                 context.vertx(),
                 settings.events(),
-                new OutboundTokens(context.vertx(), tokens, context.self(), context.clock(), "cards:read"),
+                new OutboundTokenProvider(context.vertx(), tokens, context.self(), context.clock(), "cards:read"),
                 context.self());
         this.messages = new OutboundMessageBuilder(context.service().fhir(), settings);
         this.cursorKey = "feed " + mllpSender.name();

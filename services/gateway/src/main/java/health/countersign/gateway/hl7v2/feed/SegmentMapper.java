@@ -6,7 +6,7 @@ import static health.countersign.gateway.hl7v2.wire.SegmentBuilder.escape;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import health.countersign.gateway.hl7v2.map.Codes;
+import health.countersign.gateway.hl7v2.map.CodeMappingTables;
 import health.countersign.gateway.hl7v2.wire.SegmentBuilder;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,9 +49,9 @@ final class SegmentMapper {
                                         text(name, "/suffix/0"),
                                         text(name, "/prefix/0"),
                                         "",
-                                        Codes.v2("name-use", text(name, "/use")))))
+                                        CodeMappingTables.v2("name-use", text(name, "/use")))))
                 .set(7, time(text(patient, "/birthDate")))
-                .set(8, Codes.v2("gender", text(patient, "/gender")))
+                .set(8, CodeMappingTables.v2("gender", text(patient, "/gender")))
                 .setRaw(
                         11,
                         repetitions(
@@ -66,7 +66,7 @@ final class SegmentMapper {
     }
 
     static String visit(JsonNode encounter) {
-        String kind = Codes.v2("patient-class", text(encounter, "/class/code"));
+        String kind = CodeMappingTables.v2("patient-class", text(encounter, "/class/code"));
         return new SegmentBuilder("PV1")
                 .set(1, "1")
                 .set(2, kind.isEmpty() ? "U" : kind)
@@ -97,7 +97,7 @@ final class SegmentMapper {
                 .setRaw(4, concept(report.path("code")))
                 .set(7, effective(report))
                 .set(22, time(text(report, "/issued")))
-                .set(25, Codes.v2("report-status", status))
+                .set(25, CodeMappingTables.v2("report-status", status))
                 .toString());
         text.append(note(text(report, "/conclusion")));
         int number = 0;
@@ -132,8 +132,8 @@ final class SegmentMapper {
                         8,
                         repetitions(
                                 part.path("interpretation"),
-                                flag -> escape(Codes.v2("interpretation", text(flag, "/coding/0/code")))))
-                .set(11, Codes.v2("result-status", text(result, STATUS)))
+                                flag -> escape(CodeMappingTables.v2("interpretation", text(flag, "/coding/0/code")))))
+                .set(11, CodeMappingTables.v2("result-status", text(result, STATUS)))
                 .set(14, effective(result));
     }
 
@@ -235,7 +235,7 @@ final class SegmentMapper {
     }
 
     private static String system(String address) {
-        String name = Codes.v2("system", address);
+        String name = CodeMappingTables.v2("system", address);
         return name.isEmpty() ? address : name;
     }
 

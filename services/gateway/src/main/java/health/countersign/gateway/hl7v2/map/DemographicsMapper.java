@@ -17,7 +17,7 @@ final class DemographicsMapper {
                 "given", List.of(name.text(2), name.text(3)),
                 "prefix", List.of(name.text(5)),
                 "suffix", List.of(name.text(4), name.text(6), name.text(14)));
-        return withUse(Codes.fhir("name-use", name.text(7)), parts);
+        return withUse(CodeMappingTables.fhir("name-use", name.text(7)), parts);
     }
 
     /** Maps an XAD value to an Address. */
@@ -29,7 +29,7 @@ final class DemographicsMapper {
                 "state", address.text(4),
                 "postalCode", address.text(5),
                 "country", address.text(6));
-        return withUse(Codes.fhir("address-use", address.text(7)), parts);
+        return withUse(CodeMappingTables.fhir("address-use", address.text(7)), parts);
     }
 
     /** Maps an XTN value to a ContactPoint. {@code use} is the use that its field implies. */
@@ -48,7 +48,7 @@ final class DemographicsMapper {
                 .filter(text -> !text.isEmpty())
                 .findFirst()
                 .orElse("");
-        String kind = Codes.fhir("telecom-system", telecom.text(3)).orElse(number.contains("@") ? "email" : "phone");
+        String kind = CodeMappingTables.fhir("telecom-system", telecom.text(3)).orElse(number.contains("@") ? "email" : "phone");
         String usage = use.equals("home") && telecom.text(3).equals("CP") ? "mobile" : use;
         boolean mail = !telecom.text(4).isEmpty() && (number.isEmpty() || kind.equals("email"));
         String value = mail ? telecom.text(4) : number;

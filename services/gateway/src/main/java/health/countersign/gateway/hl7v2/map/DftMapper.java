@@ -80,7 +80,7 @@ final class DftMapper {
     private static Optional<BigDecimal> number(Value field, String text) {
         return Optional.of(text)
                 .filter(amount -> !amount.isEmpty())
-                .map(amount -> DataTypes.number(amount)
+                .map(amount -> DataTypeMapper.number(amount)
                         .orElseThrow(() -> new InvalidMessageException(
                                 Hl7Error.Code.DATA_TYPE, field.location(), "The value is not a valid number."))
                         .decimalValue());

@@ -16,15 +16,15 @@ import java.util.stream.Stream;
  *
  * @param keys how many times each resource key (the string from which a resource's id is derived) has been used
  */
-record MappingContext(Hl7Message message, DataTypes types, Map<String, Integer> keys) {
+record MappingContext(Hl7Message message, DataTypeMapper types, Map<String, Integer> keys) {
 
-    Identifiers identifiers() {
+    IdentifierMapper identifiers() {
         return types.identifiers();
     }
 
     /** Applies the mappings in {@code fields.txt} for these segments to the resource update. */
     ResourceUpdate fill(ResourceUpdate entry, SegmentGroup group) {
-        return FieldMappings.fill(entry, group, types);
+        return TableDrivenFieldMapper.fill(entry, group, types);
     }
 
     /** Returns the sending application and facility, which qualify identifiers that name no authority. */

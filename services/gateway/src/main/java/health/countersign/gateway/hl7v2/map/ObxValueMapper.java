@@ -20,11 +20,11 @@ final class ObxValueMapper {
     private static final String STRING = "valueString";
     private static final String QUANTITY = "valueQuantity";
 
-    private final DataTypes types;
+    private final DataTypeMapper types;
     private final Segment obx;
     private final ObjectNode unit;
 
-    private ObxValueMapper(DataTypes types, Segment obx) {
+    private ObxValueMapper(DataTypeMapper types, Segment obx) {
         this.types = types;
         this.obx = obx;
         this.unit = unit(types, obx.first(6));
@@ -35,7 +35,7 @@ final class ObxValueMapper {
     }
 
     /** Returns the value or components, the reference range and the notes of an observation. */
-    static ObjectNode of(DataTypes types, SegmentGroup result) {
+    static ObjectNode of(DataTypeMapper types, SegmentGroup result) {
         return new ObxValueMapper(types, result.head()).all(result);
     }
 
@@ -132,7 +132,7 @@ final class ObxValueMapper {
             parsed = between(value.text(2), value.text(4)).map(range -> FhirJsonBuilder.object("valueRange", range));
         } else if (separator.matches("[:/]") && comparator.matches("[<>]?=?")) {
             parsed = quantity(value.text(2), plain ? "" : comparator)
-                    .flatMap(numerator -> DataTypes.number(value.text(4))
+                    .flatMap(numerator -> DataTypeMapper.number(value.text(4))
                             .map(denominator -> FhirJsonBuilder.object(
                                     "valueRatio",
                                     FhirJsonBuilder.object(
@@ -146,7 +146,7 @@ final class ObxValueMapper {
     }
 
     private Optional<ObjectNode> quantity(String text, String comparator) {
-        return DataTypes.number(text)
+        return DataTypeMapper.number(text)
                 .map(number -> FhirJsonBuilder.object("value", number, "comparator", comparator)
                         .setAll(unit));
     }
@@ -181,7 +181,7 @@ final class ObxValueMapper {
      * Maps a unit of measure. {@code x10^3/uL} is read as one unit although its {@code ^} is not escaped. A unit
      * without a coding system gets no code, only text.
      */
-    private static ObjectNode unit(DataTypes types, Value value) {
+    private static ObjectNode unit(DataTypeMapper types, Value value) {
         List<String> parts = new ArrayList<>();
         for (Value part : value.parts()) {
             int last = parts.size() - 1;
@@ -202,6 +202,6 @@ final class ObxValueMapper {
                 "system",
                 system,
                 "code",
-                system.map(known -> DataTypes.token(parts.get(0))));
+                system.map(known -> DataTypeMapper.token(parts.get(0))));
     }
 }

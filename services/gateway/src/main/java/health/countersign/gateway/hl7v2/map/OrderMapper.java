@@ -73,15 +73,15 @@ final class OrderMapper {
                         order.head().location(2),
                         "The order has neither a placer order number nor a filler order number."));
         String control = order.text("ORC", 1);
-        boolean ends = Codes.fhir("order-control", control)
+        boolean ends = CodeMappingTables.fhir("order-control", control)
                 .filter(status -> !status.equals("active"))
                 .isPresent();
         List<ObjectNode> reasons = order.all("DG1").stream()
                 .map(dg1 -> context.types().concept(dg1.first(3), ""))
                 .toList();
         return context.fill(entry.addIdentifiers(entry.identifiers()), order)
-                .set(STATUS, Codes.fhir("order-control", control))
-                .set(STATUS, Codes.fhir("order-status", order.text("ORC", 5)).filter(status -> !ends))
+                .set(STATUS, CodeMappingTables.fhir("order-control", control))
+                .set(STATUS, CodeMappingTables.fhir("order-status", order.text("ORC", 5)).filter(status -> !ends))
                 .setIfAbsent(STATUS, "active")
                 .setIfAbsent("intent", "order")
                 .set("subject", ResourceUpdate.patient())

@@ -98,7 +98,7 @@ record OruMapper(MappingContext context, Optional<ObjectNode> visit) {
     /** Derives a report's status from its results, for messages without OBR-25. */
     private static String status(SegmentGroup order) {
         List<String> all = order.all(OBX).stream()
-                .map(obx -> Codes.fhir("result-status", obx.text(11)).orElse(""))
+                .map(obx -> CodeMappingTables.fhir("result-status", obx.text(11)).orElse(""))
                 .toList();
         return Stream.of("preliminary", "corrected", "final")
                 .filter(all::contains)
@@ -182,7 +182,7 @@ record OruMapper(MappingContext context, Optional<ObjectNode> visit) {
                 .map(report -> report.text(25))
                 .filter(status -> status.matches("[FPCX]"))
                 .findFirst()
-                .flatMap(status -> Codes.fhir("result-status", status))
+                .flatMap(status -> CodeMappingTables.fhir("result-status", status))
                 .orElse("unknown");
         return context.fill(entry, result.with(obr))
                 .require("code", obx.location(3), "The result has no code.")

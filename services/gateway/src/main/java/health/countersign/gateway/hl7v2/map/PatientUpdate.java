@@ -43,7 +43,7 @@ public record PatientUpdate(
 
     /** Returns whether all identifiers of the patient are placeholders such as {@code 000000000}. */
     public boolean hasOnlyPlaceholders() {
-        return patient.identifiers().stream().allMatch(Identifiers::isPlaceholder);
+        return patient.identifiers().stream().allMatch(IdentifierMapper::isPlaceholder);
     }
 
     /**
@@ -54,7 +54,7 @@ public record PatientUpdate(
         List<ObjectNode> all = patient.identifiers();
         return all.stream()
                 .filter(identifier -> identifier.equals(all.get(0))
-                        || (Identifiers.isOwn(identifier) && !Identifiers.isPlaceholder(identifier)))
+                        || (IdentifierMapper.isOwn(identifier) && !IdentifierMapper.isPlaceholder(identifier)))
                 .toList();
     }
 }

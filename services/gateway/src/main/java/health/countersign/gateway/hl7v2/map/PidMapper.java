@@ -43,7 +43,7 @@ final class PidMapper {
         ResourceUpdate surviving = of(context, group.head());
         ObjectNode identifier = surviving.identifiers().get(0);
         List<ObjectNode> old = context.identifiers().ofPatient(group.required("MRG"), 1, 4, 2).stream()
-                .filter(other -> surviving.identifiers().stream().noneMatch(kept -> Identifiers.same(kept, other)))
+                .filter(other -> surviving.identifiers().stream().noneMatch(kept -> IdentifierMapper.same(kept, other)))
                 .toList();
         if (old.isEmpty()) {
             throw new InvalidMessageException(
@@ -102,6 +102,6 @@ final class PidMapper {
     }
 
     private static boolean linksTo(JsonNode link, List<ObjectNode> identifiers) {
-        return identifiers.stream().anyMatch(identifier -> Identifiers.same(link.at("/other/identifier"), identifier));
+        return identifiers.stream().anyMatch(identifier -> IdentifierMapper.same(link.at("/other/identifier"), identifier));
     }
 }

@@ -56,7 +56,7 @@ final class Pv1Mapper {
                 group.value("EVN", 6).or(() -> group.value("EVN", 2)).flatMap(context.types()::dateTime);
         return visit.map(entry -> context.fill(entry.addIdentifiers(entry.identifiers()), group)
                 .set("subject", ResourceUpdate.patient())
-                .setIfAbsent("class", FhirJsonBuilder.object("system", Codes.HL7 + "v3-NullFlavor", "code", "UNK"))
+                .setIfAbsent("class", FhirJsonBuilder.object("system", CodeMappingTables.HL7 + "v3-NullFlavor", "code", "UNK"))
                 .setIfAbsent(
                         "period.start",
                         eventTime.filter(time ->
@@ -75,7 +75,7 @@ final class Pv1Mapper {
             FhirJsonBuilder.set(encounter, END, MissingNode.getInstance());
             FhirJsonBuilder.set(encounter, "hospitalization.dischargeDisposition", MissingNode.getInstance());
         }
-        String status = Codes.fhir("visit-status", event)
+        String status = CodeMappingTables.fhir("visit-status", event)
                 .filter(mapped -> !mapped.equals("planned")
                         || !encounter.path(STATUS).asText().equals("in-progress"))
                 .orElse(encounter.path(STATUS).asText("unknown"));
@@ -102,7 +102,7 @@ final class Pv1Mapper {
                 .forEach(allergy -> entries.add(allergy.set("patient", ResourceUpdate.patient())
                         .setIfAbsent(
                                 "clinicalStatus",
-                                FhirJsonBuilder.concept(Codes.HL7 + "allergyintolerance-clinical", "active"))));
+                                FhirJsonBuilder.concept(CodeMappingTables.HL7 + "allergyintolerance-clinical", "active"))));
         mapSegments(context, group.all("DG1"), "Condition", 3, dg1 -> visitKey)
                 .forEach(diagnosis -> entries.add(
                         diagnosis.set("subject", ResourceUpdate.patient()).set("encounter", encounter)));
@@ -135,7 +135,7 @@ final class Pv1Mapper {
                 if (segment.is("DG1") && segment.text(21).equals("D")) {
                     entry.set(
                             "verificationStatus",
-                            FhirJsonBuilder.concept(Codes.HL7 + "condition-ver-status", "entered-in-error"));
+                            FhirJsonBuilder.concept(CodeMappingTables.HL7 + "condition-ver-status", "entered-in-error"));
                 }
                 entries.add(entry);
             }

@@ -81,7 +81,7 @@ public final class ResourceUpdate {
      */
     public boolean matches(JsonNode resource) {
         return Stream.concat(resource.path("identifier").valueStream(), Stream.of(resource.path("masterIdentifier")))
-                        .anyMatch(known -> numbers.stream().anyMatch(identifier -> Identifiers.same(known, identifier)))
+                        .anyMatch(known -> numbers.stream().anyMatch(identifier -> IdentifierMapper.same(known, identifier)))
                 && (code.isEmpty()
                         || !resource.path("code").has("coding")
                         || resource.at("/code/coding").findValuesAsText("code").contains(code));
@@ -126,7 +126,7 @@ public final class ResourceUpdate {
     }
 
     ResourceUpdate addIdentifiers(List<ObjectNode> identifiers) {
-        return edit(resource -> Identifiers.add(
+        return edit(resource -> IdentifierMapper.add(
                 resource,
                 identifiers.stream().filter(identifier -> !identifier.isEmpty()).toList()));
     }

@@ -56,7 +56,7 @@ final class SiuMapper {
 
     private static List<ObjectNode> appointmentIds(MappingContext context, SegmentGroup group) {
         Segment sch = group.required("SCH");
-        Identifiers identifiers = context.identifiers();
+        IdentifierMapper identifiers = context.identifiers();
         List<ObjectNode> numbers = Stream.of(
                         identifiers.fromEi(sch.first(1), "PLAC"), identifiers.fromEi(sch.first(2), "FILL"))
                 .filter(number -> !number.isEmpty())
@@ -77,7 +77,7 @@ final class SiuMapper {
                                 .map(context.types()::practitioner),
                         group.all("AIL").stream()
                                 .flatMap(ail -> ail.values(3).stream())
-                                .map(DataTypes::location))
+                                .map(DataTypeMapper::location))
                 .filter(actor -> !actor.isEmpty())
                 .map(SiuMapper::participant)
                 .toList();

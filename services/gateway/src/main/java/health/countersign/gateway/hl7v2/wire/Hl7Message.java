@@ -39,7 +39,7 @@ public record Hl7Message(List<Segment> segments, Charset charset, Optional<Hl7Er
         List<Segment> header = split(latin.lines().findFirst().orElseThrow(), delimiters.get(), ISO_8859_1, fallback);
         List<Value> declared = header.get(0).values(18);
         byte[] bytes = latin.getBytes(ISO_8859_1);
-        Optional<Charset> charset = CharacterSets.of(
+        Optional<Charset> charset = CharsetDetector.of(
                 declared.isEmpty() ? "" : declared.get(declared.size() - 1).text(), bytes, fallback);
         if (charset.isEmpty()) {
             String text = "The character set (MSH-18) is unsupported or does not match the message bytes.";
@@ -55,7 +55,7 @@ public record Hl7Message(List<Segment> segments, Charset charset, Optional<Hl7Er
     }
 
     private static List<Segment> split(String text, Delimiters delimiters, Charset charset, Charset fallback) {
-        Escapes escapes = new Escapes(delimiters, bytes -> CharacterSets.read(bytes, charset, fallback));
+        EscapeSequenceDecoder escapes = new EscapeSequenceDecoder(delimiters, bytes -> CharsetDetector.read(bytes, charset, fallback));
         Map<String, Integer> counts = new HashMap<>();
         return SegmentSplitter.of(text, delimiters.field()).stream()
                 .limit(MAX_SEGMENTS + 1L)

@@ -7,14 +7,14 @@ import java.util.stream.Collectors;
 public final class Segment {
     private final List<String> fields;
     private final int sequence;
-    private final Escapes escapes;
+    private final EscapeSequenceDecoder escapes;
 
     /**
      * Parses a segment.
      *
      * @param sequence its position among the message's segments with the same name, from 1
      */
-    Segment(String line, int sequence, Escapes escapes) {
+    Segment(String line, int sequence, EscapeSequenceDecoder escapes) {
         this.fields = Delimiters.split(line, escapes.delimiters().field());
         if (name().equals("MSH")) {
             fields.add(1, ""); // MSH-1 is the separator itself

@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
  * @param location the location of its field in the format of ERR-2, such as {@code PID^1^7}
  * @param depth 0 for a repetition, 1 for a component, 2 for a subcomponent
  */
-public record Value(String raw, Escapes escapes, int depth, String location) {
+public record Value(String raw, EscapeSequenceDecoder escapes, int depth, String location) {
     private static final String NULL = "\"\"";
     private static final Pattern CONTROLS = Pattern.compile("[\\p{Cc}&&[^\\n\\t]]");
 

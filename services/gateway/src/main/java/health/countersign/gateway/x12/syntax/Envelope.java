@@ -72,7 +72,7 @@ public record Envelope(Delimiters delimiters, Segment isa, Segment gs) {
          *     numbers
          */
         public String write(Kind kind, List<Content> sets, String seed) {
-            int number = Math.floorMod(Digests.uuid(seed + sets).hashCode(), MAX_CONTROL_NUMBER) + 1;
+            int number = Math.floorMod(ContentIdGenerator.uuid(seed + sets).hashCode(), MAX_CONTROL_NUMBER) + 1;
             Segment isa = Segment.of(
                     "ISA",
                     "00",

@@ -1,0 +1,118 @@
+package health.countersign.consortium.amendment;
+
+import health.countersign.consortium.founding.FoundingException;
+import health.countersign.consortium.keys.KeyDirectory;
+import health.countersign.domain.Amendment;
+import health.countersign.domain.Consortium.MemberSignature;
+import health.countersign.domain.ConsortiumDocument;
+import health.countersign.domain.Epoch;
+import health.countersign.domain.OrganizationId;
+import health.countersign.domain.PublicKey;
+import health.countersign.domain.Signature;
+import health.countersign.ledger.Ed25519;
+import health.countersign.ledger.SigningKey;
+import health.countersign.ledger.UnsignedTransaction;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Signs amendments (updates of the consortium) with an organization's recovery keys, which are stored offline. It loads
+ * the current and all earlier recovery keys from a directory.
+ */
+public final class RecoveryKeySigner {
+    private final OrganizationId self;
+    private final Path directory;
+    private final Ed25519 ed25519;
+    private final List<SigningKey> keys;
+
+    public RecoveryKeySigner(OrganizationId self, Path directory, Ed25519 ed25519) throws IOException {
+        this.self = self;
+        this.directory = directory;
+        this.ed25519 = ed25519;
+        this.keys = new KeyDirectory(directory, ed25519).recoveryKeys();
+    }
+
+    /**
+     * Returns the private recovery key whose public key the given consortium version lists for this organization.
+     * Returns empty if that key is not in the offline directory.
+     */
+    public Optional<SigningKey> keyFor(ConsortiumDocument document) {
+        return document.organization(self)
+                .flatMap(member -> keys.stream()
+                        .filter(key -> key.publicKey().equals(member.keys().recovery()))
+                        .findFirst());
+    }
+
+    /**
+     * Signs an amendment with this organization's offline recovery key. If the amendment rotates that key, signs with
+     * both the old and the new key, or with the new key alone if the old one is lost. A key is not needed if the file
+     * already has its signature.
+     */
+    public AmendmentFile sign(AmendmentFile file) {
+        ConsortiumDocument old = file.before().document();
+        ConsortiumDocument next = file.amendment().document();
+        if (old.organization(self).isEmpty() && next.organization(self).isEmpty()) {
+            throw new FoundingException(
+                    self + " is not a member of the consortium, and this amendment does not add it");
+        }
+        byte[] bytes = file.amendment().signedBytes();
+        AmendmentFile signed = file.withSignatures(Stream.of(old, next)
+                .flatMap(document -> keyFor(document).stream())
+                .map(key -> new MemberSignature(self, key.sign(bytes)))
+                .toList());
+        boolean stays = next.organization(self).isPresent();
+        if (!hasSigned(signed.amendment(), stays ? next : old)) {
+            throw stays && old.organization(self).isPresent() && !sameKey(old, next)
+                    ? unknownKeyError()
+                    : missingKeyError();
+        }
+        return signed;
+    }
+
+    private boolean sameKey(ConsortiumDocument old, ConsortiumDocument next) {
+        return recoveryKey(old).equals(recoveryKey(next));
+    }
+
+    private Optional<PublicKey> recoveryKey(ConsortiumDocument document) {
+        return document.organization(self).map(member -> member.keys().recovery());
+    }
+
+    /**
+     * Returns whether this organization has signed the amendment with the recovery key that the given consortium
+     * version lists for it.
+     */
+    public boolean hasSigned(Amendment amendment, ConsortiumDocument document) {
+        byte[] bytes = amendment.signedBytes();
+        return recoveryKey(document).stream()
+                .anyMatch(key -> amendment.signatures().stream()
+                        .anyMatch(each ->
+                                each.organization().equals(self) && ed25519.verifies(key, bytes, each.signature())));
+    }
+
+    /**
+     * Seals the unsigned ledger transaction that starts a new epoch. Uses the recovery key of the previous epoch,
+     * because the ledger still requires that key for the lane.
+     */
+    public Signature seal(Epoch before, UnsignedTransaction draft) {
+        return keyFor(before.document()).orElseThrow(this::missingKeyError).sign(draft.message());
+    }
+
+    private FoundingException missingKeyError() {
+        return new FoundingException("the recovery key of %s was not found in %s; specify its directory with --offline"
+                .formatted(self, directory));
+    }
+
+    /**
+     * Creates the error for an amendment that gives this organization a recovery key that is not in its offline
+     * directory. An attacker who has stolen the service's keys might try to install a recovery key of their own that
+     * way.
+     */
+    private FoundingException unknownKeyError() {
+        return new FoundingException(("the amendment gives %s a new recovery key that is not in %s;"
+                        + " do not sign it unless you created that key")
+                .formatted(self, directory));
+    }
+}

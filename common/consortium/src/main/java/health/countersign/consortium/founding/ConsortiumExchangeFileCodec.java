@@ -1,0 +1,70 @@
+package health.countersign.consortium.founding;
+
+import health.countersign.domain.CanonicalJson;
+import health.countersign.domain.MalformedException;
+import health.countersign.domain.StrictObjectReader;
+import health.countersign.json.JsonLimits;
+import health.countersign.json.MalformedJsonException;
+import health.countersign.json.StrictJson;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Function;
+import org.apache.commons.io.input.BOMInputStream;
+
+/**
+ * Reads and writes the public JSON files that organizations send each other to found or amend a consortium. Each file
+ * declares its kind. A file remains readable after a text editor has saved it again.
+ */
+public final class ConsortiumExchangeFileCodec {
+    private static final int MAX_BYTES = 16_000_000;
+
+    private ConsortiumExchangeFileCodec() {}
+
+    /** Reads a file of the given kind: {@code member}, {@code founding} or {@code amendment}. */
+    public static <T> T read(Path file, String kind, Function<StrictObjectReader, T> reader) {
+        try {
+            StrictObjectReader fields = StrictObjectReader.of(tree(file));
+            if (!fields.has("kind") || !wire(kind).equals(fields.raw("kind"))) {
+                throw new FoundingException(
+                        "%s is not %s %s file".formatted(file, kind.startsWith("a") ? "an" : "a", kind));
+            }
+            fields.constant("v", 1L);
+            T read = reader.apply(fields);
+            fields.end();
+            return read;
+        } catch (MalformedException | MalformedJsonException | IllegalArgumentException damaged) {
+            throw new FoundingException("%s cannot be used: %s".formatted(file, damaged.getMessage()), damaged);
+        }
+    }
+
+    static Object tree(Path file) {
+        return StrictJson.read(bytes(file), JsonLimits.ofBytes(MAX_BYTES));
+    }
+
+    private static byte[] bytes(Path file) {
+        try (InputStream in = BOMInputStream.builder().setPath(file).get()) {
+            return in.readNBytes(MAX_BYTES + 1);
+        } catch (IOException unreadable) {
+            throw new FoundingException("cannot read " + file, unreadable);
+        }
+    }
+
+    /** Writes the file atomically. */
+    public static void write(Path file, String kind, Map<String, Object> fields) throws IOException {
+        Map<String, Object> tree = new HashMap<>(fields);
+        tree.put("kind", wire(kind));
+        tree.put("v", 1L);
+        Path temporary = file.resolveSibling(file.getFileName() + ".new");
+        Files.write(temporary, CanonicalJson.bytes(tree));
+        Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+    }
+
+    private static String wire(String kind) {
+        return "countersign-" + kind;
+    }
+}

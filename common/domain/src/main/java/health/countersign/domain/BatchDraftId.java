@@ -1,0 +1,29 @@
+package health.countersign.domain;
+
+/**
+ * Identifies one draft of a batch, that is, one attempt to build the transaction at a position in a lane.
+ *
+ * @param message the ledger's 32-byte signing message for the transaction (SHA3-256), which every seal signs
+ */
+public record BatchDraftId(int lane, long seq, int attempt, Digest message) {
+    public BatchDraftId {
+        if (lane < 0 || seq < 1 || attempt < 1) {
+            throw new IllegalArgumentException(
+                    "'lane' must not be negative, and 'seq' and 'attempt' must be at least 1");
+        }
+    }
+
+    Object tree() {
+        return JsonTrees.object("lane", (long) lane, "seq", seq, "attempt", (long) attempt, "message", message.hex());
+    }
+
+    static BatchDraftId of(Object tree) {
+        return StrictObjectReader.read(
+                tree,
+                fields -> new BatchDraftId(
+                        fields.index("lane", Integer.MAX_VALUE),
+                        fields.integer("seq"),
+                        fields.index("attempt", Integer.MAX_VALUE),
+                        fields.value("message", Digest::new)));
+    }
+}

@@ -1,0 +1,41 @@
+package health.countersign.domain;
+
+import java.util.Arrays;
+import java.util.Locale;
+
+/**
+ * The fields of an entry (a FHIR resource on a card) that can be disclosed individually. Each becomes one leaf in the
+ * Merkle tree of the change's content, in this order.
+ */
+public enum DisclosableField {
+    /** The exact bytes of the entry. */
+    CONTENT,
+    /** FHIR resource type. */
+    TYPE,
+    /** FHIR logical id. */
+    ID,
+    /**
+     * The codings of the resource's clinical service or finding, each as {@code system|code} on its own line; empty if
+     * there are none.
+     */
+    CODE,
+    /** The start and end as given in the resource, joined by {@code /}; empty if there is no period. */
+    PERIOD,
+    /** The encounter reference as given in the resource; empty if there is none. */
+    ENCOUNTER,
+    /** The patient reference as given in the resource; empty if there is none. */
+    PATIENT;
+
+    public static DisclosableField of(String wire) {
+        return JsonTrees.byWireName(values(), DisclosableField::wire, wire, "field");
+    }
+
+    /** Returns the zero-based index of this field among the Merkle tree leaves of one resource. */
+    public int position() {
+        return Arrays.binarySearch(values(), this);
+    }
+
+    public String wire() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+}

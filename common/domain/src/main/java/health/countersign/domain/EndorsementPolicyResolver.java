@@ -1,0 +1,42 @@
+package health.countersign.domain;
+
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Determines which organizations must approve a change under one version of the consortium document. Results are cached
+ * for the common case in which a card's parties are the consortium's founding members. Thread-safe.
+ */
+public final class EndorsementPolicyResolver {
+    private record Authorship(Section section, OrganizationId author) {}
+
+    private final Epoch epoch;
+    private final Map<Section, String> texts = new EnumMap<>(Section.class);
+    private final Map<Authorship, ResolvedPolicy> cache = new ConcurrentHashMap<>();
+
+    public EndorsementPolicyResolver(Epoch epoch) {
+        this.epoch = epoch;
+        epoch.document()
+                .sections()
+                .forEach((section, terms) -> texts.put(section, terms.policy().text()));
+    }
+
+    /** Returns whether the policy in the header is the current policy of its section. */
+    public boolean matchesPolicy(Header header) {
+        return header.policy().equals(texts.get(header.section()));
+    }
+
+    /**
+     * Resolves the endorsement policy of a change.
+     *
+     * @throws UnsatisfiablePolicyException if the card's parties cannot satisfy the section's policy
+     */
+    public ResolvedPolicy resolve(Header header) {
+        return header.parties().equals(Parties.ALL)
+                        && header.erasure().isEmpty()
+                        && epoch.document().organization(header.author()).isPresent()
+                ? cache.computeIfAbsent(new Authorship(header.section(), header.author()), key -> epoch.resolve(header))
+                : epoch.resolve(header);
+    }
+}

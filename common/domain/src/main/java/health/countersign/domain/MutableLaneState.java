@@ -1,0 +1,138 @@
+package health.countersign.domain;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * A lane state to which changes can be applied in memory, without modifying the underlying state. It is used to
+ * validate each change of a batch against the preceding ones, and to replay a whole lane from its first transaction.
+ */
+public final class MutableLaneState implements LaneState {
+    private record CardKey(CardId card, TouchKey key) {}
+
+    /** The number of changes that were applied to one card in memory, and the id of the last one. */
+    private record PendingChanges(long count, ChangeId last) {}
+
+    private final LaneState base;
+    private final Map<CardId, PendingChanges> added = new HashMap<>();
+    private final Set<ChangeId> committed = new HashSet<>();
+    private final Map<CardKey, ChangeId> current = new HashMap<>();
+    private final Map<CardId, Parties> parties = new HashMap<>();
+    private String head;
+    private long seq;
+    private long version;
+
+    public MutableLaneState(LaneState base) {
+        this.base = base;
+        this.head = base.head();
+        this.seq = base.seq();
+        this.version = base.version();
+    }
+
+    /** Creates the state of a lane that contains only its genesis transaction. */
+    public static MutableLaneState genesis(int lane, String transaction) {
+        return new MutableLaneState(new Genesis(lane, transaction));
+    }
+
+    /** Applies a change, making it the current version of every key that it touches. */
+    public void apply(Proposal change) {
+        Header header = change.header();
+        committed.add(change.id());
+        added.merge(
+                header.card(),
+                new PendingChanges(1, change.id()),
+                (all, one) -> new PendingChanges(all.count() + 1, one.last()));
+        header.touches().forEach(touch -> current.put(new CardKey(header.card(), touch.key()), change.id()));
+        header.newParties().ifPresent(next -> parties.put(header.card(), next));
+    }
+
+    /** Sets the version of the consortium document that applies from the next transaction on. */
+    public void enter(long next) {
+        version = next;
+    }
+
+    /** Makes the given transaction the lane's latest, and increments the sequence number. */
+    public void advance(String transaction) {
+        head = transaction;
+        seq++;
+    }
+
+    @Override
+    public int lane() {
+        return base.lane();
+    }
+
+    @Override
+    public String head() {
+        return head;
+    }
+
+    @Override
+    public long seq() {
+        return seq;
+    }
+
+    @Override
+    public long version() {
+        return version;
+    }
+
+    @Override
+    public boolean committed(ChangeId change) {
+        return committed.contains(change) || base.committed(change);
+    }
+
+    @Override
+    public Optional<ChangeId> current(CardId card, TouchKey key) {
+        return Optional.ofNullable(current.get(new CardKey(card, key))).or(() -> base.current(card, key));
+    }
+
+    @Override
+    public Optional<Parties> parties(CardId card) {
+        return Optional.ofNullable(parties.get(card)).or(() -> base.parties(card));
+    }
+
+    @Override
+    public CardSequenceNumber next(CardId card) {
+        CardSequenceNumber below = base.next(card);
+        PendingChanges above = added.get(card);
+        return above == null
+                ? below
+                : new CardSequenceNumber(below.number() + above.count(), Optional.of(above.last()));
+    }
+
+    private record Genesis(int lane, String head) implements LaneState {
+        @Override
+        public long seq() {
+            return 0;
+        }
+
+        @Override
+        public long version() {
+            return 1;
+        }
+
+        @Override
+        public CardSequenceNumber next(CardId card) {
+            return CardSequenceNumber.FIRST;
+        }
+
+        @Override
+        public boolean committed(ChangeId change) {
+            return false;
+        }
+
+        @Override
+        public Optional<ChangeId> current(CardId card, TouchKey key) {
+            return Optional.empty();
+        }
+
+        @Override
+        public Optional<Parties> parties(CardId card) {
+            return Optional.empty();
+        }
+    }
+}

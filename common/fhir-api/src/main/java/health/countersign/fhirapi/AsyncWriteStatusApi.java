@@ -1,0 +1,105 @@
+package health.countersign.fhirapi;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.domain.CardId;
+import health.countersign.domain.ChangeId;
+import health.countersign.fhirapi.plan.BundleResponseEntryBuilder;
+import health.countersign.fhirapi.response.BundleWriter;
+import health.countersign.fhirapi.response.FhirResponseBuilder;
+import health.countersign.fhirapi.write.ChangeOutcome;
+import health.countersign.fhirapi.write.FhirWriter;
+import health.countersign.member.api.RequestParameterParser;
+import health.countersign.member.audit.AccessAuditor;
+import health.countersign.member.runtime.StoreExecutor;
+import health.countersign.platform.auth.Caller;
+import health.countersign.platform.auth.FhirAccessLevel;
+import health.countersign.platform.auth.Permission;
+import health.countersign.platform.http.ApiResponse;
+import health.countersign.platform.http.Problems;
+import health.countersign.platform.http.PurposeOfUseParser;
+import health.countersign.rules.resource.ResourceSectionTable;
+import health.countersign.store.engine.SqlSession;
+import health.countersign.store.entry.LinkedCardFinder;
+import health.countersign.store.proposal.ProposalTable;
+import health.countersign.store.proposal.StoredProposal;
+import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.ext.web.Router;
+import io.vertx.ext.web.RoutingContext;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Reports the outcome of a change to callers that did not wait for it ({@code Prefer: respond-async}). */
+record AsyncWriteStatusApi(StoreExecutor store, FhirRequestParser requests, FhirWriter writer, AccessAuditor auditor) {
+    static final String PATH = "_async/";
+
+    void mount(Router router) {
+        router.get("/fhir/" + PATH + ":change").handler(this::status);
+    }
+
+    private void status(RoutingContext context) {
+        Caller caller = requests.caller(context);
+        ChangeId change = RequestParameterParser.change(context);
+        Optional<String> purpose = PurposeOfUseParser.of(context.request());
+        store.check(session -> requireVisible(session, caller, change))
+                .compose(v -> writer.follow(change, 0))
+                .compose(outcome -> audit(caller, change, purpose).map(outcome))
+                .compose(outcome -> response(context, caller, outcome))
+                .compose(response -> requests.send(context, response))
+                .onFailure(context::fail);
+    }
+
+    /** Responds with 404 if the caller has a patient's token and the change is on another patient's card. */
+    private static void requireVisible(SqlSession session, Caller caller, ChangeId change) {
+        Optional<Set<CardId>> own =
+                caller.patient().filter(patient -> !hasStaffScope(caller)).map(new LinkedCardFinder(session)::ofPatient);
+        if (own.isPresent()
+                && new ProposalTable(session)
+                        .summary(change)
+                        .filter(summary -> own.get().contains(summary.card()))
+                        .isEmpty()) {
+            throw Problems.notFound();
+        }
+    }
+
+    private static boolean hasStaffScope(Caller caller) {
+        return ResourceSectionTable.r4().types().stream()
+                .anyMatch(type -> Stream.of(Permission.values())
+                        .anyMatch(permission -> caller.access(permission, type) == FhirAccessLevel.ALL));
+    }
+
+    private Future<Void> audit(Caller caller, ChangeId change, Optional<String> purpose) {
+        return store.read(session -> new ProposalTable(session).summary(change))
+                .compose(summary -> auditor.record(
+                        caller,
+                        summary.stream().map(StoredProposal.Summary::card).toList(),
+                        FhirReadApi.AUDIT_PREFIX + PATH + change.hex(),
+                        purpose));
+    }
+
+    private Future<ApiResponse> response(RoutingContext context, Caller caller, ChangeOutcome outcome) {
+        String baseUrl = requests.baseUrl(context);
+        if (outcome instanceof ChangeOutcome.Undecided undecided) {
+            int reviewers = undecided.answers() + undecided.awaited();
+            String progress = "%d of %d reviewers have responded".formatted(undecided.answers(), reviewers);
+            return Future.succeededFuture(
+                    new ApiResponse(202, Map.of("x-progress", progress, "retry-after", "2"), Buffer.buffer()));
+        }
+        BundleWriter bundle = new BundleWriter(baseUrl, "batch-response");
+        BundleResponseEntryBuilder responses = new BundleResponseEntryBuilder(baseUrl);
+        if (outcome instanceof ChangeOutcome.Failed failed) {
+            bundle.add(BundleResponseEntryBuilder.refused(failed.problem()));
+            return Future.succeededFuture(FhirResponseBuilder.of(200, bundle.build()));
+        }
+        ChangeId committed = ((ChangeOutcome.Committed) outcome).change();
+        return store.read(session -> {
+            FhirReadApi.reader(session, caller, Permission.READ, baseUrl)
+                    .versionsCreatedBy(committed)
+                    .forEach(written -> bundle.add(responses.written(written)));
+            ObjectNode body = bundle.build();
+            return FhirResponseBuilder.of(200, body);
+        });
+    }
+}

@@ -1,0 +1,122 @@
+package health.countersign.fhirapi.plan;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.fhir.identity.PatientIdentityComparator;
+import health.countersign.fhir.identity.PatientUpdatePolicy;
+import health.countersign.fhirapi.plan.BundleRequest.Entry;
+import health.countersign.fhirapi.search.SearchQuery;
+import health.countersign.platform.http.ProblemException;
+import health.countersign.rules.resource.FhirJson;
+import health.countersign.store.engine.SqlSession;
+import health.countersign.store.entry.ResourceRepository;
+import health.countersign.store.entry.StoredResource;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.IntFunction;
+
+/** Evaluates the searches of a Bundle's conditional writes. A search may reference other entries of the Bundle. */
+final class BundleConditionEvaluator {
+    private final SqlSession session;
+    private final BundleRequest bundle;
+    private final BundleReferenceResolver links;
+    private final Map<Integer, ConditionalWriteSearch> unmatched = new HashMap<>();
+    private final Map<String, Integer> searches = new HashMap<>();
+
+    BundleConditionEvaluator(SqlSession session, BundleRequest bundle, BundleReferenceResolver links) {
+        this.session = session;
+        this.bundle = bundle;
+        this.links = links;
+    }
+
+    /**
+     * The result of the search in a conditional create or update.
+     *
+     * @param resource the matching resource on this server
+     * @param twin the index of an earlier entry of the Bundle with the same search
+     */
+    record Match(Optional<StoredResource> resource, Optional<Integer> twin) {}
+
+    /**
+     * Returns the searches of conditional writes that matched nothing, by entry index. They must still match nothing
+     * when the entries are created.
+     */
+    Map<Integer, ConditionalWriteSearch> unmatched() {
+        return unmatched;
+    }
+
+    /**
+     * Returns whether an entry's condition references another entry of the Bundle, and so depends on how that entry is
+     * resolved.
+     */
+    boolean referencesOtherEntries(Entry entry) {
+        return entry.condition().stream()
+                .flatMap(search -> SearchQuery.parameters(search).stream())
+                .anyMatch(
+                        parameter -> links.indexOf(entry, parameter.getValue()).isPresent());
+    }
+
+    /**
+     * Runs the search of an entry's conditional create or update.
+     *
+     * @param names returns the type and id on this server of a Bundle entry
+     */
+    Match find(int index, IntFunction<String> names) {
+        ConditionalWriteSearch condition = read(index, names);
+        Optional<Integer> twin = Optional.ofNullable(searches.putIfAbsent(condition.search(), index));
+        Optional<StoredResource> resource = twin.isPresent() ? Optional.empty() : condition.find(session);
+        if (twin.isEmpty() && resource.isEmpty()) {
+            unmatched.put(index, condition);
+        }
+        Entry entry = bundle.entries().get(index);
+        if (entry.type().equals("Patient")) {
+            resource.map(new ResourceRepository(session)::tree)
+                    .or(() -> twin.map(bundle.entries()::get).flatMap(BundleConditionEvaluator::tree))
+                    .ifPresent(matched -> requireSamePerson(entry, matched));
+        }
+        return new Match(resource, twin);
+    }
+
+    /**
+     * Rejects a conditional write whose search matched a different patient, for example because of a mistyped or shared
+     * identifier. The error does not reveal which data differs, because the caller may have no permission to read the
+     * matched Patient.
+     */
+    private static void requireSamePerson(Entry entry, JsonNode matched) {
+        boolean compatible = tree(entry)
+                .map(sent -> entry.isUpdate()
+                        ? PatientUpdatePolicy.isCorrection(matched, sent)
+                        : PatientIdentityComparator.compare(matched, sent).confirmsAddressee())
+                .orElse(true);
+        if (!compatible) {
+            throw new ProblemException(
+                    409,
+                    "patient-mismatch",
+                    "Conditional write matches a different patient",
+                    "The search of this conditional write matches a Patient whose name, sex or birth" + " date conflicts with the Patient in the request. Check the identifier." + " If the stored Patient is wrong, update it by its id first.");
+        }
+    }
+
+    private static Optional<JsonNode> tree(Entry entry) {
+        return entry.resource().flatMap(FhirJson::tryRead);
+    }
+
+    /**
+     * Records the search of a conditional write as unmatched without running it. An earlier attempt at the same request
+     * has already decided to create the entry.
+     */
+    void markUnmatched(int index, IntFunction<String> names) {
+        if (bundle.entries().get(index).condition().isPresent()) {
+            unmatched.put(index, read(index, names));
+        }
+    }
+
+    private ConditionalWriteSearch read(int index, IntFunction<String> names) {
+        Entry entry = bundle.entries().get(index);
+        return new ConditionalWriteSearch(
+                entry.type(),
+                entry.condition().orElseThrow(),
+                bundle.sender(),
+                value -> links.indexOf(entry, value).map(names::apply).orElse(value));
+    }
+}

@@ -1,0 +1,136 @@
+package health.countersign.fhirapi.plan;
+
+import health.countersign.domain.CardId;
+import health.countersign.fhir.value.FhirReference;
+import health.countersign.fhirapi.plan.BundleRequest.Kind;
+import health.countersign.fhirapi.plan.BundleRequest.Sender;
+import health.countersign.fhirapi.response.FhirResponseBuilder;
+import health.countersign.fhirapi.response.OperationOutcomeIssue;
+import health.countersign.platform.http.Problem;
+import health.countersign.platform.http.ProblemException;
+import health.countersign.store.entry.ResourceRepository;
+import health.countersign.store.entry.StoredResource;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/** The planning state of all entries of a Bundle, which the planning phases share. */
+final class BundlePlanningWorkspace {
+    private static final String PATIENT = "Patient";
+
+    private final ResourceRepository resources;
+    private final BundleRequest bundle;
+    private final List<EntryPlanState> drafts = new ArrayList<>();
+    /** The cards whose existing data the response reveals. They must be audited as read. */
+    private final Set<CardId> disclosedCards = new HashSet<>();
+
+    BundlePlanningWorkspace(ResourceRepository resources, BundleRequest bundle) {
+        this.resources = resources;
+        this.bundle = bundle;
+        bundle.entries().forEach(entry -> drafts.add(new EntryPlanState(drafts.size(), entry)));
+    }
+
+    EntryPlanState get(int index) {
+        return drafts.get(index);
+    }
+
+    /** Returns a snapshot of the Bundle's entries, followed by their copies on other cards. */
+    List<EntryPlanState> all() {
+        return List.copyOf(drafts);
+    }
+
+    /** Adds a copy of an entry, to be written to another card. */
+    EntryPlanState addCopy(EntryPlanState original) {
+        EntryPlanState copy = new EntryPlanState(drafts.size(), original);
+        drafts.add(copy);
+        return copy;
+    }
+
+    Set<CardId> disclosedCards() {
+        return disclosedCards;
+    }
+
+    /** Applies a planning step to each Bundle entry that has no decision yet, in the order of the Bundle. */
+    void forEachUndecided(Consumer<EntryPlanState> step) {
+        forEachUndecided(all(), step);
+    }
+
+    /**
+     * Applies a planning step to each Bundle entry that has no decision yet. In a batch Bundle, a failure becomes that
+     * entry's response and the others continue. In a transaction Bundle, it fails the whole request.
+     */
+    void forEachUndecided(List<EntryPlanState> all, Consumer<EntryPlanState> step) {
+        for (EntryPlanState entryPlan : all) {
+            try {
+                if (entryPlan.decision.isEmpty() && !entryPlan.entry.isRead()) {
+                    step.accept(entryPlan);
+                }
+            } catch (ProblemException refused) {
+                Problem problem = refused.problem();
+                if (bundle.isTransaction()) {
+                    throw OperationOutcomeIssue.inBundle(problem, List.of(entryPlan.index)).exception();
+                }
+                FhirResponseBuilder.header(problem, "etag")
+                        .map(version -> entryPlan.card)
+                        .ifPresent(disclosedCards::add);
+                entryPlan.respondWith(BundleResponseEntryBuilder.refused(problem));
+            }
+        }
+    }
+
+    /**
+     * Returns the entries latest first, so that the latest of several versions wins. The order is by {@code
+     * meta.lastUpdated}, and then by reverse position in the Bundle.
+     */
+    List<EntryPlanState> latestFirst() {
+        List<EntryPlanState> latestFirst = new ArrayList<>(drafts);
+        Collections.reverse(latestFirst);
+        latestFirst.sort(Comparator.comparing(EntryPlanState::updated).reversed());
+        return latestFirst;
+    }
+
+    /**
+     * Returns a Bundle entry's {@code Type/id} on this server. For a new Patient entry on a card that already has a
+     * Patient, it returns the existing Patient's.
+     */
+    String path(int index) {
+        EntryPlanState entryPlan = drafts.get(index);
+        return entryPlan.entryLocation != null
+                        && entryPlan.entryLocation.known().isEmpty()
+                        && entryPlan.entry.type().equals(PATIENT)
+                ? resources.ofCard(entryPlan.card, PATIENT).stream()
+                        .findFirst()
+                        .map(StoredResource::name)
+                        .map(name -> PATIENT + "/" + name)
+                        .orElseGet(entryPlan::path)
+                : entryPlan.path();
+    }
+
+    /**
+     * Resolves a reference to a resource on this server. In a file import, ids that are not globally unique resolve
+     * only on the card that the sender names.
+     */
+    Optional<StoredResource> findStored(FhirReference reference) {
+        Sender sender = bundle.sender();
+        boolean isGlobal = !sender.lenient() || FhirReference.isGloballyUnique(reference.id());
+        return reference
+                .type()
+                .filter(type -> reference.isLocal())
+                .flatMap(type -> isGlobal
+                        ? resources.find(type, reference.id())
+                        : sender.card().flatMap(card -> resources.onCard(card, Optional.of(type), reference.id())));
+    }
+
+    /**
+     * Returns whether the request is for a single resource. Its response always includes the resource, even if it is
+     * unchanged.
+     */
+    boolean isSingle() {
+        return bundle.kind() == Kind.SINGLE;
+    }
+}

@@ -1,0 +1,150 @@
+package health.countersign.fhirapi.plan;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.util.RawValue;
+import health.countersign.domain.ChangeId;
+import health.countersign.fhir.value.FhirReference;
+import health.countersign.fhirapi.plan.BundleRequest.Entry;
+import health.countersign.fhirapi.response.FhirResponseBuilder;
+import health.countersign.fhirapi.response.OperationOutcomeFormatter;
+import health.countersign.fhirapi.response.RenderedResource;
+import health.countersign.fhirapi.response.WrittenVersion;
+import health.countersign.fhirapi.search.SearchWarning;
+import health.countersign.platform.http.Problem;
+import health.countersign.store.entry.ResourceIndex;
+import java.time.Instant;
+import java.util.List;
+
+/**
+ * Builds the response entry for each request in a Bundle.
+ *
+ * @param shared whether locations use consortium-wide ids, which every organization's server can resolve
+ */
+public record BundleResponseEntryBuilder(String baseUrl, boolean shared) {
+    public BundleResponseEntryBuilder(String baseUrl) {
+        this(baseUrl, false);
+    }
+
+    public ObjectNode written(WrittenVersion written) {
+        return resource(written.resource(), written.created() ? "201 Created" : "200 OK", true);
+    }
+
+    /**
+     * Returns the response to a write. It includes a notice if the new entry got a different id than it had in its
+     * source file.
+     */
+    public ObjectNode written(WrittenVersion written, Entry request) {
+        ObjectNode entry = written(written);
+        SourceId source = SourceId.of(request);
+        if (written.created()
+                && !source.isGlobal()
+                && !written.resource().name().equals(source.sent())) {
+            inform(
+                    entry,
+                    "new-id",
+                    "This resource was created with a new id, because another resource already has the" + " id that you sent.");
+        }
+        return entry;
+    }
+
+    /** Returns the response to a read, with warnings about gaps in the data. */
+    public ObjectNode read(RenderedResource resource, List<SearchWarning> gaps) {
+        ObjectNode entry = resource(resource, "200 OK", true);
+        if (!gaps.isEmpty()) {
+            ((ObjectNode) entry.path("response")).set("outcome", SearchWarning.outcome(gaps));
+        }
+        return entry;
+    }
+
+    /**
+     * Returns the response to a conditional create whose search found an existing resource.
+     *
+     * @param full whether to include the resource itself
+     */
+    public ObjectNode existing(RenderedResource resource, boolean full) {
+        return resource(resource, "200 OK", full);
+    }
+
+    /** Returns the response for a write that changes nothing, with the entry's current version. */
+    ObjectNode unchanged(RenderedResource resource, boolean full) {
+        ObjectNode entry = existing(resource, full);
+        inform(
+                entry,
+                "unchanged",
+                "No change was made: the server already has this version of the resource or a newer one.");
+        return entry;
+    }
+
+    private static void inform(ObjectNode entry, String code, String text) {
+        ((ObjectNode) entry.path("response")).set("outcome", OperationOutcomeFormatter.information(code, text));
+    }
+
+    private ObjectNode resource(RenderedResource resource, String status, boolean full) {
+        ObjectNode entry = JsonNodeFactory.instance.objectNode();
+        entry.put("fullUrl", baseUrl + "/" + resource.path());
+        if (full) {
+            entry.putRawValue("resource", new RawValue(resource.json()));
+        }
+        entry.putObject("response")
+                .put("status", status)
+                .put("location", baseUrl + "/" + location(resource))
+                .put("etag", FhirResponseBuilder.etag(resource.version()))
+                .put("lastModified", Instant.ofEpochMilli(resource.changed()).toString());
+        return entry;
+    }
+
+    /**
+     * Returns the versioned location of a resource. If {@code shared} is set, a card-local id is converted to its
+     * consortium-wide id.
+     */
+    private String location(RenderedResource resource) {
+        String name = shared && !FhirReference.isGloballyUnique(resource.name())
+                ? ResourceIndex.globalId(resource.card(), resource.type(), resource.name())
+                : resource.name();
+        return resource.type() + "/" + name + "/_history/" + resource.version().hex();
+    }
+
+    /** Returns the response to a search. */
+    public ObjectNode searchResult(JsonNode bundle) {
+        ObjectNode entry = JsonNodeFactory.instance.objectNode();
+        entry.set("resource", bundle);
+        entry.putObject("response").put("status", "200 OK");
+        return entry;
+    }
+
+    /** Returns the 202 response for an entry whose change is still pending. */
+    public static ObjectNode undecided(ChangeId change) {
+        ObjectNode entry = JsonNodeFactory.instance.objectNode();
+        entry.putObject("response").put("status", "202 Accepted").put("location", "/v1/proposals/" + change.hex());
+        return entry;
+    }
+
+    /** Returns the response for an entry whose Patient could not be created. */
+    public static ObjectNode withoutCard() {
+        return refused(Problem.of(
+                422,
+                "patient-refused",
+                "Patient not created",
+                "This resource was not stored, because its Patient could not be created."));
+    }
+
+    /**
+     * Returns the response for an entry whose Patient was not written. A 503 for the Patient is passed on, so that the
+     * client retries all entries.
+     */
+    static ObjectNode withoutPatient(EntryDecision patient) {
+        return patient.response()
+                .filter(response -> response.at("/response/status").asText().startsWith("503"))
+                .orElseGet(BundleResponseEntryBuilder::withoutCard);
+    }
+
+    public static ObjectNode refused(Problem problem) {
+        ObjectNode entry = JsonNodeFactory.instance.objectNode();
+        ObjectNode response = entry.putObject("response").put("status", problem.status() + " " + problem.title());
+        FhirResponseBuilder.header(problem, "etag").ifPresent(etag -> response.put("etag", etag));
+        response.set("outcome", OperationOutcomeFormatter.outcome(problem));
+        return entry;
+    }
+}

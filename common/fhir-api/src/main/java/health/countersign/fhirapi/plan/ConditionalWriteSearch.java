@@ -1,0 +1,110 @@
+package health.countersign.fhirapi.plan;
+
+import health.countersign.fhirapi.plan.BundleRequest.Sender;
+import health.countersign.fhirapi.search.PageRequest;
+import health.countersign.fhirapi.search.ResourceAccessPolicy;
+import health.countersign.fhirapi.search.ResourceSearch;
+import health.countersign.fhirapi.search.SearchQuery;
+import health.countersign.fhirapi.search.SearchVisibility;
+import health.countersign.platform.auth.Caller;
+import health.countersign.platform.auth.Permission;
+import health.countersign.platform.http.ProblemException;
+import health.countersign.platform.http.Problems;
+import health.countersign.store.engine.SqlSession;
+import health.countersign.store.entry.ResourceRepository;
+import health.countersign.store.entry.StoredResource;
+import io.vertx.core.http.HttpServerRequest;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/**
+ * The search of a FHIR conditional create or update, which checks whether the resource already exists. It comes from
+ * {@code If-None-Exist} or from the URL.
+ */
+public final class ConditionalWriteSearch {
+    private final SearchQuery query;
+    private final Caller caller;
+    private final String baseUrl;
+
+    /**
+     * Parses the search of a conditional write.
+     *
+     * @param header the search; some clients prefix it with this server's URL, and others omit the question mark
+     * @param references rewrites references to entries of the same Bundle
+     */
+    ConditionalWriteSearch(String type, String header, Sender sender, UnaryOperator<String> references) {
+        this.query = read(type, header, references);
+        this.caller = sender.caller();
+        this.baseUrl = sender.baseUrl();
+    }
+
+    /** Returns the search of a conditional create. Some clients put it in the URL instead of the header. */
+    public static Optional<String> search(HttpServerRequest request) {
+        return Optional.ofNullable(request.getHeader("if-none-exist"))
+                .or(() -> Optional.ofNullable(request.query())
+                        .filter(query -> searchParameters(query).stream()
+                                .anyMatch(parameter -> !SearchQuery.isIgnored(parameter.getKey()))));
+    }
+
+    /** Parses a query string without the parameter {@code registration}, which is not part of the condition. */
+    private static List<Map.Entry<String, String>> searchParameters(String query) {
+        return SearchQuery.parameters(query).stream()
+                .filter(parameter -> !parameter.getKey().equals("registration"))
+                .toList();
+    }
+
+    /** Returns the search in a canonical form, which is equal for equivalent conditions. */
+    public String search() {
+        return query.type().orElseThrow() + "?" + query.text();
+    }
+
+    public Caller caller() {
+        return caller;
+    }
+
+    private static SearchQuery read(String type, String header, UnaryOperator<String> references) {
+        List<Map.Entry<String, String>> parameters = new ArrayList<>();
+        searchParameters(header.substring(header.indexOf('?') + 1))
+                .forEach(parameter ->
+                        parameters.add(Map.entry(parameter.getKey(), references.apply(parameter.getValue()))));
+
+        parameters.sort(Comparator.comparing(Map.Entry<String, String>::getKey).thenComparing(Map.Entry::getValue));
+        SearchQuery query = new SearchQuery.Parser(type, false).read(parameters);
+        if (query.isUnfiltered()) {
+            throw Problems.malformed("A conditional write requires search criteria, such as identifier=system|value.");
+        }
+        // Ignore the client's paging parameters, because a page of one result would hide a second match.
+        return new SearchQuery(
+                query.type(),
+                query.criteria(),
+                query.chains(),
+                query.order(),
+                PageRequest.first(),
+                List.of(),
+                query.applied());
+    }
+
+    /**
+     * Returns the single matching resource, if there is one.
+     *
+     * @throws health.countersign.platform.http.ProblemException if there are several matches, or the caller may not
+     *     search
+     */
+    public Optional<StoredResource> find(SqlSession session) {
+        ResourceRepository resources = new ResourceRepository(session);
+        ResourceAccessPolicy access = ResourceAccessPolicy.of(resources, caller, Permission.SEARCH);
+        access.require(query.type().orElseThrow());
+        List<ResourceSearch.Match> found = new ResourceSearch(resources, access, SearchVisibility.ALL, baseUrl)
+                .find(query)
+                .matches();
+        if (found.size() > 1) {
+            throw new ProblemException(
+                    412, "several-matches", "Multiple matches", "The search of this conditional write matches more than one resource." + " Use more specific search criteria.");
+        }
+        return found.stream().map(ResourceSearch.Match::resource).findFirst();
+    }
+}

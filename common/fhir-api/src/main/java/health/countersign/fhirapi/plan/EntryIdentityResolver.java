@@ -1,0 +1,163 @@
+package health.countersign.fhirapi.plan;
+
+import health.countersign.domain.CardId;
+import health.countersign.fhirapi.person.SubjectCardResolver;
+import health.countersign.fhirapi.plan.BundleCardResolver.Item;
+import health.countersign.fhirapi.plan.BundleConditionEvaluator.Match;
+import health.countersign.fhirapi.plan.BundleRequest.Entry;
+import health.countersign.fhirapi.plan.ResourceToEntryConverter.ReceivedResource;
+import health.countersign.fhirapi.response.FhirResourceRenderer;
+import health.countersign.fhirapi.response.UnsupportedInteractionCheck;
+import health.countersign.platform.http.ProblemException;
+import health.countersign.store.engine.SqlSession;
+import health.countersign.store.entry.ResourceRepository;
+import health.countersign.store.entry.StoredResource;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** The first planning phase: reads each entry and determines which resource on this server it denotes, if any. */
+final class EntryIdentityResolver {
+    private static final String PATIENT = "Patient";
+
+    private final BundlePlanningWorkspace plans;
+    private final ResourceRepository resources;
+    private final ResourceToEntryConverter reader;
+    private final EntryMatcher matcher;
+    private final PatientCardFinder people;
+    private final BundleReferenceResolver links;
+    private final BundleConditionEvaluator conditions;
+    private final BundleResponseEntryBuilder responses;
+    private final PatientWriteGuard guard;
+
+    EntryIdentityResolver(
+            SqlSession session, BundleRequest bundle, BundlePlanningWorkspace plans, ResourceToEntryConverter reader, EntryMatcher matcher) {
+        this.plans = plans;
+        this.resources = new ResourceRepository(session);
+        this.reader = reader;
+        this.matcher = matcher;
+        this.people = new PatientCardFinder(session, bundle.sender().caller().organization());
+        this.links = new BundleReferenceResolver(bundle.entries(), resources, bundle.sender());
+        this.conditions = new BundleConditionEvaluator(session, bundle, links);
+        this.responses = bundle.sender().responses();
+        this.guard = new PatientWriteGuard(resources, bundle.sender());
+    }
+
+    /**
+     * Determines which stored resource each Bundle entry refers to. Ids are assigned first, because parsing an entry
+     * rewrites its references to the ids of other entries.
+     */
+    void identifyAll() {
+        plans.forEachUndecided(this::assignId);
+        plans.forEachUndecided(guard::accept);
+        plans.forEachUndecided(this::read);
+        plans.forEachUndecided(this::recognize);
+    }
+
+    /**
+     * Runs the searches of conditional writes that reference other Bundle entries. Call it after those entries have
+     * been assigned to cards.
+     */
+    void matchDependentConditions() {
+        plans.forEachUndecided(entryPlan -> {
+            if (conditions.referencesOtherEntries(entryPlan.entry)) {
+                match(entryPlan);
+            }
+        });
+    }
+
+    /** Parses an entry that an earlier attempt at the same Bundle decided to write. */
+    void restore(EntryPlanState entryPlan) {
+        read(entryPlan);
+        conditions.markUnmatched(entryPlan.index, plans::path);
+    }
+
+    /**
+     * Returns the searches of conditional writes that must still match nothing when their entries are written, by entry
+     * index.
+     */
+    Map<Integer, ConditionalWriteSearch> unmatchedConditions() {
+        return conditions.unmatched();
+    }
+
+    /** Validates the method and URL of a Bundle entry, and assigns the entry a provisional id on this server. */
+    private void assignId(EntryPlanState entryPlan) {
+        Entry entry = entryPlan.entry;
+        if (entry.isPatch()) {
+            throw entry.rejection().orElseThrow().exception();
+        }
+        if (entry.method().equals("DELETE")) {
+            throw UnsupportedInteractionCheck.delete(entry.type()).exception();
+        }
+        if (!Set.of("POST", "PUT").contains(entry.method())) {
+            throw new ProblemException(
+                    405,
+                    "method-not-allowed",
+                    "Method not supported in a Bundle",
+                    "Bundle entries support only the methods GET, POST, PUT and PATCH.");
+        }
+        UnsupportedInteractionCheck.requireSupported(entry.type());
+        guard.checkTarget(entry);
+        if (entry.condition().isPresent()) {
+            entryPlan.name = SourceId.of(entry).id();
+            if (!conditions.referencesOtherEntries(entry)) {
+                match(entryPlan);
+            }
+        } else if (entry.isUpdate()) {
+            entryPlan.name = entry.urlId();
+            entryPlan.known = resources.find(entry.type(), entryPlan.name);
+        } else {
+            entryPlan.name = SourceId.of(entry).id();
+        }
+    }
+
+    /**
+     * Runs the search of a conditional write. It may match a resource on this server, or an earlier entry of the
+     * Bundle.
+     */
+    private void match(EntryPlanState entryPlan) {
+        Match match = conditions.find(entryPlan.index, plans::path);
+        match.resource().ifPresent(stored -> {
+            plans.disclosedCards().add(stored.card());
+            entryPlan.bindTo(stored);
+            if (!entryPlan.entry.isUpdate()) {
+                entryPlan.respondWith(responses.existing(new FhirResourceRenderer(resources).render(stored), plans.isSingle()));
+            }
+        });
+        match.twin().map(plans::get).ifPresent(twin -> {
+            entryPlan.bindTo(twin);
+            if (!entryPlan.entry.isUpdate()) {
+                entryPlan.decision = Optional.of(EntryDecision.sameAs(twin));
+            }
+        });
+    }
+
+    private void read(EntryPlanState entryPlan) {
+        Entry entry = entryPlan.entry;
+        ReceivedResource receivedResource = reader.read(
+                entry,
+                reference -> links.indexOf(entry, reference)
+                        .map(plans::get)
+                        .filter(target -> !target.name.isEmpty())
+                        .map(EntryPlanState::path)
+                        .or(() -> links.findImported(entry, reference))
+                        .orElseGet(() -> links.unresolved(entry, reference)));
+        guard.checkReferences(entryPlan, receivedResource.tree(), plans::findStored);
+        entryPlan.item = new Item(receivedResource, entryPlan.name, entryPlan.known.map(StoredResource::card));
+    }
+
+    /** Determines an entry's card from the data on this server, even for a Patient without an identifier. */
+    private void recognize(EntryPlanState entryPlan) {
+        if (entryPlan.known.isPresent()) {
+            return;
+        }
+        Optional<CardId> card = Optional.empty();
+        if (entryPlan.entry.type().equals(PATIENT)) {
+            card = people.card(entryPlan.entry, entryPlan.tree());
+        } else if (SubjectCardResolver.hasSubject(entryPlan.tree())) {
+            entryPlan.known = matcher.findOwn(entryPlan.entry);
+            card = entryPlan.known.map(StoredResource::card);
+        }
+        entryPlan.item = new Item(entryPlan.item.sent(), entryPlan.name, card);
+    }
+}

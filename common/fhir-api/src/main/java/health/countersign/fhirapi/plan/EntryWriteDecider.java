@@ -1,0 +1,142 @@
+package health.countersign.fhirapi.plan;
+
+import health.countersign.domain.CardId;
+import health.countersign.domain.OrganizationId;
+import health.countersign.fhirapi.person.ReferenceCanonicalizer;
+import health.countersign.fhirapi.person.ReferenceCanonicalizer.Target;
+import health.countersign.fhirapi.plan.BundleRequest.Sender;
+import health.countersign.fhirapi.plan.EntryMatcher.EntryLocation;
+import health.countersign.fhirapi.response.RenderedResource;
+import health.countersign.fhirapi.response.FhirResourceRenderer;
+import health.countersign.fhirapi.search.ResourceAccessPolicy;
+import health.countersign.platform.auth.Permission;
+import health.countersign.platform.http.Problems;
+import health.countersign.store.entry.ResourceRepository;
+import health.countersign.store.entry.StoredResource;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/** The last planning phase: decides whether each entry changes anything, and builds the resources to write. */
+final class EntryWriteDecider {
+    private final BundlePlanningWorkspace plans;
+    private final ResourceRepository resources;
+    private final Sender sender;
+    private final OrganizationId self;
+    private final ResourceToEntryConverter reader;
+    private final Predicate<String> writable;
+    /**
+     * The Bundle entries that other entries can reference, by {@code Type/id}. There can be several per key, because an
+     * entry without a subject may be copied to several cards.
+     */
+    private final Map<String, List<EntryPlanState>> targets = new HashMap<>();
+
+    private final Map<CardId, ReferenceCanonicalizer> canonicalizers = new HashMap<>();
+
+    EntryWriteDecider(
+            ResourceRepository resources,
+            Sender sender,
+            BundlePlanningWorkspace plans,
+            ResourceToEntryConverter reader,
+            Predicate<String> writable) {
+        this.plans = plans;
+        this.resources = resources;
+        this.sender = sender;
+        this.self = sender.caller().organization();
+        this.reader = reader;
+        this.writable = writable;
+    }
+
+    /**
+     * Decides for each Bundle entry whether to write it. If the Patient that would create a card is not written, no
+     * other entry of that card is written either.
+     */
+    void decideAll(EntryCardAssigner cards) {
+        plans.all().forEach(this::registerTarget);
+        plans.forEachUndecided(
+                entryPlan -> decide(entryPlan, cards.opening(entryPlan).equals(Optional.of(entryPlan))));
+        plans.all().stream()
+                .filter(EntryPlanState::isWritten)
+                .forEach(entryPlan -> cards.opening(entryPlan)
+                        .filter(first -> !first.isWritten())
+                        .ifPresent(
+                                first -> entryPlan.respondWith(BundleResponseEntryBuilder.withoutPatient(first.finalDecision()))));
+    }
+
+    /** Returns the resources to write, by entry index. */
+    Map<Integer, ResourceWrite> writes() {
+        Map<Integer, ResourceWrite> writes = new TreeMap<>();
+        plans.all().stream()
+                .filter(EntryPlanState::isWritten)
+                .forEach(entryPlan -> writes.put(entryPlan.index, write(entryPlan, entryPlan.decision.orElseThrow())));
+        return writes;
+    }
+
+    /** Registers an entry as a target for the references of other entries. */
+    void registerTarget(EntryPlanState entryPlan) {
+        if (entryPlan.entryLocation != null && entryPlan.item != null) {
+            targets.computeIfAbsent(entryPlan.item.path(), path -> new ArrayList<>())
+                    .add(entryPlan);
+        }
+    }
+
+    private void decide(EntryPlanState entryPlan, boolean opens) {
+        EntryLocation entryLocation = entryPlan.entryLocation;
+        requireWrite(entryPlan);
+        EntryDecision decision = EntryDecision.written(entryLocation.name(), entryPlan.card, opens);
+        if (entryLocation.twin().isPresent()) {
+            decision = EntryDecision.sameAs(plans.get(entryLocation.twin().get()));
+        } else if (entryLocation.known().isPresent()) {
+            StoredResource stored = entryLocation.known().get();
+            UpdateClassifier classifier = new UpdateClassifier(resources, stored, self);
+            Optional<String> seen = classifier.seenVersion(entryPlan.item.sent().tree(), entryPlan.entry.ifMatch());
+            ResourceWrite write = write(entryPlan, decision);
+            boolean copy = !classifier.isOurs() && !entryPlan.entry.isUpdate();
+            RenderedResource current = new FhirResourceRenderer(resources).render(stored);
+            if (copy
+                    || !classifier.isChange(write.resource(), seen)
+                    || ResourceNormalizer.isEchoOf(current, entryPlan.tree())) {
+                plans.disclosedCards().add(entryPlan.card);
+                entryPlan.respondWith(sender.responses().unchanged(current, plans.isSingle()));
+                return;
+            }
+            decision = decision.withBase(classifier.base(self, seen));
+        }
+        entryPlan.decision = Optional.of(decision);
+    }
+
+    private void requireWrite(EntryPlanState entryPlan) {
+        if (!writable.test(entryPlan.entry.type())) {
+            throw Problems.forbidden(self + " is not allowed to write resources of this type.");
+        }
+        boolean update =
+                entryPlan.entry.isUpdate() || entryPlan.entryLocation.known().isPresent();
+        ResourceAccessPolicy.of(resources, sender.caller(), update ? Permission.UPDATE : Permission.CREATE)
+                .requireWrite(entryPlan.entry.type(), entryPlan.card);
+    }
+
+    private ResourceWrite write(EntryPlanState entryPlan, EntryDecision decision) {
+        ReferenceCanonicalizer references = canonicalizers.computeIfAbsent(
+                entryPlan.card,
+                card -> new ReferenceCanonicalizer(
+                        resources, card, plans::findStored, text -> findInBundle(text, card)));
+        return reader.write(entryPlan.item.sent(), decision, entryPlan.entryLocation.id(), references);
+    }
+
+    /**
+     * Resolves a reference to an entry of the Bundle. An entry on the same card is preferred to one on another card.
+     */
+    private Optional<Target> findInBundle(String text, CardId card) {
+        List<EntryPlanState> candidates = targets.getOrDefault(text, List.of());
+        return candidates.stream()
+                .filter(entryPlan -> card.equals(entryPlan.card))
+                .findFirst()
+                .or(() -> candidates.stream().findFirst())
+                .map(entryPlan -> new Target(
+                        entryPlan.card, entryPlan.entry.type(), entryPlan.entryLocation.id(), entryPlan.tree()));
+    }
+}

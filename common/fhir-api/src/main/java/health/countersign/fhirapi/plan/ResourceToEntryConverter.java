@@ -1,0 +1,153 @@
+package health.countersign.fhirapi.plan;
+
+import static health.countersign.fhirapi.plan.BundleRequest.parseJson;
+
+import com.fasterxml.jackson.core.JsonPointer;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.domain.Bytes;
+import health.countersign.domain.ChangeId;
+import health.countersign.fhir.JsonEditor;
+import health.countersign.fhir.ResourceSubsetter;
+import health.countersign.fhir.StructureValidator;
+import health.countersign.fhir.ValidationIssue;
+import health.countersign.fhir.value.FoundReference;
+import health.countersign.fhirapi.person.ReferenceCanonicalizer;
+import health.countersign.fhirapi.plan.BundleRequest.Entry;
+import health.countersign.fhirapi.plan.BundleRequest.Sender;
+import health.countersign.fhirapi.response.OperationOutcomeIssue;
+import health.countersign.fhirapi.response.FhirResourceRenderer;
+import health.countersign.platform.http.ProblemException;
+import health.countersign.platform.http.Problems;
+import health.countersign.store.content.Content;
+import health.countersign.store.engine.SqlSession;
+import health.countersign.store.ledger.CommittedChangeTable;
+import java.util.List;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+
+/**
+ * Converts a client's resource to an entry of a card. It sets the card-local id, rewrites references for that card, and
+ * removes the version metadata that this server added. All other bytes are preserved.
+ */
+final class ResourceToEntryConverter {
+    private static final Pattern CHANGE_ID = Pattern.compile("[0-9a-f]{64}");
+    private static final String META = "meta";
+    private static final String TAG = "tag";
+    private static final Set<String> VERSION_FIELDS = Set.of("versionId", "lastUpdated");
+
+    private final CommittedChangeTable changes;
+    private final Sender sender;
+
+    ResourceToEntryConverter(SqlSession session, Sender sender) {
+        this.changes = new CommittedChangeTable(session);
+        this.sender = sender;
+    }
+
+    /** A resource as received, except that references to this server are made relative. */
+    record ReceivedResource(String type, JsonNode tree, Bytes body) {}
+
+    /**
+     * Parses a resource and validates its FHIR structure.
+     *
+     * @param links rewrites references that point to entries of the same Bundle
+     */
+    ReceivedResource read(Entry entry, UnaryOperator<String> links) {
+        byte[] body = entry.body();
+        JsonNode tree = parseJson(body);
+        if (!tree.path("resourceType").asText("").equals(entry.type())) {
+            throw Problems.malformed("The resourceType in the body must be " + entry.type() + ", to match the URL.");
+        }
+        if (entry.isUpdate()
+                && entry.condition().isEmpty()
+                && !tree.path("id").asText("").equals(entry.urlId())) {
+            throw Problems.malformed("The id in the body differs from the id in the URL.");
+        }
+        if (ResourceSubsetter.isSubsetted(tree)) {
+            throw new ProblemException(
+                    422,
+                    "subsetted",
+                    "Incomplete resource",
+                    "The resource is incomplete because it was read with _summary or _elements. Saving"
+                            + " it would delete the omitted elements. Read the full resource first, or use PATCH.");
+        }
+        List<ValidationIssue> issues =
+                sender.lenient() ? List.of() : StructureValidator.r4().check(tree);
+        if (!issues.isEmpty()) {
+            throw OperationOutcomeIssue.invalid(issues.stream().map(OperationOutcomeIssue::of).toList()).exception();
+        }
+        JsonEditor edits = new JsonEditor();
+        rewriteReferences(tree, edits, text -> {
+            String resolved = links.apply(text);
+            return resolved.startsWith(sender.baseUrl() + "/")
+                    ? resolved.substring(sender.baseUrl().length() + 1)
+                    : resolved;
+        });
+        byte[] relative = edits.apply(body);
+        return new ReceivedResource(entry.type(), edits.isEmpty() ? tree : parseJson(relative), Bytes.of(relative));
+    }
+
+    private static void rewriteReferences(JsonNode tree, JsonEditor edits, UnaryOperator<String> rewrite) {
+        FoundReference.in(tree).forEach(found -> {
+            String pointer = found.pointer() + "/reference";
+            String text = tree.at(JsonPointer.compile(pointer)).asText();
+            String other = rewrite.apply(text);
+            if (!other.equals(text)) {
+                edits.replace(pointer, other);
+            }
+        });
+    }
+
+    /**
+     * Returns the entry as it will be stored on its card.
+     *
+     * @param id the id on the card
+     */
+    ResourceWrite write(
+            ReceivedResource receivedResource, EntryDecision decision, String id, ReferenceCanonicalizer references) {
+        JsonEditor edits = new JsonEditor();
+        if (!id.equals(receivedResource.tree().path("id").textValue())) {
+            edits.remove("/id").add("", "id", id);
+        }
+        stripServerMeta(edits, receivedResource.tree().path(META));
+        references.edit(edits, receivedResource.tree());
+        Content.Entry entry = new Content.Entry(
+                receivedResource.type(),
+                id,
+                Bytes.of(edits.apply(receivedResource.body().array())));
+        return new ResourceWrite(
+                decision.card().orElseThrow(), decision.opens(), entry, entry.resource(), decision.base());
+    }
+
+    /**
+     * Removes this server's metadata. The source system's version metadata is preserved, so that an older version that
+     * arrives late can be recognized.
+     */
+    private void stripServerMeta(JsonEditor edits, JsonNode meta) {
+        if (!(meta instanceof ObjectNode sent)) {
+            return;
+        }
+        ObjectNode remaining = sent.deepCopy();
+        if (isOurs(meta.path("versionId").asText())) {
+            remaining.remove(VERSION_FIELDS);
+        }
+        if (remaining.get(TAG) instanceof ArrayNode tags) {
+            tags.removeIf(tag -> tag.path("system").asText().equals(FhirResourceRenderer.STATES));
+            if (tags.isEmpty()) {
+                remaining.remove(TAG);
+            }
+        }
+        if (!remaining.equals(meta)) {
+            edits.remove("/" + META);
+            if (!remaining.isEmpty()) {
+                edits.addJson("", META, remaining.toString());
+            }
+        }
+    }
+
+    private boolean isOurs(String version) {
+        return CHANGE_ID.matcher(version).matches() && changes.isCommitted(new ChangeId(version));
+    }
+}

@@ -1,0 +1,49 @@
+package health.countersign.fhirapi.search;
+
+import health.countersign.domain.CardId;
+import health.countersign.fhirapi.response.FhirResourceRenderer;
+import health.countersign.store.entry.ResourceRepository;
+import health.countersign.store.entry.StoredResource;
+import health.countersign.store.entry.StoredResource.Version;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Finds the resources that {@code _include} and {@code _revinclude} add to a page, without duplicates. */
+record IncludedResourceFinder(ResourceRepository resources, ResourceAccessPolicy access, FhirResourceRenderer renderer) {
+
+    List<StoredResource> of(List<StoredResource> page, List<IncludeParameter> includes) {
+        Set<Version> matches = page.stream().map(StoredResource::version).collect(Collectors.toSet());
+        Map<Version, StoredResource> found = new LinkedHashMap<>();
+        for (IncludeParameter include : includes) {
+            List<StoredResource> more =
+                    include.reverse() ? referring(page, matches, include) : referenced(page, include);
+            more.stream()
+                    .filter(access::allows)
+                    .filter(resource -> !matches.contains(resource.version()))
+                    .forEach(resource -> found.put(resource.version(), resource));
+        }
+        return List.copyOf(found.values());
+    }
+
+    private List<StoredResource> referenced(List<StoredResource> page, IncludeParameter include) {
+        return page.stream()
+                .flatMap(resource -> include.targets(resource, renderer.links(resource.card())))
+                .toList();
+    }
+
+    private List<StoredResource> referring(List<StoredResource> page, Set<Version> matches, IncludeParameter include) {
+        Set<CardId> cards = page.stream().map(StoredResource::card).collect(Collectors.toSet());
+        Stream<StoredResource> ofOtherCards = page.stream()
+                .flatMap(target -> resources.findReferrers(target).stream())
+                .filter(source -> source.type().equals(include.source()));
+        return Stream.concat(
+                        cards.stream().flatMap(card -> resources.ofCard(card, include.source()).stream()), ofOtherCards)
+                .filter(source -> include.targets(source, renderer.links(source.card()))
+                        .anyMatch(target -> matches.contains(target.version())))
+                .toList();
+    }
+}

@@ -1,0 +1,86 @@
+package health.countersign.fhirapi.search;
+
+import health.countersign.domain.CardId;
+import health.countersign.fhir.search.SearchParameter;
+import health.countersign.fhir.search.SearchParameterRegistry;
+import health.countersign.store.entry.LinkedCardFinder;
+import health.countersign.store.entry.ResourceRepository;
+import health.countersign.store.entry.StoredResource;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Selects the result of {@code $lastn}: the latest Observations for each code and patient. */
+final class LastNObservationSelector {
+    private static final SearchParameter DATE =
+            SearchParameterRegistry.r4().find("Observation", "date").orElseThrow();
+
+    private final ResourceRepository resources;
+    private final Map<CardId, CardId> people = new HashMap<>();
+
+    LastNObservationSelector(ResourceRepository resources) {
+        this.resources = resources;
+    }
+
+    /**
+     * Returns the latest {@code max} Observations for each code. Observations that share any coding are grouped
+     * together. Those with the same date as the last selected one are included too.
+     */
+    List<StoredResource> select(List<StoredResource> all, int max) {
+        Map<String, String> sameAs = new HashMap<>();
+        Map<StoredResource, String> first = new HashMap<>();
+        for (StoredResource observation : all) {
+            List<String> codes = codes(observation);
+            first.put(observation, codes.get(0));
+            String kind = kind(sameAs, codes.get(0));
+            codes.stream()
+                    .map(code -> kind(sameAs, code))
+                    .filter(other -> !other.equals(kind))
+                    .forEach(other -> sameAs.put(other, kind));
+        }
+        return all.stream().collect(Collectors.groupingBy(each -> kind(sameAs, first.get(each)))).values().stream()
+                .flatMap(kind -> latest(kind, max))
+                .toList();
+    }
+
+    /**
+     * Returns the code that represents a group of equivalent codes. Codes are equivalent if they occur together in one
+     * Observation.
+     */
+    private static String kind(Map<String, String> sameAs, String code) {
+        String kind = code;
+        while (sameAs.containsKey(kind)) {
+            kind = sameAs.get(kind);
+        }
+        return kind;
+    }
+
+    /**
+     * Returns the keys by which an Observation is grouped: its codes, or its code text if it has no codings. Each key
+     * is prefixed with a card id that identifies the patient.
+     */
+    private List<String> codes(StoredResource observation) {
+        CardId person = people.computeIfAbsent(
+                observation.card(), card -> new LinkedCardFinder(resources).of(card).first());
+        List<String> codes = observation.search().of("code");
+        return (codes.isEmpty() ? List.of(text(observation)) : codes)
+                .stream().map(code -> person + " " + code).toList();
+    }
+
+    private String text(StoredResource observation) {
+        return resources.tree(observation).at("/code/text").asText();
+    }
+
+    private static Stream<StoredResource> latest(List<StoredResource> kind, int max) {
+        String last = kind.stream()
+                .map(each -> each.sortKey(DATE))
+                .sorted(Comparator.reverseOrder())
+                .skip(max - 1L)
+                .findFirst()
+                .orElse("");
+        return kind.stream().filter(each -> each.sortKey(DATE).compareTo(last) >= 0);
+    }
+}

@@ -1,0 +1,144 @@
+package health.countersign.fhirapi.search;
+
+import health.countersign.domain.CardId;
+import health.countersign.fhir.search.Criterion;
+import health.countersign.fhir.search.SearchParamType;
+import health.countersign.fhir.search.SearchParameter;
+import health.countersign.fhir.search.SearchValueSyntax;
+import health.countersign.fhir.value.FhirReference;
+import health.countersign.store.entry.LinkedCardFinder;
+import health.countersign.store.entry.ResourceIndex;
+import health.countersign.store.entry.ResourceRepository;
+import health.countersign.store.entry.StoredResource;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Converts search criteria to predicates on entries. The references in an entry are resolved within its own card.
+ *
+ * @param visible the cards of the caller if it is a patient; a target on another card is treated as unknown
+ */
+record SearchPredicateFactory(ResourceRepository resources, String baseUrl, Optional<Set<CardId>> visible) {
+    /**
+     * The search parameters that refer to the patient. They match a whole card, because all its entries are about the
+     * same patient.
+     */
+    private static final Set<String> PATIENT_PARAMETERS = Set.of("patient", "subject", "beneficiary");
+
+    private static final String PATIENT = "Patient";
+
+    SearchPredicate of(String type, Criterion criterion) {
+        if (criterion.parameter().name().equals("_id") && criterion.modifier().isEmpty()) {
+            return byId(type, criterion);
+        }
+        return criterion.isMissing() || criterion.parameter().kind() != SearchParamType.REFERENCE
+                ? new SearchPredicate(resource -> resource.matches(criterion), Optional.empty(), false)
+                : reference(criterion);
+    }
+
+    /**
+     * Returns whether a reference search parameter is {@code patient}, {@code subject} or {@code beneficiary}. Such a
+     * parameter matches every resource on the named Patient's cards.
+     */
+    static boolean isPatientParameter(SearchParameter reference) {
+        return PATIENT_PARAMETERS.contains(reference.name());
+    }
+
+    /** Returns the predicate for {@code _id}. A resource also matches by its globally unique id. */
+    private SearchPredicate byId(String type, Criterion criterion) {
+        List<StoredResource> found = criterion.values().stream()
+                .flatMap(id -> resources.find(type, SearchValueSyntax.unescape(id)).stream())
+                .toList();
+        Criterion names =
+                criterion.withValues(found.stream().map(StoredResource::name).toList());
+        return new SearchPredicate(
+                resource -> resource.matches(names),
+                Optional.of(found.stream().map(StoredResource::card).collect(Collectors.toSet())),
+                false);
+    }
+
+    /**
+     * Returns the predicate for a reference parameter. A target that is not on this server is matched by the literal
+     * text of the reference.
+     */
+    private SearchPredicate reference(Criterion criterion) {
+        boolean patientParameter = isPatientParameter(criterion.parameter());
+        Set<CardId> patientCards = new HashSet<>();
+        Map<CardId, Set<String>> texts = new HashMap<>();
+        List<String> external = new ArrayList<>();
+        for (String value : criterion.values()) {
+            String text = SearchValueSyntax.unescape(value);
+            List<StoredResource> targets = targets(criterion, text).stream()
+                    .filter(target ->
+                            visible.map(cards -> cards.contains(target.card())).orElse(true))
+                    .toList();
+            for (StoredResource target : targets) {
+                if (patientParameter && target.type().equals(PATIENT)) {
+                    patientCards.addAll(new LinkedCardFinder(resources).of(target.card()));
+                } else {
+                    addReferenceTexts(target, texts);
+                }
+            }
+            if (targets.isEmpty() && !patientParameter) {
+                external.add(value);
+            }
+        }
+        if (texts.isEmpty() && external.isEmpty()) {
+            return SearchPredicate.on(patientCards);
+        }
+        Map<CardId, Criterion> onCards = new HashMap<>();
+        texts.forEach((card, names) -> onCards.put(card, criterion.withValues(List.copyOf(names))));
+        Optional<Criterion> externalCriterion =
+                Optional.of(external).filter(values -> !values.isEmpty()).map(criterion::withValues);
+        Set<CardId> cards = new HashSet<>(patientCards);
+        cards.addAll(texts.keySet());
+        return new SearchPredicate(
+                resource -> patientCards.contains(resource.card())
+                        || Optional.ofNullable(onCards.get(resource.card()))
+                                .filter(resource::matches)
+                                .isPresent()
+                        || externalCriterion.filter(resource::matches).isPresent(),
+                externalCriterion.isPresent() ? Optional.empty() : Optional.of(cards),
+                false);
+    }
+
+    /**
+     * Adds the reference strings that can point to a target resource, by card. Its own card uses the card-local id.
+     * Other cards use the consortium-wide id.
+     */
+    private void addReferenceTexts(StoredResource target, Map<CardId, Set<String>> texts) {
+        texts.computeIfAbsent(target.card(), card -> new HashSet<>())
+                .addAll(List.of(target.type() + "/" + target.id(), "urn:uuid:" + target.id()));
+        String globalReference =
+                target.type() + "/" + ResourceIndex.globalId(target.card(), target.type(), target.id());
+        resources
+                .findReferrers(target)
+                .forEach(source -> texts.computeIfAbsent(source.card(), card -> new HashSet<>())
+                        .add(globalReference));
+    }
+
+    /**
+     * Resolves a search value to entries. The value is {@code Patient/a} or {@code a}, optionally prefixed with the
+     * base URL of this server.
+     */
+    private List<StoredResource> targets(Criterion criterion, String text) {
+        String local = text.startsWith(baseUrl + "/") ? text.substring(baseUrl.length() + 1) : text;
+        if (!local.contains("/")) {
+            return resources.findByName(local).stream()
+                    .filter(target -> criterion.modifier().isEmpty()
+                            || criterion.modifier().equals(target.type()))
+                    .toList();
+        }
+        FhirReference reference = FhirReference.of(local);
+        return reference.isLocal() && reference.type().isPresent()
+                ? resources.find(reference.type().get(), reference.id()).stream()
+                        .toList()
+                : List.of();
+    }
+}

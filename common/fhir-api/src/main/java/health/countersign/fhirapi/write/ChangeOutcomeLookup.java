@@ -1,0 +1,93 @@
+package health.countersign.fhirapi.write;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.domain.ChangeId;
+import health.countersign.fhirapi.response.OperationOutcomeIssue;
+import health.countersign.member.reviewer.ProposalFailureClassifier;
+import health.countersign.member.view.ProposalStatusRenderer;
+import health.countersign.platform.http.Problem;
+import health.countersign.platform.http.Problems;
+import health.countersign.store.ProposalGroupFinder;
+import health.countersign.store.engine.SqlSession;
+import health.countersign.store.ledger.CommittedChangeTable;
+import health.countersign.store.proposal.ProposalTable;
+import health.countersign.store.proposal.StoredProposal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Looks up the outcome of changes and converts refusals to problems that FHIR clients understand. */
+public record ChangeOutcomeLookup(ProposalStatusRenderer reports) {
+    /**
+     * The pattern of a JSON pointer into an entry of a change. Its groups are the entry's index and the path within the
+     * entry.
+     */
+    private static final Pattern ENTRY_POINTER = Pattern.compile("/entries/(\\d{1,3})/?(.*)");
+
+    ChangeOutcome of(SqlSession session, ChangeId change) {
+        if (new CommittedChangeTable(session).isCommitted(change)) {
+            return new ChangeOutcome.Committed(change);
+        }
+        Optional<StoredProposal> proposal = new ProposalTable(session).find(change);
+        Optional<ChangeId> replacement = proposal.flatMap(StoredProposal::replacedBy);
+        if (replacement.isPresent()) {
+            return new ChangeOutcome.Replaced(replacement.get());
+        }
+        StoredProposal stored = proposal.orElseThrow(Problems::notFound);
+        Optional<StoredProposal> cause = new ProposalGroupFinder(session)
+                .endCause(stored)
+                .filter(ended -> !ProposalFailureClassifier.awaitsResubmission(session, ended));
+        ObjectNode report =
+                reports.of(session, cause.orElse(stored).change()).orElseThrow().body();
+        return cause.isPresent()
+                ? new ChangeOutcome.Failed(
+                        problem(report), Math.max(0, cause.get().header().indexInGroup()))
+                : new ChangeOutcome.Undecided(
+                        change,
+                        report.path("approvals").size()
+                                + report.path("refusals").size(),
+                        report.path("awaiting").size());
+    }
+
+    private static Problem problem(ObjectNode report) {
+        JsonNode outcome = report.path("outcome");
+        String code = outcome.path("code").asText();
+        String sentence = outcome.path("sentence").asText();
+        return switch (code) {
+            case "stale" -> Problem.of(412, code, "Version conflict", sentence);
+            case "refused" -> refused(report, Problem.of(422, code, "Refused by other organizations", sentence));
+            case "expired" ->
+                Problem.of(504, code, "Approval deadline exceeded", sentence).asRetryable();
+            default -> Problem.of(422, code, "Change not committed", sentence);
+        };
+    }
+
+    private static Problem refused(ObjectNode report, Problem problem) {
+        List<OperationOutcomeIssue> issues = new ArrayList<>();
+        for (JsonNode refusal : report.path("refusals")) {
+            String organization = refusal.path("organization").asText();
+            for (JsonNode reason : refusal.path("reasons")) {
+                Matcher matcher = ENTRY_POINTER.matcher(reason.path("pointer").asText());
+                boolean found = matcher.matches();
+                issues.add(new OperationOutcomeIssue(
+                        "business-rule",
+                        reason.path("code").asText(),
+                        reason.path("sentence").asText() + " (" + organization + ")",
+                        found ? expression(matcher.group(2)) : Optional.empty(),
+                        found ? OptionalInt.of(Integer.parseInt(matcher.group(1))) : OptionalInt.empty()));
+            }
+        }
+        return issues.isEmpty() ? problem : OperationOutcomeIssue.problem(problem, issues);
+    }
+
+    /** Converts a pointer within an entry, such as {@code code/coding/0}, to FHIRPath. */
+    private static Optional<String> expression(String pointer) {
+        return pointer.isEmpty()
+                ? Optional.empty()
+                : Optional.of(pointer.replaceAll("/(\\d+)(?=/|$)", "[$1]").replace("/", "."));
+    }
+}

@@ -1,0 +1,64 @@
+package health.countersign.fhirapi.write;
+
+import health.countersign.fhirapi.write.DuplicateCardFinder.Link;
+import health.countersign.member.identity.LocalMember;
+import health.countersign.member.link.ConsentCopier;
+import health.countersign.member.runtime.PeriodicTaskScheduler;
+import health.countersign.member.runtime.StoreExecutor;
+import health.countersign.member.submit.Submitter;
+import health.countersign.platform.SequentialFutures;
+import health.countersign.platform.http.ProblemException;
+import health.countersign.store.entry.ResourceRepository;
+import health.countersign.store.entry.StoredResource;
+import io.vertx.core.Future;
+import java.time.Duration;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Links the two cards of a patient whom two organizations registered concurrently. The organization that created the
+ * second card proposes the link on both cards. It does so only once, so a removed link stays removed. The same periodic
+ * task keeps the Consents of linked cards in sync.
+ */
+public record DuplicateCardLinker(LocalMember self, StoreExecutor store, Submitter submitter, ConsentCopier consents) {
+    private static final int BATCH_SIZE = 200;
+    private static final Logger LOG = LoggerFactory.getLogger(DuplicateCardLinker.class);
+
+    /**
+     * Starts the periodic task that links duplicate cards. Call it only after the local database has caught up, or it
+     * may propose the same links again.
+     */
+    public void start(PeriodicTaskScheduler periodicTasks) {
+        periodicTasks.every(
+                Duration.ofSeconds(1),
+                "link cards and copy their Consents",
+                () -> store.read(session -> new ResourceRepository(session).patientsNotCompared(BATCH_SIZE))
+                        .compose(patients -> patients.isEmpty() ? Future.succeededFuture() : join(patients))
+                        .eventually(consents::checkChangedConsents));
+    }
+
+    private Future<Void> join(List<StoredResource> patients) {
+        return store.read(session -> new DuplicateCardFinder(session, self.id()).links(patients))
+                .compose(links -> SequentialFutures.each(links, this::propose))
+                .compose(v -> consents.check(patients))
+                .compose(v -> store.updateDeferred(session -> new ResourceRepository(session).markCompared(patients)));
+    }
+
+    /**
+     * Proposes a link between two cards of the same patient. If this organization may not propose it, the link is
+     * skipped; a user can still create it manually.
+     */
+    private Future<Void> propose(Link link) {
+
+        return submitter.enqueue(link.submission()).<Void>mapEmpty().recover(failure -> {
+            boolean refused = failure instanceof ProblemException problem
+                    && !problem.problem().retryable();
+            LOG.atWarn()
+                    .addKeyValue("card", link.card())
+                    .addKeyValue("failure", failure.getClass().getSimpleName())
+                    .log("failed to link two cards of the same patient");
+            return refused ? Future.succeededFuture() : Future.failedFuture(failure);
+        });
+    }
+}

@@ -1,0 +1,120 @@
+package health.countersign.fhirapi.write;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.domain.CardId;
+import health.countersign.domain.ChangeId;
+import health.countersign.fhirapi.plan.BundleRequest.Kind;
+import health.countersign.fhirapi.plan.ResourceWrite;
+import health.countersign.fhirapi.plan.BundleResponseEntryBuilder;
+import health.countersign.fhirapi.response.FhirResourceRenderer;
+import health.countersign.fhirapi.response.WrittenVersion;
+import health.countersign.member.runtime.StoreExecutor;
+import health.countersign.platform.http.Problem;
+import health.countersign.store.ProposalGroupFinder;
+import health.countersign.store.entry.ResourceRepository;
+import health.countersign.store.entry.StoredResource;
+import io.vertx.core.Future;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** Collects the response for each written or refused entry of a Bundle. Confined to one event loop. */
+final class EntryResponseCollector {
+    private final PlannedBundle bundle;
+    private final StoreExecutor store;
+    private final BundleResponseEntryBuilder responses;
+    private final Map<Integer, ObjectNode> results = new HashMap<>();
+    /** For each card that could not be created, the response that its remaining entries get. */
+    private final Map<CardId, ObjectNode> failedCards = new HashMap<>();
+
+    private boolean undecided;
+
+    EntryResponseCollector(PlannedBundle bundle, StoreExecutor store) {
+        this.bundle = bundle;
+        this.store = store;
+        this.responses = bundle.sender().responses();
+    }
+
+    /** Returns the responses by entry index. */
+    Map<Integer, ObjectNode> byIndex() {
+        return results;
+    }
+
+    /** Returns whether repeating the request may complete more entries. */
+    boolean isUndecided() {
+        return undecided;
+    }
+
+    /** Gives these entries an error response if their card could not be created. Returns whether it did. */
+    boolean refuseIfCardFailed(List<Integer> group) {
+        ObjectNode response = failedCards.get(bundle.write(group.get(0)).card());
+        if (response != null) {
+            group.forEach(index -> results.put(index, response));
+        }
+        return response != null;
+    }
+
+    /**
+     * Records an error response for these entries. If the error is retryable, the Bundle is marked as unfinished, so
+     * that a retry completes the remaining work.
+     */
+    void refuse(List<Integer> group, Problem problem) {
+        undecided |= problem.retryable();
+        group.forEach(index -> {
+            results.put(index, BundleResponseEntryBuilder.refused(problem));
+            ResourceWrite write = bundle.write(index);
+            if (write.opens()) {
+                failedCards.put(
+                        write.card(),
+                        problem.retryable() ? BundleResponseEntryBuilder.refused(problem) : BundleResponseEntryBuilder.withoutCard());
+            }
+        });
+    }
+
+    /**
+     * Records that the change with these entries is still pending. A retry of the same Bundle waits for that change
+     * again.
+     */
+    void markUndecided(List<Integer> indexes, ChangeId change) {
+        undecided = true;
+        indexes.forEach(index -> results.put(index, BundleResponseEntryBuilder.undecided(change)));
+    }
+
+    /** Responds to a conditional create with the resource that a concurrent request created. */
+    Future<Void> recordExisting(int index, StoredResource resource) {
+        bundle.plan().disclosedCards().add(resource.card());
+        return store.read(session -> new FhirResourceRenderer(new ResourceRepository(session)).render(resource))
+                .map(rendered -> results.put(index, responses.existing(rendered, isSingle())))
+                .mapEmpty();
+    }
+
+    /** Builds the responses for the entries of a committed change and of the other changes in its group. */
+    Future<Void> recordWritten(List<Integer> indexes, ChangeId change) {
+        return store.read(session -> {
+                    ResourceRepository resources = new ResourceRepository(session);
+                    return new ProposalGroupFinder(session)
+                            .upTo(change).stream()
+                                    .flatMap(part -> resources.changedBy(part).stream()
+                                            .map(resource -> WrittenVersion.of(resources, resource, part)))
+                                    .collect(Collectors.toMap(WrittenVersion::entry, written -> written));
+                })
+                .onSuccess(all -> indexes.forEach(
+                        index -> results.put(index, responses.written(version(index, all), bundle.entry(index)))))
+                .mapEmpty();
+    }
+
+    /**
+     * Returns the version that was written for an entry. For a single-resource request, it takes the only version
+     * instead of matching by id, because an earlier release may have assigned a different id.
+     */
+    private WrittenVersion version(int index, Map<String, WrittenVersion> all) {
+        return isSingle()
+                ? all.values().iterator().next()
+                : all.get(bundle.write(index).entry().name());
+    }
+
+    private boolean isSingle() {
+        return bundle.request().kind() == Kind.SINGLE;
+    }
+}

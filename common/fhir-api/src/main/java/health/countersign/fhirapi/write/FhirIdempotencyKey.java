@@ -1,0 +1,65 @@
+package health.countersign.fhirapi.write;
+
+import health.countersign.domain.ChangeId;
+import health.countersign.domain.Digest;
+import health.countersign.fhirapi.plan.ConditionalWriteSearch;
+import health.countersign.platform.auth.Caller;
+import health.countersign.store.engine.SqlSession;
+import health.countersign.store.ledger.CommittedChangeTable;
+import health.countersign.store.proposal.IdempotencyKeyTable;
+import health.countersign.store.proposal.ProposalTable;
+import java.nio.charset.StandardCharsets;
+import java.util.Set;
+
+/**
+ * The idempotency key that the server derives for a FHIR write. It is valid until the client has received its response,
+ * so that a retried request reuses the change in progress.
+ *
+ * @param undecidedOnly whether the key is valid only while its change is pending
+ */
+public record FhirIdempotencyKey(IdempotencyKeyTable.Key key, boolean undecidedOnly) {
+    /** Returns the key of a request, derived from the caller and the full request text. */
+    public static FhirIdempotencyKey request(Caller caller, String text) {
+        return new FhirIdempotencyKey(key(caller.organization().value(), caller.subject(), text), false);
+    }
+
+    /** Returns the key of a conditional create ({@code If-None-Exist}), which all callers of the organization share. */
+    static FhirIdempotencyKey condition(ConditionalWriteSearch condition) {
+        String organization = condition.caller().organization().value();
+        return new FhirIdempotencyKey(key(organization, "", "unless " + condition.search()), true);
+    }
+
+    /** Builds the table key. It contains a space, so it cannot collide with a client's Idempotency-Key. */
+    private static IdempotencyKeyTable.Key key(String organization, String subject, String text) {
+        return new IdempotencyKeyTable.Key(
+                organization,
+                subject,
+                "fhir " + Digest.of(text.getBytes(StandardCharsets.UTF_8)).hex());
+    }
+
+    /**
+     * Acquires this key for a change. Runs on the store's writer thread.
+     *
+     * @param answered the changes whose client has received its response
+     * @throws IdempotencyKeyTable.DuplicateRequestException if another change holds the key
+     */
+    void acquire(SqlSession session, IdempotencyKeyTable.StoredResult storedResult, Set<ChangeId> answered, long now) {
+        new IdempotencyKeyTable(session)
+                .put(key, storedResult, before -> appliesTo(session, before.change(), answered), now);
+    }
+
+    boolean appliesTo(SqlSession session, ChangeId change, Set<ChangeId> answered) {
+        return !answered.contains(change) && (!undecidedOnly || isUndecided(session, change));
+    }
+
+    private static boolean isUndecided(SqlSession session, ChangeId change) {
+        return !new CommittedChangeTable(session).isCommitted(change)
+                && new ProposalTable(session)
+                        .find(change)
+                        .filter(proposal -> !proposal.state().isFinal()
+                                || proposal.replacedBy()
+                                        .filter(next -> isUndecided(session, next))
+                                        .isPresent())
+                        .isPresent();
+    }
+}

@@ -1,0 +1,67 @@
+package health.countersign.fhirapi.write;
+
+import health.countersign.domain.ChangeId;
+import health.countersign.fhirapi.response.OperationOutcomeIssue;
+import health.countersign.fhirapi.write.BundleExecutor.Completion;
+import health.countersign.platform.http.Problem;
+import io.vertx.core.Future;
+import java.util.List;
+import java.util.Optional;
+
+/** Writes the entries of a transaction Bundle atomically: either all are committed or none. */
+record TransactionBundleWriter(PlannedBundle bundle, IdempotentSubmitter submitter, FhirWriter writer, EntryResponseCollector results) {
+    /** Writes one change for each group of entries. The future fails with a problem if the transaction is refused. */
+    Future<Completion> write(List<List<Integer>> groups) {
+        if (groups.isEmpty()) {
+            return Future.succeededFuture(Completion.DONE);
+        }
+        Optional<Problem> splitProblem =
+                TransactionSplitCheck.of(groups, bundle.plan().writes(), writer.supportsGroups());
+        if (splitProblem.isPresent()) {
+            return Future.failedFuture(splitProblem.get().exception());
+        }
+        return submitter.submit(groups, 0).compose(result -> {
+            if (result instanceof SubmitResult.Submitted submitted) {
+                return follow(groups, submitted.change()).map(Completion.DONE);
+            }
+            if (result instanceof SubmitResult.Refused refused) {
+                return Future.failedFuture(refused.cause());
+            }
+            if (result instanceof SubmitResult.ResourcePending pending) {
+                return awaitOther(pending.change());
+            }
+            return Future.succeededFuture(Completion.PLAN_OBSOLETE);
+        });
+    }
+
+    /**
+     * Waits for the outcome of a concurrent request's change, so that this Bundle can be planned again. That outcome
+     * determines what a conditional write in this Bundle matches.
+     */
+    private Future<Completion> awaitOther(ChangeId change) {
+        return writer.follow(change, bundle.sender().deadline())
+                .compose(outcome -> outcome instanceof ChangeOutcome.Undecided
+                        ? failWithTimeout(change)
+                        : Future.succeededFuture(Completion.PLAN_OBSOLETE));
+    }
+
+    private Future<Void> follow(List<List<Integer>> groups, ChangeId change) {
+        return writer.follow(change, bundle.sender().deadline()).compose(outcome -> {
+            if (outcome instanceof ChangeOutcome.Committed committed) {
+                return results.recordWritten(
+                        groups.stream().flatMap(List::stream).toList(), committed.change());
+            }
+            if (outcome instanceof ChangeOutcome.Failed failed) {
+                return Future.failedFuture(OperationOutcomeIssue.inBundle(failed.problem(), groups.get(failed.part()))
+                        .exception());
+            }
+            return failWithTimeout(((ChangeOutcome.Undecided) outcome).change());
+        });
+    }
+
+    private <T> Future<T> failWithTimeout(ChangeId change) {
+        return writer.outages()
+                .compose(outages -> Future.failedFuture(
+                        FhirWriter.timeoutProblem(change, outages).exception()));
+    }
+}

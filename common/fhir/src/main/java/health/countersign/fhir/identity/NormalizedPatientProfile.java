@@ -1,0 +1,217 @@
+package health.countersign.fhir.identity;
+
+import static health.countersign.fhir.identity.PersonName.elements;
+import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.toSet;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The normalized values of a Patient that matching compares. Placeholders are left out. The number and the length of
+ * the values are limited, so that a very large Patient does not slow down every comparison.
+ */
+public final class NormalizedPatientProfile {
+    /**
+     * The elements of a Patient that matching uses. {@code Patient.link} is excluded, because its references are valid
+     * only within one card.
+     */
+    public static final List<String> ELEMENTS = List.of(
+            "identifier",
+            "name",
+            "birthDate",
+            "gender",
+            "multipleBirthBoolean",
+            "multipleBirthInteger",
+            "address",
+            "telecom");
+
+    private static final int MAX_VALUES = 6;
+    private static final int MAX_IDENTIFIERS = 50;
+    private static final int MAX_LENGTH = 80;
+    private static final int PHONE_DIGITS = 7;
+    private static final Pattern FULL_DATE = Pattern.compile("\\d{4}-\\d\\d-\\d\\d");
+    private static final Pattern NON_DIGITS = Pattern.compile("\\D+");
+    private static final Pattern EXTENSION = Pattern.compile("(?i)(x|ext|#).*");
+    private static final Pattern ZIP_PLUS_FOUR = Pattern.compile("^(\\d{5})\\d{4}$");
+    private static final Pattern FILLER =
+            Pattern.compile("|(\\d)\\1{4,}|unknown|unk|none|na|homeless|nofixedabode|nofixedaddress|generaldelivery");
+    private static final Set<String> GENERATIONS = Set.of("jr", "sr", "ii", "iii", "iv", "v");
+    /** Words that many unrelated addresses share, and that senders abbreviate differently. */
+    private static final Set<String> STREET_WORDS = Set.of(("street st avenue ave road rd drive dr lane ln boulevard"
+                    + " blvd court ct place pl way parkway pkwy apartment apt suite ste unit po box")
+            .split(" ", -1));
+
+    private final ObjectNode demographics = JsonNodeFactory.instance.objectNode();
+    private final List<PersonName> names;
+    private final List<Identifier> identifiers;
+    private final Set<String> streets;
+    private final Set<String> postalCodes;
+    private final Set<String> cities;
+    private final Set<String> phones;
+
+    /** An identifier whose value has no punctuation. The system may be empty. */
+    record Identifier(String system, String value) {
+        /**
+         * The minimum length from which identifier values are compared without their system. Senders name one system in
+         * several ways, and long values rarely collide.
+         */
+        private static final int MIN_LENGTH_WITHOUT_SYSTEM = 9;
+
+        String key() {
+            return isLong() ? value : system + "|" + value;
+        }
+
+        boolean isTypingErrorOf(Identifier other) {
+            return isLong()
+                    && other.isLong()
+                    && system.equals(other.system)
+                    && NameVariantMatcher.isOneEditApart(value, other.value, true);
+        }
+
+        private boolean isLong() {
+            return value.length() >= MIN_LENGTH_WITHOUT_SYSTEM;
+        }
+    }
+
+    private NormalizedPatientProfile(JsonNode patient) {
+        ELEMENTS.stream().filter(patient::has).forEach(element -> demographics.set(element, patient.get(element)));
+        names = PersonName.of(patient).stream()
+                .flatMap(name -> name.withoutPlaceholders().stream())
+                .limit(MAX_VALUES)
+                .toList();
+        identifiers = elements(patient.path("identifier"))
+                .limit(MAX_IDENTIFIERS)
+                .map(node -> new Identifier(node.path("system").asText(""), compact(node.path("value"))))
+                .filter(identifier -> !PlaceholderDetector.isIdentifier(identifier.system(), identifier.value()))
+                .filter(identifier -> !identifier.key().startsWith("|"))
+                .toList();
+        streets = values(patient.path("address"), NormalizedPatientProfile::street);
+        postalCodes = values(patient.path("address"), NormalizedPatientProfile::postalCode);
+        cities = values(patient.path("address"), address -> compact(address.path("city")));
+        phones = values(patient.path("telecom"), NormalizedPatientProfile::phone);
+    }
+
+    /** Extracts the profile of a FHIR Patient. Malformed elements are ignored. */
+    public static NormalizedPatientProfile of(JsonNode patient) {
+        return new NormalizedPatientProfile(patient);
+    }
+
+    /**
+     * Returns whether the Patient has enough data for matching. The test is whether the Patient would match an exact
+     * copy of itself.
+     */
+    public boolean isSufficient() {
+        return PatientMatcher.compare(this, this).grade() != MatchGrade.CERTAINLY_NOT;
+    }
+
+    /** Returns whether the Patient has a real given name, a real family name and a birth date with a day. */
+    public boolean hasFullNameAndBirthDate() {
+        return names.stream().anyMatch(PersonName::isFull) && birthDate().isPresent();
+    }
+
+    JsonNode demographics() {
+        return demographics;
+    }
+
+    Optional<String> birthDate() {
+        return BirthDateComparison.birthDate(demographics).filter(FULL_DATE.asMatchPredicate());
+    }
+
+    /** Returns the first given name of each name. */
+    Set<String> givenNames() {
+        return limited(names.stream().flatMap(name -> name.given().stream().limit(1)));
+    }
+
+    /** Returns each family name as one word, and also the parts of a double name. */
+    Set<String> familyNames() {
+        return limited(names.stream()
+                .flatMap(name -> Stream.concat(Stream.of(String.join("", name.family())), name.family().stream()))
+                .filter(word -> word.length() > 1 && !NameVariantMatcher.isParticle(word)));
+    }
+
+    /** Returns the generational suffixes, such as {@code jr}. Academic suffixes say nothing about identity. */
+    Set<String> suffixes() {
+        return limited(elements(demographics.path("name"))
+                .flatMap(name -> elements(name.path("suffix")))
+                .map(NormalizedPatientProfile::compact)
+                .filter(GENERATIONS::contains));
+    }
+
+    List<Identifier> identifiers() {
+        return identifiers;
+    }
+
+    Set<String> identifierSystems() {
+        return identifiers.stream()
+                .map(Identifier::system)
+                .filter(system -> !system.isEmpty())
+                .collect(toSet());
+    }
+
+    Set<String> identifierValues(String system) {
+        return identifiers.stream()
+                .filter(identifier -> identifier.system().equals(system))
+                .map(Identifier::value)
+                .collect(toSet());
+    }
+
+    Set<String> streets() {
+        return streets;
+    }
+
+    Set<String> postalCodes() {
+        return postalCodes;
+    }
+
+    Set<String> cities() {
+        return cities;
+    }
+
+    Set<String> phones() {
+        return phones;
+    }
+
+    private static String street(JsonNode address) {
+        return elements(address.has("line") ? address.path("line") : address.path("text"))
+                .limit(MAX_VALUES)
+                .flatMap(line -> PersonName.normalize(line.asText("")).stream())
+                .filter(word -> !STREET_WORDS.contains(word))
+                .collect(joining());
+    }
+
+    private static String postalCode(JsonNode address) {
+        return ZIP_PLUS_FOUR.matcher(compact(address.path("postalCode"))).replaceFirst("$1");
+    }
+
+    /** Returns the last digits of a phone number, because senders differ in country and area codes. */
+    private static String phone(JsonNode contact) {
+        String number = EXTENSION.matcher(contact.path("value").asText("")).replaceFirst("");
+        String digits = NON_DIGITS.matcher(number).replaceAll("");
+        boolean phone = Set.of("phone", "sms").contains(contact.path("system").asText("phone"));
+        return phone && digits.length() >= PHONE_DIGITS ? digits.substring(digits.length() - PHONE_DIGITS) : "";
+    }
+
+    private static String compact(JsonNode text) {
+        return String.join("", PersonName.normalize(text.asText("")));
+    }
+
+    private static Set<String> values(JsonNode repeating, Function<JsonNode, String> value) {
+        return limited(elements(repeating).map(value));
+    }
+
+    private static Set<String> limited(Stream<String> values) {
+        return values.map(value -> value.substring(0, Math.min(value.length(), MAX_LENGTH)))
+                .filter(value -> !FILLER.matcher(value).matches())
+                .distinct()
+                .limit(MAX_VALUES)
+                .collect(toSet());
+    }
+}

@@ -1,0 +1,58 @@
+package health.countersign.fhir.identity;
+
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.apache.commons.codec.language.DoubleMetaphone;
+
+/**
+ * Derives the keys under which a Patient is indexed for duplicate detection. Only Patients that share a key are
+ * compared. Each Patient gets several keys, so that one wrong field never changes all of them. Keys contain patient
+ * data and must stay in the organization's own database.
+ */
+public final class PatientBlockingKeyBuilder {
+    private static final DoubleMetaphone METAPHONE = new DoubleMetaphone();
+
+    private PatientBlockingKeyBuilder() {}
+
+    /**
+     * Returns the index keys of a Patient. The result is empty if all its values are placeholders, such as the name
+     * Unknown.
+     */
+    public static SortedSet<String> of(NormalizedPatientProfile patient) {
+        Set<String> given = phoneticCodes(patient.givenNames());
+        Set<String> family = phoneticCodes(patient.familyNames());
+        Set<String> names = new TreeSet<>(given);
+        names.addAll(family);
+        SortedSet<String> keys = new TreeSet<>();
+        patient.identifiers().forEach(identifier -> keys.add("identifier " + identifier.key()));
+        patient.phones().forEach(phone -> keys.add("phone " + phone));
+        given.forEach(first -> family.forEach(last -> keys.add(namePair(first, last))));
+        patient.postalCodes().forEach(code -> names.forEach(name -> keys.add("postal " + code + " " + name)));
+        patient.birthDate().ifPresent(date -> {
+            keys.add("born " + date);
+            // Also combine the birth date with each name, in case the date alone is too common, as January 1 is.
+            names.forEach(name -> keys.add("born " + date + " " + name));
+        });
+        return keys;
+    }
+
+    /**
+     * Returns the index key for a given name and a family name. The two are sorted, because senders sometimes swap
+     * them.
+     */
+    private static String namePair(String one, String other) {
+        return one.compareTo(other) <= 0 ? "name " + one + " " + other : namePair(other, one);
+    }
+
+    /** Returns the phonetic codes of the words. A word in a non-Latin script has no code and is used unchanged. */
+    private static Set<String> phoneticCodes(Set<String> words) {
+        return words.stream()
+                .map(word -> {
+                    String sound = METAPHONE.doubleMetaphone(word);
+                    return sound == null || sound.isEmpty() ? word : sound;
+                })
+                .collect(Collectors.toSet());
+    }
+}

@@ -1,0 +1,128 @@
+package health.countersign.fhir.identity;
+
+import static health.countersign.fhir.identity.IdentityReason.ALIAS_DIFFERS;
+import static health.countersign.fhir.identity.IdentityReason.BIRTH_DATE_AGREES;
+import static health.countersign.fhir.identity.IdentityReason.BIRTH_DATE_DIFFERS;
+import static health.countersign.fhir.identity.IdentityReason.BIRTH_ORDER_DIFFERS;
+import static health.countersign.fhir.identity.IdentityReason.FAMILY_IDENTIFIER_SHARED;
+import static health.countersign.fhir.identity.IdentityReason.FAMILY_NAME_DIFFERS;
+import static health.countersign.fhir.identity.IdentityReason.GIVEN_NAME_AGREES;
+import static health.countersign.fhir.identity.IdentityReason.GIVEN_NAME_DIFFERS;
+import static health.countersign.fhir.identity.IdentityReason.GIVEN_NAME_SIMILAR;
+import static health.countersign.fhir.identity.IdentityReason.IDENTIFIER_DIFFERS;
+import static health.countersign.fhir.identity.IdentityReason.IDENTIFIER_SHARED;
+import static health.countersign.fhir.identity.IdentityReason.NAME_AGREES;
+import static health.countersign.fhir.identity.IdentityReason.PARTIAL_BIRTH_DATE_AGREES;
+import static health.countersign.fhir.identity.IdentityReason.PARTIAL_NAME_AGREES;
+import static health.countersign.fhir.identity.IdentityReason.SEX_DIFFERS;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
+
+/**
+ * Decides whether an incoming Patient may replace a stored one, based on how {@link PatientIdentityComparator} compares them. How
+ * much may change depends on how the sender selected the stored Patient: by resource id, by identifier, or by its id in
+ * an imported file.
+ */
+public final class PatientUpdatePolicy {
+    private PatientUpdatePolicy() {}
+
+    /**
+     * Returns whether an incoming Patient may replace the stored Patient that has the same resource id. The evidence
+     * that they are the same person must outweigh the evidence against. A Patient with only {@code link} elements is
+     * accepted, because some systems report a merged record that way.
+     */
+    public static boolean isNextVersion(JsonNode earlier, JsonNode later) {
+        if (PatientIdentityComparator.isBlank(later)) {
+            return PatientIdentityComparator.isBlank(earlier) || later.has("link");
+        }
+        IdentityDecision decision = PatientIdentityComparator.compare(earlier, later);
+        boolean sharesIdentifier = decision.has(IDENTIFIER_SHARED, FAMILY_IDENTIFIER_SHARED)
+                || IdentifierComparison.shareValueWithoutSystem(earlier, later);
+        boolean identifies = isIdentification(earlier, decision)
+                && (sharesIdentifier || BirthDateComparison.birthDate(earlier).isEmpty());
+        boolean nameLost = PatientIdentityComparator.isUnidentified(later) && !PatientIdentityComparator.isUnidentified(earlier);
+        boolean nameConflicts = nameLost
+                || decision.has(GIVEN_NAME_DIFFERS)
+                || (decision.has(FAMILY_NAME_DIFFERS)
+                        && !decision.has(GIVEN_NAME_AGREES, GIVEN_NAME_SIMILAR)
+                        && !decision.has(BIRTH_DATE_AGREES));
+        int support = count(
+                sharesIdentifier,
+                decision.has(NAME_AGREES, PARTIAL_NAME_AGREES),
+                decision.has(BIRTH_DATE_AGREES, PARTIAL_BIRTH_DATE_AGREES));
+        int doubt = count(
+                decision.has(IDENTIFIER_DIFFERS),
+                nameConflicts,
+                decision.has(BIRTH_DATE_DIFFERS),
+                decision.has(BIRTH_ORDER_DIFFERS),
+                decision.has(SEX_DIFFERS) && decision.has(FAMILY_NAME_DIFFERS) && nameConflicts);
+        return identifies || support > doubt || (doubt == 0 && keepsBirthDate(earlier, later));
+    }
+
+    /**
+     * Returns whether an incoming Patient may update the stored Patient that has the same identifier. An identifier can
+     * be mistyped, so only routine corrections are allowed. An unidentified patient or a newborn may get a name. The
+     * family name may change. If the name stays the same, one of birth date, sex and birth order may change. A
+     * placeholder never replaces a real name.
+     */
+    public static boolean isCorrection(JsonNode stored, JsonNode update) {
+        IdentityDecision decision = PatientIdentityComparator.compare(stored, update);
+        boolean correctsOneField = decision.has(NAME_AGREES, PARTIAL_NAME_AGREES)
+                && decision.discrepancies().count() == 1
+                && !decision.has(IDENTIFIER_DIFFERS);
+        boolean identifies = isIdentification(stored, decision) && !decision.has(ALIAS_DIFFERS);
+        return decision.isAddressReliable()
+                && !losesName(stored, update)
+                && (decision.confirmsAddressee() || correctsOneField || identifies);
+    }
+
+    /**
+     * Returns whether a Patient is a newer version of the Patient that had the same id in a previously imported file.
+     * Separate exports reuse ids, so the Patients must also share an identifier, or both name and birth date.
+     */
+    public static boolean isSameExportedPatient(JsonNode earlier, JsonNode later) {
+        IdentityDecision decision = PatientIdentityComparator.compare(earlier, later);
+        boolean anchored = decision.has(IDENTIFIER_SHARED, FAMILY_IDENTIFIER_SHARED)
+                || (decision.has(NAME_AGREES, PARTIAL_NAME_AGREES) && decision.has(BIRTH_DATE_AGREES));
+        return decision.isSame()
+                || (anchored
+                        && !decision.has(BIRTH_ORDER_DIFFERS, GIVEN_NAME_DIFFERS, ALIAS_DIFFERS)
+                        && isNextVersion(earlier, later));
+    }
+
+    /**
+     * Returns whether an update may give a real identity to a previously unidentified patient. The sex must agree,
+     * because it was observed. The birth date may differ, because it was a guess.
+     */
+    private static boolean isIdentification(JsonNode earlier, IdentityDecision decision) {
+        return PatientIdentityComparator.isUnidentified(earlier) && !decision.has(SEX_DIFFERS);
+    }
+
+    /**
+     * Returns whether the birth date is unchanged. Even a placeholder date shows continuity if the record has no other
+     * data.
+     */
+    private static boolean keepsBirthDate(JsonNode earlier, JsonNode later) {
+        return earlier.has("birthDate") && earlier.get("birthDate").equals(later.get("birthDate"));
+    }
+
+    private static boolean losesName(JsonNode stored, JsonNode update) {
+        List<PersonName> names = PersonName.of(update);
+        return !names.isEmpty()
+                && names.stream().allMatch(PatientUpdatePolicy::isPlaceholder)
+                && PersonName.of(stored).stream().anyMatch(name -> !name.given().isEmpty() && !isPlaceholder(name));
+    }
+
+    private static boolean isPlaceholder(PersonName name) {
+        return PlaceholderDetector.isAlias(name) || PlaceholderDetector.isGivenName(name);
+    }
+
+    private static int count(boolean... conditions) {
+        int count = 0;
+        for (boolean condition : conditions) {
+            count += condition ? 1 : 0;
+        }
+        return count;
+    }
+}

@@ -1,0 +1,143 @@
+package health.countersign.fhir.search;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Builds the index keys for searches across all patients. Business identifiers are indexed, and for people and places
+ * so are names, contact details and birth dates. Keys sort bytewise.
+ */
+public final class GlobalIndexKeyBuilder {
+    /** A suffix that sorts, in UTF-8 order, after every key with the same prefix. */
+    private static final String LAST = Character.toString(Character.MAX_CODE_POINT);
+
+    private static final Set<String> PEOPLE_AND_PLACES = Set.of(
+            "Patient",
+            "RelatedPerson",
+            "Practitioner",
+            "PractitionerRole",
+            "Organization",
+            "Location",
+            "HealthcareService");
+    private static final Set<String> INDEXED =
+            Set.of("identifier", "name", "family", "given", "birthdate", "phone", "email");
+    private static final Pattern CROSS_CARD = Pattern.compile("=([A-Z][A-Za-z]+/[0-9a-f]{32})(?=\n|$)");
+    private static final String CROSS_CARD_PREFIX = "-> ";
+    private static final long DAY_OFFSET = 10_000_000;
+
+    private GlobalIndexKeyBuilder() {}
+
+    /** A range of keys with an inclusive start and an exclusive end. */
+    public record Range(String keyPrefix, String end) {
+        static Range withPrefix(String text) {
+            return new Range(text, text + LAST);
+        }
+
+        /**
+         * Maps each value of the search criterion to a key range, and prepends the prefix to both bounds. Returns empty
+         * if any value cannot be mapped.
+         */
+        static Optional<List<Range>> all(Criterion criterion, Function<String, Optional<Range>> range, String prefix) {
+            List<Range> ranges = criterion.values().stream()
+                    .flatMap(value -> range.apply(value).stream())
+                    .map(found -> new Range(prefix + found.keyPrefix, prefix + found.end))
+                    .toList();
+            return ranges.size() == criterion.values().size() ? Optional.of(ranges) : Optional.empty();
+        }
+    }
+
+    /** Returns the index keys of a resource. */
+    public static Stream<String> of(String type, IndexedSearchValues values) {
+        return SearchParameterRegistry.r4().of(type).values().stream()
+                .filter(parameter -> isIndexed(type, parameter))
+                .flatMap(parameter -> values.of(parameter.name()).stream()
+                        .map(value -> keyPrefix(type, parameter) + key(parameter.kind(), value)))
+                .distinct();
+    }
+
+    /**
+     * Returns an index key for each reference that may point to another card. Such a reference has a target id of 32
+     * hex digits.
+     */
+    public static Stream<String> crossCard(IndexedSearchValues values) {
+        return CROSS_CARD
+                .matcher(values.text())
+                .results()
+                .map(found -> CROSS_CARD_PREFIX + found.group(1))
+                .distinct();
+    }
+
+    /**
+     * Returns the index key range that finds the resources on other cards that contain this reference ({@code
+     * Type/id}).
+     */
+    public static Range crossCard(String reference) {
+        return Range.withPrefix(CROSS_CARD_PREFIX + reference);
+    }
+
+    /**
+     * Returns the index key ranges to scan for a search criterion, or empty if the criterion is not indexed. The ranges
+     * cover all matches, but may also cover resources that do not match.
+     */
+    public static Optional<List<Range>> of(String type, Criterion criterion) {
+        SearchParameter parameter = criterion.parameter();
+        if (!isIndexed(type, parameter) || !Set.of("", "exact").contains(criterion.modifier())) {
+            return Optional.empty();
+        }
+        Function<String, Optional<Range>> range =
+                switch (parameter.kind()) {
+                    case TOKEN -> GlobalIndexKeyBuilder::token;
+                    case DATE -> GlobalIndexKeyBuilder::date;
+                    default ->
+                        value -> Optional.of(
+                                Range.withPrefix(SearchValueSyntax.fold(SearchValueSyntax.unescape(value))));
+                };
+        return Range.all(criterion, range, keyPrefix(type, parameter));
+    }
+
+    private static boolean isIndexed(String type, SearchParameter parameter) {
+        return parameter.name().equals("identifier")
+                || (PEOPLE_AND_PLACES.contains(type) && INDEXED.contains(parameter.name()));
+    }
+
+    private static String keyPrefix(String type, SearchParameter parameter) {
+        return type + " " + parameter.name() + "=";
+    }
+
+    private static String key(SearchParamType kind, String value) {
+        return switch (kind) {
+            case DATE -> day(DateInterval.decode(value).low());
+            case STRING -> SearchValueSyntax.fold(value);
+            default -> value;
+        };
+    }
+
+    static Optional<Range> token(String value) {
+        List<String> parts = SearchValueSyntax.split(value, '|');
+        String code = SearchValueSyntax.unescape(
+                parts.size() == 1 ? value : String.join("|", parts.subList(1, parts.size())));
+        return code.isEmpty() ? Optional.empty() : Optional.of(Range.withPrefix(IndexedSearchValues.toStored(code)));
+    }
+
+    private static Optional<Range> date(String value) {
+        DateCondition condition = DateCondition.of(value);
+        DateInterval days = condition.interval();
+        return condition.prefix() == DateCondition.Prefix.EQ
+                ? Optional.of(new Range(day(days.low()), day(days.high() - 1) + LAST))
+                : Optional.empty();
+    }
+
+    /**
+     * Encodes the day of a timestamp as a positive decimal number for use in an index key. Two results sort
+     * chronologically as strings if both days are before 1970 or both are not.
+     */
+    private static String day(long millis) {
+        long days = Math.floorDiv(millis, TimeUnit.DAYS.toMillis(1));
+        return String.valueOf(DAY_OFFSET + Math.max(-DAY_OFFSET / 10, Math.min(DAY_OFFSET, days)));
+    }
+}

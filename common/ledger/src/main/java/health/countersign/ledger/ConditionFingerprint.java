@@ -1,0 +1,33 @@
+package health.countersign.ledger;
+
+import java.util.Base64;
+import java.util.HexFormat;
+
+/**
+ * The compact form of a ledger spending condition: its type, hash and cost, without its keys. Signed inputs and
+ * condition URIs refer to a condition in this form.
+ *
+ * @param threshold true for a threshold condition, false for a single key
+ * @param hash the SHA-256 hash, as 64 lower-case hex digits
+ * @param cost the maximum verification cost, in the units of the IETF crypto-conditions draft
+ */
+public record ConditionFingerprint(boolean threshold, String hash, long cost) {
+    /** The cost that the IETF crypto-conditions draft assigns to verifying one Ed25519 signature. */
+    public static final long KEY_COST = 131_072;
+
+    public ConditionFingerprint {
+        if (hash.length() != 64 || cost < KEY_COST || (!threshold && cost != KEY_COST)) {
+            throw new IllegalArgumentException("the condition fingerprint has an invalid hash or cost");
+        }
+    }
+
+    /** Returns this fingerprint as a named-information URI (RFC 6920). */
+    public String uri() {
+        String digest = Base64.getUrlEncoder()
+                .withoutPadding()
+                .encodeToString(HexFormat.of().parseHex(hash));
+        return threshold
+                ? "ni:///sha-256;%s?fpt=threshold-sha-256&cost=%d&subtypes=ed25519-sha-256".formatted(digest, cost)
+                : "ni:///sha-256;%s?fpt=ed25519-sha-256&cost=%d".formatted(digest, cost);
+    }
+}

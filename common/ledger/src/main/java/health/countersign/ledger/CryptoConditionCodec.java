@@ -1,0 +1,147 @@
+package health.countersign.ledger;
+
+import com.bigchaindb.cryptoconditions.CompoundCondition;
+import com.bigchaindb.cryptoconditions.ConditionType;
+import com.bigchaindb.cryptoconditions.types.Ed25519Sha256Condition;
+import com.bigchaindb.cryptoconditions.types.Ed25519Sha256Fulfillment;
+import com.bigchaindb.cryptoconditions.types.ThresholdSha256Condition;
+import com.bigchaindb.cryptoconditions.types.ThresholdSha256Fulfillment;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.EnumSet;
+import java.util.HexFormat;
+import net.i2p.crypto.eddsa.EdDSAPublicKey;
+import net.i2p.crypto.eddsa.spec.EdDSANamedCurveTable;
+import net.i2p.crypto.eddsa.spec.EdDSAPublicKeySpec;
+
+/**
+ * Encodes, decodes and hashes crypto-conditions (the ledger's multi-signature format) with the BigchainDB driver. This
+ * class adds checks for canonical encoding and size. It also allows only one call at a time, because the driver shares
+ * one digest between all its objects.
+ */
+final class CryptoConditionCodec {
+    private static final Object LIBRARY_LOCK = new Object();
+    private static final int MAX_TEXT_LENGTH = (Fulfillment.MAX_BYTES + 2) / 3 * 4;
+    private static final SynchronizedLruCache<SpendingCondition, ConditionFingerprint> FINGERPRINTS = new SynchronizedLruCache<>(1_024);
+    private static final SynchronizedLruCache<String, EdDSAPublicKey> KEYS = new SynchronizedLruCache<>(1_024);
+
+    private static final SynchronizedLruCache<String, Fulfillment> FULFILLMENTS = new SynchronizedLruCache<>(64);
+
+    private static final SynchronizedLruCache<Fulfillment, ConditionFingerprint> FULFILLED_CONDITIONS =
+            new SynchronizedLruCache<>(64);
+
+    private CryptoConditionCodec() {}
+
+    static ConditionFingerprint fingerprint(SpendingCondition condition) {
+        return FINGERPRINTS.get(condition, missing -> {
+            synchronized (LIBRARY_LOCK) {
+                return fingerprint(toDriver(missing));
+            }
+        });
+    }
+
+    static ConditionFingerprint fingerprint(Fulfillment fulfillment) {
+        return FULFILLED_CONDITIONS.get(fulfillment, missing -> {
+            synchronized (LIBRARY_LOCK) {
+                return fingerprint(toDriver(missing).getCondition());
+            }
+        });
+    }
+
+    static String text(Fulfillment fulfillment) {
+        return Base64.getUrlEncoder().withoutPadding().encodeToString(encode(fulfillment));
+    }
+
+    static Fulfillment read(String text) {
+        return FULFILLMENTS.get(text, CryptoConditionCodec::parse);
+    }
+
+    private static Fulfillment parse(String text) {
+        byte[] der = decode(text);
+        try {
+            Fulfillment fulfillment = FulfillmentDerParser.read(der);
+            if (!Arrays.equals(encode(fulfillment), der)) {
+                throw new MalformedFulfillmentException("the fulfillment's DER encoding is not canonical");
+            }
+            return fulfillment;
+        } catch (IllegalArgumentException invalid) {
+            throw new MalformedFulfillmentException("cannot decode the fulfillment's DER encoding");
+        }
+    }
+
+    private static byte[] encode(Fulfillment fulfillment) {
+        synchronized (LIBRARY_LOCK) {
+            return toDriver(fulfillment).getEncoded();
+        }
+    }
+
+    private static byte[] decode(String text) {
+        if (text.length() > MAX_TEXT_LENGTH) {
+            throw new MalformedFulfillmentException(
+                    "the fulfillment exceeds the limit of %d bytes".formatted(Fulfillment.MAX_BYTES));
+        }
+        byte[] der;
+        try {
+            der = Base64.getUrlDecoder().decode(text);
+        } catch (IllegalArgumentException notBase64) {
+            throw new MalformedFulfillmentException("the fulfillment is not valid base64url");
+        }
+        if (der.length > 0 && der[0] == 0) {
+            throw new MalformedFulfillmentException("the fulfillment is not valid DER", true);
+        }
+        if (!Base64.getUrlEncoder().withoutPadding().encodeToString(der).equals(text)) {
+            throw new MalformedFulfillmentException("the fulfillment's base64url encoding is not canonical");
+        }
+        return der;
+    }
+
+    private static com.bigchaindb.cryptoconditions.Condition toDriver(SpendingCondition condition) {
+        if (condition instanceof SpendingCondition.Key key) {
+            return new Ed25519Sha256Condition(key(key.publicKey()));
+        }
+        SpendingCondition.Threshold threshold = (SpendingCondition.Threshold) condition;
+        return new ThresholdSha256Condition(
+                threshold.threshold(),
+                threshold.of().stream()
+                        .map(CryptoConditionCodec::toDriver)
+                        .toArray(com.bigchaindb.cryptoconditions.Condition[]::new));
+    }
+
+    private static com.bigchaindb.cryptoconditions.Fulfillment toDriver(Fulfillment fulfillment) {
+        if (fulfillment instanceof Fulfillment.Signed signed) {
+            return new Ed25519Sha256Fulfillment(
+                    key(signed.publicKey()), signed.signature().bytes());
+        }
+        Fulfillment.Threshold threshold = (Fulfillment.Threshold) fulfillment;
+        return new ThresholdSha256Fulfillment(
+                threshold.others().stream()
+                        .map(CryptoConditionCodec::toDriver)
+                        .sorted((a, b) -> Arrays.compareUnsigned(a.getEncoded(), b.getEncoded()))
+                        .toArray(com.bigchaindb.cryptoconditions.Condition[]::new),
+                threshold.fulfilled().stream()
+                        .map(CryptoConditionCodec::toDriver)
+                        .sorted((a, b) -> Arrays.compareUnsigned(a.getEncoded(), b.getEncoded()))
+                        .toArray(com.bigchaindb.cryptoconditions.Fulfillment[]::new));
+    }
+
+    private static com.bigchaindb.cryptoconditions.Condition toDriver(ConditionFingerprint fingerprint) {
+        byte[] hash = HexFormat.of().parseHex(fingerprint.hash());
+        return fingerprint.threshold()
+                ? new ThresholdSha256Condition(hash, fingerprint.cost(), EnumSet.of(ConditionType.ED25519_SHA256))
+                : new Ed25519Sha256Condition(hash, fingerprint.cost());
+    }
+
+    private static EdDSAPublicKey key(String base58) {
+        return KEYS.get(
+                base58,
+                missing -> new EdDSAPublicKey(new EdDSAPublicKeySpec(
+                        Base58.decodeKey(missing), EdDSANamedCurveTable.getByName(EdDSANamedCurveTable.ED_25519))));
+    }
+
+    private static ConditionFingerprint fingerprint(com.bigchaindb.cryptoconditions.Condition condition) {
+        return new ConditionFingerprint(
+                condition instanceof CompoundCondition,
+                HexFormat.of().formatHex(condition.getFingerprint()),
+                condition.getCost());
+    }
+}

@@ -1,0 +1,92 @@
+package health.countersign.ledger;
+
+import health.countersign.domain.Amendment;
+import health.countersign.domain.BatchValidator;
+import health.countersign.domain.Consortium;
+import health.countersign.domain.Epoch;
+import health.countersign.domain.LaneState;
+import health.countersign.domain.Proposal;
+import health.countersign.domain.SignatureVerifier;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Predicate;
+
+/**
+ * Tracks the sequence of epochs that this process has read from lane 0 so far. If two proposed epochs compete, the one
+ * committed on lane 0 wins, and all other lanes follow the same sequence. Thread-safe.
+ */
+public final class EpochRegistry {
+    private final SignatureVerifier verifier;
+    private final List<EpochTransactionRules> entered = new CopyOnWriteArrayList<>();
+
+    public EpochRegistry(Consortium consortium, SignatureVerifier verifier) {
+        this.verifier = verifier;
+        entered.add(EpochTransactionRules.of(Epoch.first(consortium), verifier));
+    }
+
+    /** Returns the latest epoch that lane 0 has entered. */
+    public EpochTransactionRules latest() {
+        return entered.get(entered.size() - 1);
+    }
+
+    /**
+     * Returns the epoch of the given consortium version, with its batch validator and transaction builder.
+     *
+     * @throws UnsupportedTransactionException if lane 0 has not yet been read up to that version
+     */
+    public EpochTransactionRules at(long version) {
+        if (version > entered.size()) {
+            throw UnsupportedTransactionException.early();
+        }
+        return entered.get((int) version - 1);
+    }
+
+    /**
+     * Returns the amendment that replaced the given version of the consortium document on lane 0, or empty if none has.
+     */
+    public Optional<Amendment> amendmentAfter(long version) {
+        return version < entered.size() ? at(version + 1).epoch().amendment() : Optional.empty();
+    }
+
+    /**
+     * Returns whether a lane may apply the amendment. Lane 0 may apply any valid amendment, and other lanes only the
+     * one that lane 0 applied.
+     */
+    public boolean admits(LaneState lane, Amendment amendment) {
+        return AmendmentSignatureCounter.isValid(at(lane.version()).epoch(), amendment, verifier)
+                && (lane.lane() == 0
+                        || amendmentAfter(lane.version())
+                                .map(Amendment::fingerprint)
+                                .equals(Optional.of(amendment.fingerprint())));
+    }
+
+    /** Records that lane 0 has entered the epoch of an already validated amendment. Idempotent. */
+    public synchronized void enter(Amendment amendment) {
+        if (amendment.version() > entered.size()) {
+            entered.add(EpochTransactionRules.of(at(amendment.version() - 1).epoch().next(amendment), verifier));
+        }
+    }
+
+    /**
+     * Returns whether the author's signature is valid, using its key in the consortium version that the header names.
+     */
+    public boolean hasAuthorSignature(Proposal proposal) {
+        return at(Math.min(proposal.header().consortium().version(), latest().version()))
+                .validator()
+                .hasAuthorSignature(proposal);
+    }
+
+    /**
+     * Returns whether the predicate is true for the {@link BatchValidator} of any epoch, trying the latest first. Use
+     * the result only for display, never to decide whether a change is valid.
+     */
+    public boolean anyMatch(Predicate<BatchValidator> holds) {
+        for (int i = entered.size() - 1; i >= 0; i--) {
+            if (holds.test(entered.get(i).validator())) {
+                return true;
+            }
+        }
+        return false;
+    }
+}

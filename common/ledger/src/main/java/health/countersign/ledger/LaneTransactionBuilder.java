@@ -1,0 +1,194 @@
+package health.countersign.ledger;
+
+import health.countersign.domain.Batch;
+import health.countersign.domain.Consortium;
+import health.countersign.domain.ConsortiumDocument;
+import health.countersign.domain.MalformedException;
+import health.countersign.domain.Organization;
+import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Signature;
+import health.countersign.domain.SignatureVerifier;
+import health.countersign.json.MalformedJsonException;
+import health.countersign.json.StrictJson;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * Builds the ledger transactions of a consortium's lanes. An unsigned transaction depends only on the consortium
+ * document, the lane and the batch, so a recipient can rebuild it and compare.
+ */
+public final class LaneTransactionBuilder {
+    private static final String KIND = "countersign-lane";
+
+    private final ConsortiumDocument document;
+    private final LaneSpendingCondition lock;
+    private final Set<OrganizationId> sealers;
+
+    /**
+     * Creates the builder for the given document.
+     *
+     * @throws IllegalArgumentException if the seal policy cannot be expressed as a spending condition
+     */
+    public LaneTransactionBuilder(ConsortiumDocument document) {
+        this.document = document;
+        this.lock = LaneSpendingCondition.of(document);
+        this.sealers = document.resolvedSealPolicy().organizations();
+    }
+
+    public LaneSpendingCondition lock() {
+        return lock;
+    }
+
+    /** Returns whether the seal policy names the organization. */
+    public boolean isSealer(OrganizationId organization) {
+        return sealers.contains(organization);
+    }
+
+    /**
+     * Returns the unsigned genesis transaction of a lane. Each founder signs its {@code message(0)} with its seal key.
+     */
+    public TransactionBody genesis(int lane) {
+        if (lane < 0 || lane >= document.lanes()) {
+            throw new IllegalArgumentException("lane " + lane + " is out of range");
+        }
+        Map<String, Object> data = new LinkedHashMap<>();
+        data.put("v", 1L);
+        data.put("kind", KIND);
+        data.put("consortium", document.version().id());
+        data.put("document", document.hash().hex());
+        data.put("lane", (long) lane);
+        data.put("lanes", (long) document.lanes());
+        return TransactionBody.of(
+                new Asset.Created(data),
+                List.of(new Input(genesisCondition().keys(), Optional.empty())),
+                null,
+                List.of(Output.of(lock.condition())));
+    }
+
+    /**
+     * Returns the signed genesis transaction of a lane. Its id is the lane id.
+     *
+     * @param signatures each founder's signature over the genesis message, made with its seal key
+     */
+    public Transaction signedGenesis(int lane, Map<OrganizationId, Signature> signatures) {
+        List<Fulfillment> signed = genesisSigners()
+                .<Fulfillment>map(founder -> new Fulfillment.Signed(sealKey(founder), signatures.get(founder.id())))
+                .toList();
+        return genesis(lane).withFulfillments(List.of(new Fulfillment.Threshold(signed, List.of())));
+    }
+
+    /**
+     * Returns the founding members that must sign a lane's first transaction. These are all of them, unless a
+     * transaction cannot hold that many signatures. In that case, only those named in the seal policy sign.
+     */
+    private Stream<Organization> genesisSigners() {
+        boolean all = document.organizations().size() <= SpendingCondition.MAX_LEAVES;
+        return document.organizations().stream().filter(founder -> all || isSealer(founder.id()));
+    }
+
+    /**
+     * Returns the signature condition for a lane's first (genesis) transaction. It requires the seal key of every
+     * signing founder.
+     */
+    SpendingCondition genesisCondition() {
+        List<SpendingCondition> keys = genesisSigners()
+                .<SpendingCondition>map(founder -> new SpendingCondition.Key(sealKey(founder)))
+                .toList();
+        return new SpendingCondition.Threshold(keys.size(), keys);
+    }
+
+    /**
+     * Returns the unsigned transaction that carries the batch on the lane. If the batch starts an epoch, the output
+     * uses the new epoch's spending condition.
+     */
+    public UnsignedTransaction draft(String laneId, Batch batch) {
+        LaneSpendingCondition after = batch.amendment()
+                .map(next -> LaneSpendingCondition.of(next.document()))
+                .orElse(lock);
+        OutputReference head = new OutputReference(batch.parent(), 0);
+        TransactionBody body = TransactionBody.of(
+                new Asset.Existing(laneId),
+                List.of(new Input(lock.condition().keys(), Optional.of(head))),
+                batch.tree(),
+                List.of(Output.of(after.condition())));
+        return new UnsignedTransaction(batch, body);
+    }
+
+    /**
+     * Parses an unsigned transaction that was received for a lane. It is accepted only if rebuilding it from its batch
+     * with {@link #draft} gives the same JSON.
+     *
+     * @throws MalformedException if the transaction differs or does not contain a batch
+     */
+    public UnsignedTransaction read(String laneId, String text) {
+        try {
+            Object tree = StrictJson.read(text.getBytes(StandardCharsets.UTF_8), TransactionReader.LIMITS);
+            Batch batch = Batch.of(tree instanceof Map<?, ?> map ? map.get("metadata") : null);
+            UnsignedTransaction draft = draft(laneId, batch);
+            if (draft.text().equals(text)) {
+                return draft;
+            }
+        } catch (MalformedJsonException notJson) {
+            throw new MalformedException("", notJson.reason().description());
+        } catch (IllegalArgumentException notABatch) {
+            throw new MalformedException("/metadata", "the transaction's metadata is not a valid batch");
+        }
+        throw new MalformedException(
+                "", "the transaction to be sealed differs from the one that its batch should produce" + " on this lane");
+    }
+
+    /**
+     * Parses an unsigned transaction like {@link #read(String, String)}, looking up the lane's id by its index in the
+     * consortium file.
+     */
+    public UnsignedTransaction read(Consortium consortium, int lane, String text) {
+        return read(consortium.lanes().get(lane), text);
+    }
+
+    /**
+     * Adds seals to an unsigned transaction. It uses only as many valid seals as the seal policy needs, preferring the
+     * lowest organization ids. The same seals therefore always produce the same bytes.
+     */
+    public TransactionAssemblyResult assemble(
+            UnsignedTransaction draft, Map<OrganizationId, Signature> seals, SignatureVerifier verifier) {
+        return assemble(draft, LaneSpendingCondition.Branch.SEAL, seals, verifier);
+    }
+
+    /** Assembles the transaction from signatures made with the organizations' offline recovery keys. */
+    public TransactionAssemblyResult recover(
+            UnsignedTransaction draft, Map<OrganizationId, Signature> signatures, SignatureVerifier verifier) {
+        return assemble(draft, LaneSpendingCondition.Branch.RECOVERY, signatures, verifier);
+    }
+
+    private TransactionAssemblyResult assemble(
+            UnsignedTransaction draft,
+            LaneSpendingCondition.Branch branch,
+            Map<OrganizationId, Signature> seals,
+            SignatureVerifier verifier) {
+        byte[] message = draft.message();
+        Map<OrganizationId, Signature> valid = new HashMap<>(seals);
+        valid.entrySet()
+                .removeIf(seal -> !document.organization(seal.getKey())
+                        .map(member -> verifier.verifies(branch.of(member), message, seal.getValue()))
+                        .orElse(false));
+        TreeSet<OrganizationId> invalid = new TreeSet<>(seals.keySet());
+        invalid.removeAll(valid.keySet());
+        Optional<LaneSpendingCondition.SignedFulfillment> opening = lock.fulfill(branch, valid);
+        return new TransactionAssemblyResult(
+                opening.map(opened -> draft.body().withFulfillments(List.of(opened.fulfillment()))),
+                opening.map(LaneSpendingCondition.SignedFulfillment::organizations)
+                        .orElseGet(TreeSet::new),
+                invalid);
+    }
+
+    private static String sealKey(Organization organization) {
+        return Base58.encode(organization.keys().seal().bytes());
+    }
+}

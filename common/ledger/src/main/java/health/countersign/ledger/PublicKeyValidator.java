@@ -1,0 +1,24 @@
+package health.countersign.ledger;
+
+import health.countersign.domain.Organization;
+import health.countersign.domain.PublicKey;
+
+/**
+ * Fully validates Ed25519 public keys. This is done once, when a key is enrolled, so that the ledger and all verifiers
+ * treat the key alike.
+ */
+public final class PublicKeyValidator {
+    private static final SynchronizedLruCache<PublicKey, Boolean> VALID = new SynchronizedLruCache<>(4_096);
+
+    private PublicKeyValidator() {}
+
+    /** Returns whether all three signing keys of an organization are valid. */
+    public static boolean areValid(Organization.Keys keys) {
+        return isValid(keys.approval()) && isValid(keys.seal()) && isValid(keys.recovery());
+    }
+
+    /** Returns whether the key is the canonical encoding of a curve point that generates the prime-order group. */
+    public static boolean isValid(PublicKey key) {
+        return VALID.get(key, same -> org.bouncycastle.math.ec.rfc8032.Ed25519.validatePublicKeyFull(key.bytes(), 0));
+    }
+}

@@ -1,0 +1,27 @@
+package health.countersign.member.api;
+
+/** The token scopes of the REST API. */
+public final class ApiScopes {
+    /** The scope for reading cards and proposals. */
+    public static final String READ = "cards:read";
+
+    /** The scope for submitting changes. */
+    public static final String WRITE = "cards:write";
+
+    /** The scope for requesting citations: selected fields of an entry, with proof that it was committed. */
+    public static final String CITE = "citations:read";
+
+    /** The scope for asking, on a patient's behalf, who read the patient's card. */
+    public static final String READS = "reads:read";
+
+    /** The scope for proposing and approving erasures. No other scope includes it. */
+    public static final String ERASE = "cards:erase";
+
+    /** The scope with which another organization's service requests emergency access to a card. */
+    public static final String EMERGENCY = "emergencies:write";
+
+    /** The scope with which another organization's service fetches encrypted attachment files. */
+    public static final String ATTACHMENTS = "attachments:read";
+
+    private ApiScopes() {}
+}

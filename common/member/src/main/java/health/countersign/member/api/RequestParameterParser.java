@@ -1,0 +1,161 @@
+package health.countersign.member.api;
+
+import health.countersign.domain.CardId;
+import health.countersign.domain.ChangeId;
+import health.countersign.domain.DisclosableField;
+import health.countersign.fhir.value.FhirReference;
+import health.countersign.member.submit.ErasedDataCheckMode;
+import health.countersign.platform.http.PreferHeaderParser;
+import health.countersign.platform.http.Problems;
+import io.vertx.ext.web.RoutingContext;
+import java.util.EnumSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/** Parses the path parameters, query parameters and headers of REST requests. */
+public final class RequestParameterParser {
+    private static final int MAX_WAIT_SECONDS = 25;
+    private static final int DEFAULT_LIMIT = 100;
+    private static final int MAX_REASON_LENGTH = 200;
+    public static final int MAX_LIMIT = 999;
+
+    private RequestParameterParser() {}
+
+    public static CardId card(RoutingContext context) {
+        return pathParameter(context, "card", CardId::new);
+    }
+
+    public static ChangeId change(RoutingContext context) {
+        return pathParameter(context, "change", ChangeId::new);
+    }
+
+    /** Parses a path parameter. A malformed value results in 404. */
+    public static <T> T pathParameter(RoutingContext context, String name, Function<String, T> reader) {
+        try {
+            return reader.apply(context.pathParam(name));
+        } catch (IllegalArgumentException e) {
+            throw Problems.notFound();
+        }
+    }
+
+    /**
+     * Parses an optional query parameter.
+     *
+     * @param expected describes the expected format in the error message
+     */
+    public static <T> Optional<T> parameter(
+            RoutingContext context, String name, String expected, Function<String, T> reader) {
+        try {
+            return Optional.ofNullable(context.request().getParam(name)).map(reader);
+        } catch (IllegalArgumentException e) {
+            throw Problems.malformed("'%s' must be %s.".formatted(name, expected));
+        }
+    }
+
+    private static <T> Function<T, T> require(Predicate<T> isValid) {
+        return value -> Optional.of(value).filter(isValid).orElseThrow(IllegalArgumentException::new);
+    }
+
+    private static Optional<String> matching(RoutingContext context, String name, String expected, String pattern) {
+        return parameter(context, name, expected, require(text -> text.matches(pattern)));
+    }
+
+    /**
+     * Returns how long the caller is willing to wait for a final result ({@code Prefer: wait=…}, RFC 7240), in
+     * milliseconds.
+     */
+    public static long waitMillis(RoutingContext context) {
+        return PreferHeaderParser.waitTime(context, MAX_WAIT_SECONDS).toMillis();
+    }
+
+    /** Returns the sequence number of the last audit log entry that the caller has seen. */
+    public static long afterNumber(RoutingContext context) {
+        return matching(context, "after", "the sequence number of an audit log entry", "\\d{1,18}")
+                .map(Long::valueOf)
+                .orElse(0L);
+    }
+
+    /**
+     * Returns the paging parameter {@code earlier}: how many audit log entries are older than the last page that the
+     * caller received.
+     */
+    public static Optional<Long> earlier(RoutingContext context) {
+        return matching(context, "earlier", "a count of audit log entries", "\\d{1,18}")
+                .map(Long::valueOf);
+    }
+
+    public static Optional<CardId> after(RoutingContext context) {
+        return parameter(context, "after", "a card id", CardId::new);
+    }
+
+    public static Optional<ChangeId> afterChange(RoutingContext context) {
+        return parameter(context, "after", "a change id", ChangeId::new);
+    }
+
+    public static Optional<String> afterTransaction(RoutingContext context) {
+        return matching(context, "after", "a transaction id", "[0-9a-f]{64}");
+    }
+
+    public static int limit(RoutingContext context) {
+        return matching(context, "limit", "between 1 and 999", "[1-9]\\d{0,2}")
+                .map(Integer::valueOf)
+                .orElse(DEFAULT_LIMIT);
+    }
+
+    /**
+     * Returns the parameter {@code encounter}: the Encounter that the caller is billing when it requests a citation
+     * (proof of a clinical entry). Earlier releases do not send it.
+     */
+    public static Optional<FhirReference> visit(RoutingContext context) {
+        Predicate<FhirReference> visit = reference ->
+                reference.isLocal() && reference.type().orElse("Encounter").equals("Encounter");
+        return parameter(
+                context,
+                "encounter",
+                "a reference within the card, such as Encounter/123",
+                require(visit).compose(FhirReference::of));
+    }
+
+    /** Returns the caller's free-text reason for the request, if it gives one. */
+    public static Optional<String> reason(RoutingContext context) {
+        Predicate<String> line =
+                text -> text.length() <= MAX_REASON_LENGTH && text.chars().noneMatch(Character::isISOControl);
+        return parameter(
+                        context,
+                        "reason",
+                        "one line of at most " + MAX_REASON_LENGTH + " characters",
+                        require(line).compose(String::strip))
+                .filter(text -> !text.isEmpty());
+    }
+
+    /**
+     * Returns the parameter {@code fields}: the fields of an entry that a citation (a Merkle proof) should disclose.
+     * The default is every field except the full resource.
+     */
+    public static Set<DisclosableField> fields(RoutingContext context) {
+        String requested = context.request().getParam("fields");
+        if (requested == null || requested.isBlank()) {
+            return EnumSet.complementOf(EnumSet.of(DisclosableField.CONTENT));
+        }
+        try {
+            Set<DisclosableField> fields = EnumSet.of(DisclosableField.TYPE, DisclosableField.ID);
+            for (String field : requested.split(",", -1)) {
+                fields.add(DisclosableField.of(field.strip()));
+            }
+            return fields;
+        } catch (IllegalArgumentException e) {
+            throw Problems.malformed("'fields' must be a comma-separated list of any of:"
+                    + " content, type, id, code, period, encounter, patient.");
+        }
+    }
+
+    /**
+     * Returns whether the request has {@code ?registration=new}, which allows writing a patient or entry that was
+     * erased earlier.
+     */
+    public static ErasedDataCheckMode registration(RoutingContext context) {
+        return parameter(context, "registration", "'new'", ErasedDataCheckMode::parse).orElse(ErasedDataCheckMode.EXISTING);
+    }
+}

@@ -1,0 +1,20 @@
+package health.countersign.member.api;
+
+import health.countersign.member.attachment.AttachmentFileService;
+import health.countersign.member.audit.AccessAuditor;
+import health.countersign.member.identity.LocalMember;
+import health.countersign.member.runtime.ChangeUpdateNotifier;
+import health.countersign.member.runtime.StoreExecutor;
+import health.countersign.member.view.ProposalStatusRenderer;
+import java.time.InstantSource;
+
+/** The dependencies that the REST API and the FHIR API of an organization share. */
+public record SharedApiDependencies(
+        LocalMember self,
+        StoreExecutor store,
+        SubmissionPipeline pipeline,
+        ChangeUpdateNotifier waiters,
+        InstantSource clock,
+        ProposalStatusRenderer reports,
+        AttachmentFileService files,
+        AccessAuditor auditor) {}

@@ -1,0 +1,68 @@
+package health.countersign.member.card;
+
+import health.countersign.domain.CardId;
+import health.countersign.domain.Handover;
+import health.countersign.domain.Header;
+import health.countersign.domain.Parties;
+import health.countersign.domain.TouchKey;
+import health.countersign.member.identity.LocalMember;
+import health.countersign.store.engine.SqlSession;
+import health.countersign.store.ledger.CardTable;
+import health.countersign.store.ledger.CommittedChangeTable;
+import health.countersign.store.ledger.HistoryGrantTable;
+import health.countersign.store.ledger.PartialCardTable;
+import health.countersign.store.ledger.PartialCardTable.Cause;
+import health.countersign.store.proposal.TouchVersionTable;
+import java.util.stream.Stream;
+
+/** Updates this organization's store when a committed handover (a change of parties) gives a card different parties. */
+public record CardHandoverApplier(LocalMember self, SqlSession session) {
+
+    /**
+     * Returns whether the change lists outdated parties, because a committed change has since given the card different
+     * ones.
+     */
+    public static boolean hasOutdatedParties(SqlSession session, Header header) {
+        return new CardTable(session)
+                        .parties(header.card())
+                        .filter(now -> !now.equals(header.parties()))
+                        .isPresent()
+                && wasHandedOver(session, header.card());
+    }
+
+    private static boolean wasHandedOver(SqlSession session, CardId card) {
+        return new TouchVersionTable(session)
+                .current(card, TouchKey.structural(card, TouchKey.CARD))
+                .flatMap(new CommittedChangeTable(session)::find)
+                .flatMap(last -> last.evidence().header().handover())
+                .isPresent();
+    }
+
+    /**
+     * Applies a committed handover (a change of the card's parties). Earlier content that this organization may now
+     * read is recorded as missing, so that it is requested from the other readers.
+     */
+    public void apply(Header header, Handover handover) {
+        CardId card = header.card();
+        new CardTable(session).handOver(card, Parties.of(handover.parties()));
+        PartialCardTable partial = new PartialCardTable(session);
+        if (handover.parties().contains(self.id())) {
+            new CommittedChangeTable(session)
+                    .ofCard(card).stream()
+                            .map(earlier -> earlier.evidence().proposal())
+                            .filter(earlier -> handover.history()
+                                    || HistoryGrantTable.isAlwaysShared(
+                                            earlier.header().section()))
+                            .forEach(new CommittedContentApplier(self, session)::requestIfMissing);
+            Stream.of(Cause.NO_LONGER_PARTY, Cause.READER_ONLY, Cause.NO_LONGER_READER)
+                    .forEach(cause -> partial.remove(card, cause));
+            if (handover.history()) {
+                partial.remove(card, Cause.HISTORY_NOT_SHARED);
+            } else if (!self.isAmong(header.parties())) {
+                partial.add(card, Cause.HISTORY_NOT_SHARED);
+            }
+        } else if (self.isAmong(header.parties())) {
+            partial.add(card, Cause.NO_LONGER_PARTY);
+        }
+    }
+}

@@ -1,0 +1,88 @@
+package health.countersign.member.card;
+
+import health.countersign.consortium.keys.SectionKeys;
+import health.countersign.domain.Bytes;
+import health.countersign.domain.ChangeId;
+import health.countersign.domain.Header;
+import health.countersign.domain.Proposal;
+import health.countersign.member.identity.LocalMember;
+import health.countersign.store.engine.SqlSession;
+import health.countersign.store.entry.EntryTable;
+import health.countersign.store.entry.EntryTable.EntryVersion;
+import health.countersign.store.entry.ResourceIndex;
+import health.countersign.store.ledger.MissingContentTable;
+import health.countersign.store.ledger.SectionKeyTable;
+import health.countersign.store.proposal.ContentState;
+import health.countersign.store.proposal.ProposalTable;
+import health.countersign.store.proposal.StoredProposal;
+import health.countersign.store.proposal.TouchVersionTable;
+import java.util.List;
+import java.util.Optional;
+
+/** Applies the content of committed changes to the card as soon as it is available. */
+public record CommittedContentApplier(LocalMember self, SqlSession session) {
+
+    /** Makes the entries of a committed change current on the card, except those that a later change has replaced. */
+    public void materialize(Proposal proposal) {
+        Header header = proposal.header();
+        if (header.erasure().isPresent() || self.isErased(session, header)) {
+            return;
+        }
+        List<EntryVersion> entries = keys(header)
+                .map(keys -> commit(proposal, loadEntries(proposal), keys))
+                .orElse(List.of());
+        if (entries.isEmpty() && self.reads(header)) {
+            new MissingContentTable(session).add(proposal.id(), header.card(), header.section());
+        }
+    }
+
+    /**
+     * Records the content of a committed change as missing, so that it is requested from other organizations. Does
+     * nothing if the content is already stored, is erased, or is in a section that this organization may not read.
+     */
+    void requestIfMissing(Proposal change) {
+        Header header = change.header();
+        if (self.reads(header.section())
+                && header.erasure().isEmpty()
+                && !self.isErased(session, header)
+                && new EntryTable(session).of(change.id()).isEmpty()) {
+            new MissingContentTable(session).add(change.id(), header.card(), header.section());
+        }
+    }
+
+    private List<EntryVersion> loadEntries(Proposal proposal) {
+        List<EntryVersion> stored = new EntryTable(session).of(proposal.id());
+        if (!stored.isEmpty()) {
+            return stored;
+        }
+        ProposalTable proposals = new ProposalTable(session);
+        Optional<Bytes> ciphertext = proposals.find(proposal.id()).flatMap(StoredProposal::ciphertext);
+        ContentDecryptionResult result = new ContentReader(self, session).read(proposal.header(), ciphertext);
+        if (result instanceof ContentDecryptionResult.Opened opened) {
+            new EntryTable(session).add(proposal, opened.content());
+            proposals.setContentState(proposal.id(), ContentState.OPEN);
+            new MissingContentTable(session).remove(proposal.id());
+        } else if (result instanceof ContentDecryptionResult.Damaged) {
+            proposals.setContentState(proposal.id(), ContentState.DAMAGED);
+        }
+        return new EntryTable(session).of(proposal.id());
+    }
+
+    private Optional<SectionKeys> keys(Header header) {
+        return new SectionKeyTable(session)
+                .find(header.card(), header.section(), header.content().key())
+                .map(SectionKeyTable.SectionKeyRow::keys);
+    }
+
+    private List<EntryVersion> commit(Proposal proposal, List<EntryVersion> entries, SectionKeys keys) {
+        TouchVersionTable versions = new TouchVersionTable(session);
+        for (EntryVersion entry : entries) {
+            Optional<ChangeId> current = versions.current(proposal.header().card(), keys.touch(entry.name()));
+            if (current.equals(Optional.of(proposal.id()))) {
+                new EntryTable(session).commit(proposal.header().card(), entry);
+                new ResourceIndex(session, self.id()).put(proposal.header().card(), entry);
+            }
+        }
+        return entries;
+    }
+}

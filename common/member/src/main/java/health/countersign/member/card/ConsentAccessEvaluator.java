@@ -1,0 +1,210 @@
+package health.countersign.member.card;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.domain.CardId;
+import health.countersign.domain.ChangeId;
+import health.countersign.domain.Header;
+import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Proposal;
+import health.countersign.domain.ProtocolFeature;
+import health.countersign.domain.Section;
+import health.countersign.member.identity.LocalMember;
+import health.countersign.rules.resource.EnforceableConsent;
+import health.countersign.rules.resource.FhirJson;
+import health.countersign.store.engine.SqlSession;
+import health.countersign.store.entry.EntryTable;
+import health.countersign.store.entry.EntryTable.EntryVersion;
+import health.countersign.store.entry.LinkedCardFinder;
+import health.countersign.store.ledger.CardTable;
+import health.countersign.store.ledger.HistoryGrantTable;
+import health.countersign.store.ledger.MissingContentTable;
+import health.countersign.store.ledger.SectionKeyTable;
+import health.countersign.store.proposal.ContentState;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Determines who may read a card according to its Consents. A consent takes effect when it is committed, and ends as
+ * soon as its revocation is proposed.
+ */
+public record ConsentAccessEvaluator(LocalMember self, SqlSession session, CardId card) {
+
+    private static final Duration MAX_CLOCK_SKEW = Duration.ofMinutes(10);
+
+    /**
+     * Returns the organizations that the card's Consents currently permit to read it, each mapped to the change that
+     * wrote the Consent. This organization's own unsent revocations already apply.
+     */
+    public Map<OrganizationId, ChangeId> permitted(Instant now) {
+        return permitted(now, Set.of());
+    }
+
+    /**
+     * Returns the organizations that may read a new change by consent. If the change replaces a Consent that was copied
+     * from another card, that copy still counts, so that its readers learn that it has ended.
+     *
+     * @param replaced the entries that the change replaces, as {@code Type/id}
+     */
+    public Map<OrganizationId, ChangeId> permitted(Instant now, Set<String> replaced) {
+        List<EntryVersion> committed = self.epoch().allows(ProtocolFeature.CONSENT)
+                ? committed().stream()
+                        .filter(consent -> replaced.contains(consent.name()) || isBacked(consent))
+                        .toList()
+                : List.of();
+        return committed.isEmpty()
+                ? Map.of()
+                : permitted(committed, proposed(true).toList(), grant -> grant.isInEffect(now));
+    }
+
+    /**
+     * Returns false for a Consent that was copied from another card and has become invalid; otherwise true. A copy is
+     * invalid as soon as its original has ended or the cards are unlinked, even before the copy is updated. Only a
+     * party of both cards can determine this.
+     */
+    private boolean isBacked(EntryVersion consent) {
+        return !ConsentCopyOrigin.isCopy(consent.id())
+                || ConsentCopyOrigin.of(FhirJson.read(consent.body()))
+                        .filter(origin -> isParty(card) && isParty(origin.card()))
+                        .map(this::isInForce)
+                        .orElse(true);
+    }
+
+    private boolean isInForce(ConsentCopyOrigin origin) {
+        return new LinkedCardFinder(session).person(card).undisputed().contains(origin.card())
+                && new EntryTable(session)
+                        .current(origin.card(), Optional.of(EnforceableConsent.TYPE), origin.id())
+                        .filter(original -> !readers(original, grant -> true).isEmpty())
+                        .isPresent();
+    }
+
+    private boolean isParty(CardId of) {
+        return new CardTable(session).parties(of).filter(self::isAmong).isPresent();
+    }
+
+    /** Returns the organizations that the Consents among the given resources permit. */
+    public Set<OrganizationId> grantedBy(List<JsonNode> resources, Instant now) {
+        return grantedBy(resources, grant -> grant.isInEffect(now));
+    }
+
+    /**
+     * Returns whether a change is encrypted for a non-party whose consent has since ended. Always false for changes to
+     * the consent section.
+     */
+    public boolean hasRevokedReader(Header header, Instant now) {
+        return header.section() != Section.CONSENT && !permitted(now).keySet().containsAll(nonPartyReaders(header));
+    }
+
+    /**
+     * Returns whether every non-party that could read a change is permitted to by a Consent.
+     *
+     * @param appended when the change was appended to Kafka; a consent must be in effect at that time or at {@code
+     *     localTime}
+     */
+    public boolean permitsReaders(Proposal change, List<JsonNode> resources, Instant appended, Instant localTime) {
+        Header header = change.header();
+        Set<OrganizationId> nonParties = nonPartyReaders(header);
+        if (nonParties.isEmpty()) {
+            return true;
+        }
+        Predicate<EnforceableConsent> inEffect = grant -> Stream.of(appended, localTime)
+                .anyMatch(time -> grant.isInEffect(time.minus(MAX_CLOCK_SKEW), time.plus(MAX_CLOCK_SKEW)));
+        Set<ChangeId> needs = header.dependencies();
+        Map<Boolean, List<EntryVersion>> open = proposed(false)
+                .filter(entry -> !entry.change().equals(change.id()))
+                .collect(Collectors.partitioningBy(entry -> needs.contains(entry.change())));
+        Map<String, EntryVersion> current = new HashMap<>();
+        Stream.concat(committed().stream(), open.get(true).stream()).forEach(entry -> current.put(entry.id(), entry));
+        nonParties.removeAll(
+                permitted(current.values(), open.get(false), inEffect).keySet());
+        nonParties.removeAll(grantedBy(resources, inEffect));
+        return nonParties.isEmpty();
+    }
+
+    /**
+     * Returns the non-parties that can read a change: the readers listed in its header, and any others that have its
+     * section key or may request that key.
+     */
+    private Set<OrganizationId> nonPartyReaders(Header header) {
+        Set<OrganizationId> nonParties = new HashSet<>(header.readers());
+        if (self.epoch().allows(ProtocolFeature.CONSENT)
+                && !header.createsKeys()
+                && !new HistoryGrantTable(session).of(card).isEmpty()) {
+            new SectionKeyTable(session)
+                    .find(card, header.section(), header.content().key()).stream()
+                            .flatMap(keys ->
+                                    new HistoryAccessPolicy(self, session, card).recipients(keys.change()).stream())
+                            .filter(organization -> self.document().reads(organization, header.section()))
+                            .forEach(nonParties::add);
+        }
+        nonParties.removeIf(organization -> self.epoch().isParty(header.parties(), organization)
+                || self.document().organization(organization).isEmpty());
+        return nonParties;
+    }
+
+    /**
+     * Returns the readers that the current Consents permit.
+     *
+     * @param later proposed new versions of these Consents; a reader must also be permitted by each of them
+     */
+    private Map<OrganizationId, ChangeId> permitted(
+            Collection<EntryVersion> current, List<EntryVersion> later, Predicate<EnforceableConsent> inEffect) {
+        Map<OrganizationId, ChangeId> permitted = new TreeMap<>();
+        if (isIncomplete()) {
+            return permitted;
+        }
+        for (EntryVersion consent : current) {
+            Set<OrganizationId> readers = readers(consent, inEffect);
+            later.stream()
+                    .filter(next -> next.id().equals(consent.id()))
+                    .forEach(next -> readers.retainAll(readers(next, inEffect)));
+            readers.forEach(reader -> permitted.putIfAbsent(reader, consent.change()));
+        }
+        return permitted;
+    }
+
+    /**
+     * Returns whether the content of a committed change to the consent section has not arrived yet. That content could
+     * revoke any consent.
+     */
+    public boolean isIncomplete() {
+        return new MissingContentTable(session)
+                .of(card).stream()
+                        .anyMatch(missing ->
+                                missing.section() == Section.CONSENT && missing.reason() != ContentState.DAMAGED);
+    }
+
+    private Set<OrganizationId> readers(EntryVersion consent, Predicate<EnforceableConsent> inEffect) {
+        return grantedBy(List.of(FhirJson.read(consent.body())), inEffect);
+    }
+
+    private Set<OrganizationId> grantedBy(List<JsonNode> resources, Predicate<EnforceableConsent> inEffect) {
+        return resources.stream()
+                .filter(resource -> resource.path("resourceType").asText().equals(EnforceableConsent.TYPE))
+                .flatMap(consent -> EnforceableConsent.of(consent, self.epoch().amendment()).stream())
+                .filter(inEffect)
+                .flatMap(grant -> grant.readers().stream())
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    private List<EntryVersion> committed() {
+        return new EntryTable(session).current(card, EnforceableConsent.TYPE);
+    }
+
+    private Stream<EntryVersion> proposed(boolean includeSubmitted) {
+        return new EntryTable(session)
+                .proposed(card, includeSubmitted).stream()
+                        .filter(entry -> entry.type().equals(EnforceableConsent.TYPE));
+    }
+}

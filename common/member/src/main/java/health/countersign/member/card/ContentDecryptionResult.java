@@ -1,0 +1,31 @@
+package health.countersign.member.card;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.consortium.keys.SectionKeys;
+import health.countersign.store.content.Content;
+import java.util.List;
+import java.util.Optional;
+
+/** The result of reading a change's content. */
+public sealed interface ContentDecryptionResult {
+    default Optional<Opened> opened() {
+        return this instanceof Opened opened ? Optional.of(opened) : Optional.empty();
+    }
+
+    /**
+     * The content is decrypted, is well-formed and matches the content hash in the change's header. The review rules
+     * still have to validate it.
+     */
+    record Opened(Content content, List<JsonNode> resources, SectionKeys keys) implements ContentDecryptionResult {}
+
+    /** This organization is not a reader of the section. */
+    record Closed() implements ContentDecryptionResult {}
+
+    /** The key or the ciphertext has not arrived yet. */
+    record Waiting() implements ContentDecryptionResult {}
+
+    /**
+     * The key and the ciphertext are available, but do not yield content that matches the hash in the change's header.
+     */
+    record Damaged(RefusalReason reason) implements ContentDecryptionResult {}
+}

@@ -1,0 +1,212 @@
+package health.countersign.member.citation;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.domain.CardId;
+import health.countersign.domain.Citation;
+import health.countersign.domain.Header;
+import health.countersign.domain.DisclosableField;
+import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Parties;
+import health.countersign.domain.Section;
+import health.countersign.fhir.value.FhirReference;
+import health.countersign.member.citation.RemoteCitationClient.CitationResponse;
+import health.countersign.member.citation.RemoteCitationClient.Query;
+import health.countersign.member.identity.LocalMember;
+import health.countersign.member.runtime.StoreExecutor;
+import health.countersign.member.submit.Submission;
+import health.countersign.member.view.CitationService;
+import health.countersign.member.view.CitedContentCache;
+import health.countersign.platform.auth.OutboundClientDependencies;
+import health.countersign.platform.http.Problem;
+import health.countersign.platform.http.ProblemException;
+import health.countersign.rules.resource.RequiredCitationFinder;
+import health.countersign.store.engine.SqlSession;
+import health.countersign.store.entry.EntryTable;
+import health.countersign.store.ledger.CardTable;
+import health.countersign.store.ledger.CommittedChangeTable;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Adds a citation (proof that an entry was committed) for each clinical entry that a claim references, unless the
+ * caller supplied one. An organization that can read medical data builds citations from its own copy. Any other
+ * organization requests them from the authors of the card's medical data, most recent author first.
+ */
+public final class ClaimCitationCollector {
+    private static final Set<DisclosableField> FIELDS =
+            RequiredCitationFinder.FIELDS.stream().map(DisclosableField::of).collect(Collectors.toUnmodifiableSet());
+
+    private final LocalMember self;
+    private final StoreExecutor store;
+    private final Optional<RemoteCitationClient> remote;
+
+    private ClaimCitationCollector(LocalMember self, StoreExecutor store, Optional<RemoteCitationClient> remote) {
+        this.self = self;
+        this.store = store;
+        this.remote = remote;
+    }
+
+    /**
+     * Creates an instance. If {@code outbound} is empty, it never contacts other organizations.
+     *
+     * @param scope the token scope that the other organizations require
+     */
+    public static ClaimCitationCollector of(
+            Vertx vertx, LocalMember self, StoreExecutor store, Optional<OutboundClientDependencies> outbound, String scope) {
+        return new ClaimCitationCollector(
+                self, store, outbound.map(context -> new RemoteCitationClient(vertx, context, scope)));
+    }
+
+    /**
+     * Returns the submission with a citation (proof that the entry was committed) for each billed clinical entry. If
+     * this organization may not write claims, it asks no other organization, because the submission will be rejected
+     * anyway.
+     *
+     * @param purpose the caller's stated purpose of use, which the queried organizations record
+     */
+    public Future<Submission> complete(Submission submission, Optional<String> purpose) {
+        boolean needsRemote = !self.reads(Section.MEDICAL);
+        boolean mayAsk = remote.isPresent() && self.writes(Section.BILLING);
+        if (submission.section() != Section.BILLING || (needsRemote && !mayAsk)) {
+            return Future.succeededFuture(submission);
+        }
+        return store.compute(() -> uncited(submission)).compose(uncited -> {
+            if (uncited.isEmpty()) {
+                return Future.succeededFuture(submission);
+            }
+            return needsRemote
+                    ? store.read(session -> authors(session, submission.card()))
+                            .compose(authors -> ask(submission, uncited, authors, purpose))
+                            .compose(citing -> store.read(session -> new ClaimCareResolver(session).complete(citing)))
+                    : store.read(session ->
+                            submission.withCitations(citeLocally(session, submission.card(), uncited.keySet())));
+        });
+    }
+
+    /** Returns the visits that a bill may refer to, from the first organization that can read them and responds. */
+    public Future<List<BillableVisit>> visits(CardId card, VisitQuery query, Optional<String> purpose) {
+        return store.read(session -> authors(session, card)).compose(authors -> {
+            Future<List<BillableVisit>> found =
+                    Future.failedFuture("'auth.outbound.services' lists no organization that can read the visits");
+            for (OrganizationId author : authors) {
+                if (remote.filter(client -> client.hasEndpoint(author)).isPresent()) {
+                    found = found.recover(failure -> remote.orElseThrow().visits(author, card, query, purpose));
+                }
+            }
+            return found.recover(failure -> Future.failedFuture(new ProblemException(
+                            503,
+                            "citation-missing",
+                            "Missing proof of the billed care",
+                            "Cannot search for visits: %s. Try again.".formatted(failure.getMessage()))
+                    .asRetryable()));
+        });
+    }
+
+    /**
+     * Builds citations (proofs that entries were committed) from this organization's own data. Uncommitted entries get
+     * none, and the reviewers decide whether that is acceptable.
+     */
+    private List<Citation> citeLocally(SqlSession session, CardId card, Set<FhirReference> references) {
+        EntryTable entries = new EntryTable(session);
+        CitationService service = new CitationService(self, session, new CitedContentCache());
+        return references.stream()
+                .flatMap(reference -> entries.current(card, reference.type(), reference.id()).stream())
+                .filter(entry -> entry.section() == Section.MEDICAL)
+                .map(entry -> service.cite(card, self.id(), entry.change(), entry.position(), FIELDS))
+                .toList();
+    }
+
+    /**
+     * The JSON pointer at which a claim first references a clinical entry, and the Encounter for which that entry is
+     * billed.
+     */
+    private record CareReference(String pointer, Optional<FhirReference> visit) {}
+
+    /**
+     * Returns the claims' references to clinical entries that have no citation (proof that the entry was committed).
+     */
+    private static Map<FhirReference, CareReference> uncited(Submission submission) {
+        Map<FhirReference, CareReference> uncited = new LinkedHashMap<>();
+        for (int index = 0; index < submission.entries().size(); index++) {
+            String pointer = "/entries/" + index;
+            JsonNode claim = submission.entries().get(index).resource();
+            RequiredCitationFinder.requiredBy(claim)
+                    .filter(found -> !submission.cites(found.reference()))
+                    .forEach(found -> uncited.putIfAbsent(
+                            found.reference(),
+                            new CareReference(pointer + found.pointer(), BilledEncounterResolver.of(claim, found))));
+        }
+        return uncited;
+    }
+
+    private List<OrganizationId> authors(SqlSession session, CardId card) {
+        List<Header> headers = new ArrayList<>(new CommittedChangeTable(session)
+                .ofCard(card).stream().map(change -> change.evidence().header()).toList());
+        Collections.reverse(headers);
+        Set<OrganizationId> authors = headers.stream()
+                .filter(header -> header.section() == Section.MEDICAL)
+                .map(Header::author)
+                .collect(Collectors.toCollection(LinkedHashSet::new));
+        Parties parties = new CardTable(session).expectedParties(card).orElse(Parties.ALL);
+        self.document().organizations().stream()
+                .map(organization -> organization.id())
+                .filter(id ->
+                        self.epoch().isParty(parties, id) && self.document().reads(id, Section.MEDICAL))
+                .forEach(authors::add);
+        return List.copyOf(authors);
+    }
+
+    private Future<Submission> ask(
+            Submission submission,
+            Map<FhirReference, CareReference> uncited,
+            List<OrganizationId> authors,
+            Optional<String> purpose) {
+        RemoteCitationClient client = remote.orElseThrow();
+        List<OrganizationId> known =
+                authors.stream().filter(client::hasEndpoint).toList();
+        List<Future<Citation>> citations = new ArrayList<>();
+        uncited.forEach((reference, care) -> {
+            Query query = new Query(submission.card(), reference, care.visit(), purpose);
+            citations.add(ask(known.iterator(), query, Optional.empty())
+                    .compose(response -> response.flatMap(CitationResponse::citation)
+                            .map(Future::succeededFuture)
+                            .orElseGet(() -> Future.failedFuture(
+                                    problem(reference, care.pointer(), response).exception()))));
+        });
+        return Future.all(citations).map(all -> submission.withCitations(all.list()));
+    }
+
+    /** Asks the organizations in turn, and moves on to the next one if an organization is unavailable. */
+    private Future<Optional<CitationResponse>> ask(
+            Iterator<OrganizationId> remaining, Query query, Optional<CitationResponse> last) {
+        return remaining.hasNext() && last.map(CitationResponse::unavailable).orElse(true)
+                ? remote.orElseThrow()
+                        .ask(remaining.next(), query)
+                        .compose(response -> ask(remaining, query, Optional.of(response)))
+                : Future.succeededFuture(last);
+    }
+
+    private static Problem problem(FhirReference reference, String pointer, Optional<CitationResponse> response) {
+        boolean unavailable = response.map(CitationResponse::unavailable).orElse(false);
+        String cause = response.map(answer -> "the request to " + answer.by() + " failed (" + answer.cause() + ")")
+                .orElse("'auth.outbound.services' lists no organization that can read the entry");
+        Problem problem = Problem.of(
+                        unavailable ? 503 : 409,
+                        "citation-missing",
+                        "Missing proof of the billed care",
+                        ("Cannot obtain a citation (proof of the billed care) for the entry" + " referenced at %s: %s. Try again, or add the citation to 'citations'.")
+                                .formatted(pointer, cause))
+                .with(Map.of("reference", reference.text()));
+        return unavailable ? problem.asRetryable() : problem;
+    }
+}

@@ -1,0 +1,77 @@
+package health.countersign.member.erasure;
+
+import health.countersign.domain.CardId;
+import health.countersign.domain.Epoch;
+import health.countersign.domain.Header;
+import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Parties;
+import health.countersign.domain.Proposal;
+import health.countersign.domain.Section;
+import health.countersign.member.identity.LocalMember;
+import health.countersign.store.ChangeContentEraser;
+import health.countersign.store.ErasureTable;
+import health.countersign.store.engine.SqlSession;
+import health.countersign.store.ledger.CommittedChangeTable;
+import health.countersign.store.ledger.HistoryGrantTable;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/** Determines which members hold data of a card, and applies an erasure at this organization. */
+public record ErasureApplier(LocalMember self, SqlSession session) {
+
+    /**
+     * Returns the non-parties that may hold data of the given sections: the card's former parties, and organizations
+     * that read it by consent. Only those that may read one of the sections are included.
+     */
+    List<OrganizationId> otherHolders(CardId card, Parties parties, Set<Section> sections) {
+        Epoch epoch = self.epoch();
+        Set<OrganizationId> others = new TreeSet<>(new HistoryGrantTable(session).of(card));
+        formerParties(card).forEach(former -> others.addAll(epoch.members(former)));
+        return others.stream()
+                .filter(other -> !epoch.isParty(parties, other))
+                .filter(other ->
+                        sections.stream().anyMatch(section -> epoch.document().reads(other, section)))
+                .toList();
+    }
+
+    private Stream<Parties> formerParties(CardId card) {
+        return new CommittedChangeTable(session)
+                .ofCard(card).stream()
+                        .map(change -> change.evidence().header().parties())
+                        .distinct();
+    }
+
+    /**
+     * Applies a committed erasure. This organization keeps its data if it has left the consortium, or if it is a former
+     * party that was not asked to approve the erasure.
+     */
+    public void erase(Proposal erasure) {
+        Header header = erasure.header();
+        boolean unasked = !self.isInvolved(header)
+                && self.reads(header.section())
+                && formerParties(header.card()).anyMatch(self::isAmong);
+        if (unasked || hasLeft(header)) {
+            return;
+        }
+        if (header.erasure().orElseThrow().wholeCard()) {
+            ErasureScope.of(session, header.card(), Section.IDENTITY).store(session);
+        }
+        boolean held = new ChangeContentEraser(session).erase(erasure);
+        if (held || self.epoch().holders(header).contains(self.id())) {
+            new ErasureTable(session).addPendingReceipt(erasure);
+        }
+    }
+
+    /**
+     * Returns whether this organization had left the consortium in the current epoch of the card's lane. The lane's
+     * epoch is used instead of the latest one, so that rebuilding the read model repeats the erasures from before it
+     * left.
+     */
+    private boolean hasLeft(Header header) {
+        Epoch epoch = self.epochContext(session, self.lane(header.card())).epoch();
+        return epoch.document().organization(self.id()).isEmpty()
+                && epoch.currentOrFormerMember(self.id()).isPresent();
+    }
+}

@@ -1,0 +1,138 @@
+package health.countersign.member.erasure;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.domain.CardId;
+import health.countersign.domain.ChangeId;
+import health.countersign.domain.Header;
+import health.countersign.domain.Section;
+import health.countersign.domain.TouchKey;
+import health.countersign.member.identity.LocalMember;
+import health.countersign.platform.http.ProblemException;
+import health.countersign.store.ErasureTable;
+import health.countersign.store.engine.SqlSession;
+import health.countersign.store.proposal.Outbox.OutboxRecord;
+import health.countersign.store.proposal.ProposalState;
+import health.countersign.store.proposal.ProposalTable;
+import health.countersign.store.proposal.StoredProposal;
+import health.countersign.store.proposal.TouchVersionTable;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Extends an erasure to all linked cards of a patient, and reports the progress of each card. Each card gets its own
+ * proposal, because different organizations may hold each card and must approve its erasure.
+ */
+public record LinkedCardErasureService(LocalMember self, SqlSession session) {
+    private static final String NOTHING_TO_ERASE = "nothing-to-erase";
+
+    /**
+     * The signed erasure proposals of one request.
+     *
+     * @param erasures one proposal per card; the requested card comes first, unless it has nothing to erase
+     * @param report the JSON fields {@code linked} and {@code flags} for the status of the first proposal
+     */
+    public record ErasureProposals(List<OutboxRecord> erasures, ObjectNode report) {}
+
+    /**
+     * Signs and stores an erasure for a card, and for each linked card that this organization may erase.
+     *
+     * @param section {@link Section#IDENTITY} for the whole card
+     * @throws ProblemException if the requested card cannot be erased, or no card has anything to erase
+     */
+    public ErasureProposals propose(CardId card, Section section, Instant now) {
+        ErasureScope scope = ErasureScope.of(session, card, section);
+        List<CardId> cards = Stream.concat(Stream.of(card), scope.cards().stream())
+                .distinct()
+                .toList();
+        ErasureSigner signer = new ErasureSigner(self, session);
+        List<OutboxRecord> erasures = new ArrayList<>();
+        Map<CardId, ProblemException> failures = new HashMap<>();
+        for (CardId each : cards) {
+            try {
+                erasures.add(
+                        cards.size() == 1
+                                ? signer.propose(each, section, now)
+                                : signer.proposeOnce(each, section, now));
+            } catch (ProblemException failure) {
+                failures.put(each, failure);
+            }
+        }
+        ProblemException own = failures.get(card);
+        if (own != null && (erasures.isEmpty() || !own.problem().code().equals(NOTHING_TO_ERASE))) {
+            throw own;
+        }
+        Header first = new ProposalTable(session)
+                .find(erasures.get(0).change())
+                .orElseThrow()
+                .header();
+        return new ErasureProposals(erasures, report(first, failures));
+    }
+
+    /**
+     * Returns two JSON fields for an erasure's status: {@code linked}, the progress on the patient's other cards, and
+     * {@code flags}, warnings about further cards. Empty lists are omitted.
+     */
+    public ObjectNode report(Header erasure) {
+        return report(erasure, Map.of());
+    }
+
+    private ObjectNode report(Header erasure, Map<CardId, ProblemException> failures) {
+        ErasureScope scope = ErasureScope.of(session, erasure.card(), erasure.section());
+        ObjectNode report = JsonNodeFactory.instance.objectNode();
+        for (CardId card : scope.cards()) {
+            if (!card.equals(erasure.card())) {
+                ObjectNode linked =
+                        report.withArrayProperty("linked").addObject().put("card", card.value());
+                describe(linked, card, erasure);
+                Optional.ofNullable(failures.get(card))
+                        .ifPresent(failure ->
+                                linked.put("detail", failure.problem().detail()));
+            }
+        }
+        if (!scope.warnings().isEmpty()) {
+            ArrayNode flags = report.putArray("flags");
+            scope.warnings().forEach(flags::add);
+        }
+        return report;
+    }
+
+    private void describe(ObjectNode linked, CardId card, Header erasure) {
+        Optional<StoredProposal> counterpart = counterpart(card, erasure);
+        if (counterpart.isPresent()) {
+            boolean committed = counterpart.get().state() == ProposalState.COMMITTED;
+            linked.put("state", committed ? "erased" : "proposed")
+                    .put("change", counterpart.get().change().hex());
+        } else {
+            boolean written = latest(card, TouchKey.keys(erasure.section())).isPresent();
+            linked.put("state", written ? "not-erased" : NOTHING_TO_ERASE);
+        }
+    }
+
+    /**
+     * Finds the erasure on another card of the same patient that corresponds to the given erasure. An older committed
+     * erasure of only that section is ignored, because the section may have been written again since.
+     */
+    private Optional<StoredProposal> counterpart(CardId card, Header erasure) {
+        ProposalTable proposals = new ProposalTable(session);
+        return new ErasureTable(session)
+                .of(card).stream()
+                        .filter(ErasureTable.LatestErasure::wholeCard)
+                        .findFirst()
+                        .flatMap(whole -> proposals.find(whole.change()))
+                        .or(() -> latest(card, TouchKey.erasure(erasure.section()))
+                                .flatMap(proposals::find)
+                                .filter(found -> found.state() != ProposalState.COMMITTED
+                                        || !found.header().deadline().isBefore(erasure.deadline())));
+    }
+
+    private Optional<ChangeId> latest(CardId card, String key) {
+        return new TouchVersionTable(session).latest(card, TouchKey.structural(card, key));
+    }
+}

@@ -1,0 +1,230 @@
+package health.countersign.member.link;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.domain.CardId;
+import health.countersign.domain.ChangeId;
+import health.countersign.domain.OrganizationId;
+import health.countersign.domain.ProtocolFeature;
+import health.countersign.domain.Section;
+import health.countersign.member.card.ConsentCopyOrigin;
+import health.countersign.member.identity.LocalMember;
+import health.countersign.member.submit.Submission;
+import health.countersign.rules.resource.EnforceableConsent;
+import health.countersign.rules.resource.FhirJson;
+import health.countersign.store.engine.SqlSession;
+import health.countersign.store.entry.EntryTable;
+import health.countersign.store.entry.EntryTable.EntryVersion;
+import health.countersign.store.entry.LinkedCardFinder;
+import health.countersign.store.ledger.CardTable;
+import health.countersign.store.ledger.CommittedChangeTable;
+import health.countersign.store.ledger.HistoryGrantTable;
+import health.countersign.store.ledger.MissingContentTable;
+import health.countersign.store.proposal.ContentState;
+import health.countersign.store.proposal.ProposalTable;
+import health.countersign.store.proposal.StoredProposal;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Computes the changes that make each enforced Consent apply to all linked cards of its patient. The original Consent
+ * is copied to each linked card. An edit of a copy is applied to the original. A copy is deactivated when the cards are
+ * unlinked. For each pair of cards, exactly one organization that is a party of both proposes these changes.
+ */
+public record ConsentCopyPlanner(LocalMember self, SqlSession session) {
+    /**
+     * The Consent fields that are copied to a linked card. Fields that reference other entries are excluded, because
+     * the references would not resolve there.
+     */
+    private static final List<String> COPIED =
+            List.of("status", "scope", "category", "dateTime", "policy", "policyRule", "provision");
+
+    private static final List<String> EDITABLE = List.of("status", "provision");
+    private static final String STATUS = "status";
+    private static final String ENDED = "inactive";
+    private static final String REASON = "consent applies to linked cards";
+
+    /** A committed Consent. */
+    private record Consent(CardId card, EntryVersion stored, ObjectNode tree) {
+        Submission update(ObjectNode next) {
+            return LinkedCardSubmissionFactory.of(card, REASON, List.of(next), Map.of(stored.name(), stored.change()));
+        }
+    }
+
+    /**
+     * Returns the changes that this organization must propose to synchronize the Consents of one patient's linked
+     * cards.
+     */
+    public List<Submission> requiredChanges(CardId card, Instant now) {
+        if (!self.epoch().allows(ProtocolFeature.CONSENT)) {
+            return List.of();
+        }
+        Set<CardId> person = new LinkedCardFinder(session).person(card).undisputed();
+        return person.stream()
+                .flatMap(this::consents)
+                .flatMap(consent -> ConsentCopyOrigin.isCopy(consent.stored().id())
+                        ? endOrphan(consent, person).stream()
+                        : person.stream()
+                                .filter(target -> !target.equals(consent.card()))
+                                .flatMap(target -> synchronize(consent, target, now).stream()))
+                .filter(change -> !isPending(change))
+                .collect(Collectors.toMap(
+                        change -> change.card() + "/" + change.entries().get(0).id(),
+                        change -> change,
+                        (first, second) -> first,
+                        TreeMap::new))
+                .values()
+                .stream()
+                .toList();
+    }
+
+    private Optional<Submission> synchronize(Consent original, CardId target, Instant now) {
+        if (!isResponsible(original.card(), target, original.stored().change())) {
+            return Optional.empty();
+        }
+        ConsentCopyOrigin origin = new ConsentCopyOrigin(
+                original.card(), original.stored().id(), original.stored().change());
+        boolean enforced = EnforceableConsent.of(original.tree(), self.epoch().amendment())
+                .filter(enforceableConsent -> enforceableConsent.until().isAfter(now))
+                .isPresent();
+        Optional<ObjectNode> wanted = copy(original, origin, target);
+        Optional<Consent> existing = find(target, origin.idOn(target));
+        if (existing.isEmpty()) {
+            return wanted.filter(copy -> enforced)
+                    .map(copy -> LinkedCardSubmissionFactory.of(target, REASON, List.of(copy), Map.of()));
+        }
+        Consent copy = existing.get();
+        // The extension that names the copy's original may be absent, because a client that does not know it drops it
+        // on update.
+        Optional<ConsentCopyOrigin> copied = ConsentCopyOrigin.of(copy.tree());
+        boolean current = copied.equals(Optional.of(origin));
+        boolean edited = EDITABLE.stream()
+                .anyMatch(
+                        field -> !copy.tree().path(field).equals(original.tree().path(field)));
+        if (enforced && edited && (current || (copied.isEmpty() && isNewer(copy, original)))) {
+            return Optional.of(original.update(withFields(original.tree(), copy.tree())));
+        }
+        return wanted.filter(next -> !current).map(next -> copy.update(enforced ? next : ended(next)));
+    }
+
+    private boolean isNewer(Consent one, Consent other) {
+        return height(one) >= height(other);
+    }
+
+    private long height(Consent consent) {
+        return new CommittedChangeTable(session)
+                .find(consent.stored().change())
+                .orElseThrow()
+                .position()
+                .height();
+    }
+
+    private Optional<ObjectNode> copy(Consent original, ConsentCopyOrigin origin, CardId target) {
+        return new LinkedCardFinder(session).patient(target).map(patient -> {
+            ObjectNode copy = JsonNodeFactory.instance.objectNode();
+            copy.put("resourceType", EnforceableConsent.TYPE).put("id", origin.idOn(target));
+            origin.writeTo(copy);
+            copy.putObject("patient").put("reference", "Patient/" + patient.id());
+            COPIED.stream()
+                    .filter(original.tree()::has)
+                    .forEach(field -> copy.set(field, original.tree().get(field)));
+            return copy;
+        });
+    }
+
+    private static ObjectNode withFields(ObjectNode original, ObjectNode copy) {
+        ObjectNode next = original.deepCopy().without(EDITABLE);
+        EDITABLE.stream().filter(copy::has).forEach(field -> next.set(field, copy.get(field)));
+        return next;
+    }
+
+    /**
+     * Returns a change that deactivates a copied Consent if its original was erased or is on a card that is no longer
+     * linked.
+     */
+    private Optional<Submission> endOrphan(Consent copy, Set<CardId> person) {
+        return ConsentCopyOrigin.of(copy.tree())
+                .filter(origin -> copy.tree().path(STATUS).asText().equals("active"))
+                .filter(origin -> !person.contains(origin.card())
+                        || find(origin.card(), origin.id()).isEmpty())
+                .filter(origin ->
+                        isResponsible(origin.card(), copy.card(), copy.stored().change()))
+                .map(origin -> {
+                    ObjectNode next = ended(copy.tree());
+                    // Record a version id that the original never had, so that the copy counts as outdated and is
+                    // renewed if the cards are linked again.
+                    new ConsentCopyOrigin(origin.card(), origin.id(), copy.stored().change()).writeTo(next);
+                    return copy.update(next);
+                });
+    }
+
+    private static ObjectNode ended(ObjectNode consent) {
+        return consent.deepCopy().put(STATUS, ENDED);
+    }
+
+    /**
+     * Returns whether this organization is the one that copies a Consent between two cards. That is the Consent's
+     * author if it is a party of both cards, and otherwise the common party with the lowest id.
+     */
+    private boolean isResponsible(CardId one, CardId other, ChangeId version) {
+        List<OrganizationId> common =
+                writers(one).filter(writers(other).toList()::contains).toList();
+        return new ProposalTable(session)
+                        .summary(version)
+                        .map(StoredProposal.Summary::author)
+                        .filter(common::contains)
+                        .or(() -> common.stream().min(Comparator.naturalOrder()))
+                        .equals(Optional.of(self.id()))
+                && isComplete(one)
+                && isComplete(other);
+    }
+
+    private Stream<OrganizationId> writers(CardId card) {
+        return new CardTable(session)
+                .parties(card).stream()
+                        .flatMap(parties -> self.epoch().members(parties).stream())
+                        .filter(party -> self.document().writes(party, Section.CONSENT));
+    }
+
+    private boolean isComplete(CardId card) {
+        return new MissingContentTable(session)
+                .of(card).stream()
+                        .noneMatch(missing -> HistoryGrantTable.isAlwaysShared(missing.section())
+                                && missing.reason() != ContentState.DAMAGED);
+    }
+
+    /**
+     * Returns whether an undecided proposal already writes the submission's Consent. When that proposal is committed,
+     * the copies are checked again.
+     */
+    private boolean isPending(Submission change) {
+        String name = change.entries().get(0).name();
+        return new EntryTable(session)
+                .proposed(change.card(), true).stream()
+                        .anyMatch(entry -> entry.name().equals(name));
+    }
+
+    private Stream<Consent> consents(CardId card) {
+        return new EntryTable(session)
+                .current(card, EnforceableConsent.TYPE).stream()
+                        .flatMap(entryVersion -> parse(card, entryVersion).stream());
+    }
+
+    private Optional<Consent> find(CardId card, String id) {
+        return new EntryTable(session)
+                .current(card, Optional.of(EnforceableConsent.TYPE), id)
+                .flatMap(entryVersion -> parse(card, entryVersion));
+    }
+
+    private static Optional<Consent> parse(CardId card, EntryVersion entryVersion) {
+        return FhirJson.tryRead(entryVersion.body().array())
+                .map(tree -> new Consent(card, entryVersion, (ObjectNode) tree));
+    }
+}

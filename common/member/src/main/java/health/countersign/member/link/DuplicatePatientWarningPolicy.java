@@ -1,0 +1,50 @@
+package health.countersign.member.link;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.domain.CardId;
+import health.countersign.fhir.identity.NormalizedPatientProfile;
+import health.countersign.member.submit.Submission;
+import health.countersign.platform.auth.Caller;
+import health.countersign.platform.auth.FhirAccessLevel;
+import health.countersign.platform.auth.Permission;
+import health.countersign.store.engine.SqlSession;
+import health.countersign.store.entry.MatchIndex;
+import java.util.List;
+
+/** Decides whether the sender of a new Patient is warned that the person may already have a card. */
+public record DuplicatePatientWarningPolicy(SqlSession session) {
+    public static final String CODE = IdentityWarning.POSSIBLY_SAME_PERSON.code();
+
+    /**
+     * The text of the duplicate warning. It does not name the other Patient, because reading that Patient requires a
+     * separate, audited request.
+     */
+    public static final String MESSAGE =
+            "This patient may already have another card. Compare the two cards at /v1/possible-duplicates.";
+
+    /** The value of the HTTP header {@code Warning}. */
+    public static final String HEADER = "199 - \"" + CODE + ": " + MESSAGE + "\"";
+
+    /**
+     * Returns whether a caller may see the warning. A caller who may not search all Patients could use it to test
+     * whether somebody is a patient.
+     */
+    public static boolean isVisibleTo(Caller caller) {
+        return caller.access(Permission.SEARCH, "Patient") == FhirAccessLevel.ALL;
+    }
+
+    /** Returns whether a committed card has a possible duplicate that no user has reviewed yet. */
+    public boolean appliesTo(CardId card) {
+        return new IdentityWarningFinder(session).of(List.of(card)).contains(IdentityWarning.POSSIBLY_SAME_PERSON);
+    }
+
+    /** Returns whether a submission that creates a new card contains a Patient that matches a committed Patient. */
+    public boolean appliesTo(Submission opening) {
+        return opening.resources().stream().anyMatch(this::matchesStoredPatient);
+    }
+
+    private boolean matchesStoredPatient(JsonNode resource) {
+        return resource.path("resourceType").asText().equals("Patient")
+                && !new MatchIndex(session).find(NormalizedPatientProfile.of(resource)).isEmpty();
+    }
+}

@@ -1,0 +1,52 @@
+package health.countersign.member.link;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.domain.Bytes;
+import health.countersign.domain.CardId;
+import health.countersign.domain.ChangeId;
+import health.countersign.member.submit.Submission;
+import health.countersign.rules.resource.FhirJson;
+import health.countersign.rules.resource.ResourceSectionTable;
+import health.countersign.store.content.Content;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Builds the submissions for Consent copies and for decisions on whether two cards belong to the same patient. */
+final class LinkedCardSubmissionFactory {
+    private static final Duration DEADLINE = Duration.ofDays(1);
+
+    private LinkedCardSubmissionFactory() {}
+
+    /**
+     * Builds a change of resources of one section.
+     *
+     * @param bases the versions that the change replaces, by {@code Type/id}
+     */
+    static Submission of(CardId card, String reason, List<ObjectNode> resources, Map<String, ChangeId> bases) {
+        List<Content.Entry> entries = resources.stream()
+                .map(resource -> new Content.Entry(
+                        resource.path("resourceType").asText(),
+                        resource.path("id").asText(),
+                        Bytes.of(FhirJson.bytes(resource))))
+                .toList();
+        Map<String, Optional<ChangeId>> seen = new HashMap<>();
+        bases.forEach((name, version) -> seen.put(name, Optional.of(version)));
+        return new Submission(
+                card,
+                Optional.empty(),
+                ResourceSectionTable.r4().sectionOf(entries.get(0).type()),
+                reason,
+                entries,
+                List.copyOf(resources),
+                Set.of(),
+                List.of(),
+                seen,
+                Set.of(),
+                DEADLINE,
+                Optional.empty());
+    }
+}

@@ -1,0 +1,80 @@
+package health.countersign.member.link;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.domain.CardId;
+import health.countersign.domain.OrganizationId;
+import health.countersign.fhir.identity.PatientIdentityComparator;
+import health.countersign.fhir.identity.PatientMatch;
+import health.countersign.fhir.identity.PatientMatcher;
+import health.countersign.store.engine.SqlSession;
+import health.countersign.store.entry.CardPatientReader;
+import health.countersign.store.entry.CardLink;
+import health.countersign.store.entry.ResourceRepository;
+import health.countersign.store.entry.StoredResource;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * Renders an item of the {@link PatientMatchReviewQueue} as JSON with the Patients of both cards, so that a user can compare them.
+ */
+public record PatientComparisonRenderer(SqlSession session) {
+    private record Comparison(StoredResource first, StoredResource second, PatientMatch match) {}
+
+    public ObjectNode of(PatientMatchReviewQueue.Item item) {
+        ObjectNode pair = JsonNodeFactory.instance.objectNode();
+        pair.putArray("cards").add(item.card().value()).add(item.other().value());
+        Comparison best = compare(item);
+        pair.put("kind", item.link().map(PatientComparisonRenderer::kind).orElse("possible-duplicate"));
+        pair.put("score", best.match().score());
+        item.link()
+                .map(CardLink::conflicts)
+                .orElseGet(() -> best.match().reasons())
+                .forEach(pair.putArray("reasons")::add);
+        pair.putArray("patients").add(patient(best.first())).add(patient(best.second()));
+        item.link().stream()
+                .flatMap(link -> link.authors().stream())
+                .map(OrganizationId::value)
+                .sorted()
+                .forEach(pair.putArray("linkedBy")::add);
+        return pair;
+    }
+
+    private static String kind(CardLink link) {
+        return link.state() == CardLink.State.CONTRADICTORY ? "contradictory-link" : "unconfirmed-link";
+    }
+
+    /**
+     * Selects the Patients to show: the most similar ones for a possible duplicate, and the least similar ones for a
+     * disputed link.
+     */
+    private Comparison compare(PatientMatchReviewQueue.Item item) {
+        Comparator<Comparison> byScore =
+                Comparator.comparingDouble(comparison -> comparison.match().score());
+        List<StoredResource> others = described(item.other());
+        return described(item.card()).stream()
+                .flatMap(first -> others.stream()
+                        .map(second ->
+                                new Comparison(first, second, PatientMatcher.compare(patient(first), patient(second)))))
+                .max(item.link().isPresent() ? byScore.reversed() : byScore)
+                .orElseThrow();
+    }
+
+    /**
+     * Returns the Patients of a card that have demographics. If there are none, returns all of its Patients, including
+     * those that hold only a link or a same-patient decision.
+     */
+    private List<StoredResource> described(CardId card) {
+        List<StoredResource> all = new ResourceRepository(session).ofCard(card, "Patient");
+        List<StoredResource> described = all.stream()
+                .filter(patient -> !PatientIdentityComparator.isBlank(patient(patient)))
+                .toList();
+        return described.isEmpty() ? all : described;
+    }
+
+    private ObjectNode patient(StoredResource patient) {
+        ResourceRepository resources = new ResourceRepository(session);
+        ObjectNode tree = ((ObjectNode) resources.tree(patient)).put("id", patient.name());
+        return tree.setAll(new CardPatientReader(resources, patient.card()).description(patient));
+    }
+}

@@ -1,0 +1,138 @@
+package health.countersign.member.link;
+
+import health.countersign.domain.CardId;
+import health.countersign.store.engine.SqlSession;
+import health.countersign.store.entry.CardLink;
+import health.countersign.store.entry.DuplicateCandidateTable;
+import health.countersign.store.entry.DuplicateCandidateTable.Pair;
+import health.countersign.store.entry.LinkedCardFinder;
+import health.countersign.store.entry.LinkedCardGroup;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Lists card pairs that need manual review: linked cards whose Patients conflict, and possible duplicates. */
+public record PatientMatchReviewQueue(SqlSession session) {
+    /**
+     * The maximum number of cards or pairs to examine for one page. The page ends at this limit even if none of them
+     * needs review.
+     */
+    private static final int MAX_EXAMINED = 2_000;
+
+    private static final String LINKS = "links.";
+    private static final String DUPLICATES = "duplicates.";
+
+    /**
+     * One pair of cards to review.
+     *
+     * @param link the link between the cards; empty for a possible duplicate
+     */
+    public record Item(CardId card, CardId other, Optional<CardLink> link) {
+        private static Item of(CardLink link) {
+            return new Item(link.card(), link.other(), Optional.of(link));
+        }
+
+        private static Item of(Pair pair) {
+            return new Item(pair.card(), pair.other(), Optional.empty());
+        }
+    }
+
+    /**
+     * A page of the queue. It can be empty although another one follows.
+     *
+     * @param next the position of the following page; empty on the last page
+     */
+    public record Page(List<Item> items, Optional<Position> next) {}
+
+    /**
+     * A position in the review queue. Disputed links come first, because they are more urgent than possible duplicates.
+     *
+     * @param cards the last item before the position: one card while listing links, or two while listing possible
+     *     duplicates
+     */
+    public record Position(boolean inLinks, List<CardId> cards) {
+        /** The position of the first page. */
+        public static final Position START = new Position(true, List.of());
+
+        /**
+         * Parses the result of {@link #text}.
+         *
+         * @throws IllegalArgumentException if the text is not a position
+         */
+        public static Position parse(String text) {
+            String[] parts = text.split("\\.", -1);
+            boolean inLinks = text.startsWith(LINKS);
+            if (!(inLinks || text.startsWith(DUPLICATES)) || parts.length != (inLinks ? 2 : 3)) {
+                throw new IllegalArgumentException("invalid position in the review queue");
+            }
+            return new Position(
+                    inLinks, Stream.of(parts).skip(1).map(CardId::new).toList());
+        }
+
+        public String text() {
+            return (inLinks ? LINKS : DUPLICATES)
+                    + cards.stream().map(CardId::value).collect(Collectors.joining("."));
+        }
+    }
+
+    /** Returns the disputed links and possible duplicates that await review for the patient of the given card. */
+    public List<Item> of(CardId card) {
+        LinkedCardGroup person = new LinkedCardFinder(session).person(card);
+        return Stream.concat(disputed(person).map(Item::of), duplicates(person).map(Item::of))
+                .toList();
+    }
+
+    /** Returns about {@code limit} items. The links of one card are never split between pages. */
+    public Page page(Position from, int limit) {
+        List<Item> items = new ArrayList<>();
+        Optional<Position> next = from.inLinks() ? addLinks(from, limit, items) : Optional.empty();
+        if (next.isEmpty()) {
+            next = addDuplicates(from.inLinks() ? List.of() : from.cards(), limit, items);
+        }
+        return new Page(items, next);
+    }
+
+    private Optional<Position> addLinks(Position from, int limit, List<Item> items) {
+        LinkedCardFinder joined = new LinkedCardFinder(session);
+        List<CardId> cards = joined.withLinks(from.cards().stream().findFirst(), MAX_EXAMINED);
+        for (int i = 0; i < cards.size(); i++) {
+            CardId card = cards.get(i);
+            disputed(joined.person(card))
+                    .filter(link -> link.card().equals(card))
+                    .map(Item::of)
+                    .forEach(items::add);
+            if (items.size() >= limit || i == MAX_EXAMINED - 1) {
+                return Optional.of(new Position(true, List.of(card)));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private Optional<Position> addDuplicates(List<CardId> after, int limit, List<Item> items) {
+        Optional<Pair> last = after.isEmpty() ? Optional.empty() : Optional.of(new Pair(after.get(0), after.get(1), 0));
+        List<Pair> pairs = new DuplicateCandidateTable(session).page(last, MAX_EXAMINED);
+        for (int i = 0; i < pairs.size(); i++) {
+            Pair pair = pairs.get(i);
+            if (new LinkedCardFinder(session).person(pair.card()).isUndecidedAbout(pair.other())) {
+                items.add(Item.of(pair));
+            }
+            if (items.size() >= limit || i == MAX_EXAMINED - 1) {
+                return Optional.of(new Position(false, List.of(pair.card(), pair.other())));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static Stream<CardLink> disputed(LinkedCardGroup person) {
+        return person.links().stream().filter(link -> !link.conflicts().isEmpty());
+    }
+
+    /** Returns the possible duplicates of a patient's cards that no user has reviewed yet. */
+    Stream<Pair> duplicates(LinkedCardGroup person) {
+        return person.cards().stream()
+                .flatMap(card -> new DuplicateCandidateTable(session).of(card).stream())
+                .filter(pair -> person.isUndecidedAbout(pair.other()));
+    }
+}

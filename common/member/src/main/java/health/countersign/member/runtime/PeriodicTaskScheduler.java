@@ -1,0 +1,46 @@
+package health.countersign.member.runtime;
+
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Schedules periodic tasks. Runs of the same task never overlap. Confined to one event loop. */
+public final class PeriodicTaskScheduler {
+    private static final Logger LOG = LoggerFactory.getLogger(PeriodicTaskScheduler.class);
+
+    private final Vertx vertx;
+    private final List<Long> timers = new ArrayList<>();
+
+    public PeriodicTaskScheduler(Vertx vertx) {
+        this.vertx = vertx;
+    }
+
+    /**
+     * Runs a task at a fixed interval, and skips a run if the previous one is still in progress.
+     *
+     * @param task describes the task; it follows "failed to" in log messages
+     */
+    public void every(Duration interval, String task, Supplier<Future<?>> action) {
+        AtomicReference<Future<?>> last = new AtomicReference<>(Future.succeededFuture());
+        timers.add(vertx.setPeriodic(interval.toMillis(), tick -> {
+            if (last.get().isComplete()) {
+                last.set(action.get().onFailure(failure -> logFailure(task, failure)));
+            }
+        }));
+    }
+
+    /** Logs a failed task. Only the exception type is logged, because its message may contain patient data. */
+    public static void logFailure(String task, Throwable failure) {
+        LOG.atWarn().addKeyValue("failure", failure.getClass().getSimpleName()).log("failed to " + task + "; retrying");
+    }
+
+    public void stop() {
+        timers.forEach(vertx::cancelTimer);
+    }
+}

@@ -1,0 +1,200 @@
+package health.countersign.member.seal;
+
+import health.countersign.domain.Batch;
+import health.countersign.domain.BoundedMap;
+import health.countersign.domain.CardId;
+import health.countersign.domain.CardSequenceNumber;
+import health.countersign.domain.ChangeId;
+import health.countersign.domain.MutableLaneState;
+import health.countersign.domain.LaneState;
+import health.countersign.domain.Parties;
+import health.countersign.domain.Proposal;
+import health.countersign.domain.TouchKey;
+import health.countersign.ledger.Transaction;
+import health.countersign.ledger.UnsignedTransaction;
+import health.countersign.store.engine.SqlSession;
+import health.countersign.store.ledger.CommittedChangeTable;
+import health.countersign.store.ledger.EpochTable;
+import health.countersign.store.ledger.LaneHeadTable;
+import health.countersign.store.ledger.LaneHeadTable.Head;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * Caches the state of one lane. It consists of a state loaded from the store and an in-memory overlay of the
+ * transactions that this process has applied since. A database snapshot may show any of these states, not only the
+ * latest. If it shows an unknown state, another replica wrote it, and the cache is reloaded.
+ */
+final class LaneStateCache {
+    /** The number of changes above which the in-memory overlay is dropped, as soon as the store contains them all. */
+    private static final int MAX_CHANGES = 2_000;
+
+    private static final int CACHE_SIZE = 10_000;
+
+    /**
+     * The advance of a lane to its next transaction, with the valid changes of that transaction and the consortium
+     * version in force after it.
+     */
+    record Step(String from, String to, Collection<Proposal> validChanges, long version) {}
+
+    private final int lane;
+    /**
+     * The lane advances that have not been applied to the cache yet. The queue is concurrent, because event loops add
+     * to it and must not block while a validation holds the lock.
+     */
+    private final Queue<Step> steps = new ConcurrentLinkedQueue<>();
+
+    private final Set<String> heads = new HashSet<>();
+    private int changes;
+    private Optional<UnsignedTransaction> validDraft = Optional.empty();
+    private StoredState storedState;
+    private volatile MutableLaneState applied;
+
+    LaneStateCache(int lane) {
+        this.lane = lane;
+    }
+
+    boolean isLoaded() {
+        return applied != null;
+    }
+
+    /**
+     * Runs a function on the current state of the lane.
+     *
+     * @param complete whether the session is guaranteed to show the latest state
+     */
+    synchronized <T> T withState(SqlSession session, boolean complete, Function<LaneState, T> action) {
+        for (Step step = steps.poll(); step != null; step = steps.poll()) {
+            apply(step);
+        }
+        Head head = new LaneHeadTable(session).head(lane).orElseThrow();
+        boolean latest = isLoaded() && head.transaction().equals(applied.head());
+        boolean reusable = latest ? changes <= MAX_CHANGES : !complete && heads.contains(head.transaction());
+        if (!reusable) {
+            heads.clear();
+            heads.add(head.transaction());
+            changes = 0;
+            storedState = new StoredState(lane, head, new EpochTable(session).version(lane));
+            applied = new MutableLaneState(storedState);
+        }
+        return storedState.withSession(session, () -> action.apply(applied));
+    }
+
+    /** Records that a draft (an unsigned ledger transaction) is valid for the current state of the lane. */
+    synchronized void markValid(UnsignedTransaction draft) {
+        validDraft = Optional.of(draft);
+    }
+
+    /**
+     * Returns the batch of changes in a ledger transaction, if the same transaction was already validated unsigned
+     * against the lane's current state.
+     */
+    synchronized Optional<Batch> validatedBatch(Transaction tx) {
+        return validDraft
+                .filter(draft ->
+                        draft.batch().parent().equals(applied.head()) && Arrays.equals(draft.message(), tx.message(0)))
+                .map(UnsignedTransaction::batch);
+    }
+
+    /** Records that the lane has advanced by one transaction. The transaction must already be stored durably. */
+    void advance(Step step) {
+        steps.add(step);
+    }
+
+    /**
+     * Applies one ledger transaction to the cached lane state, unless the state that was reloaded from the store
+     * already includes it.
+     */
+    private void apply(Step step) {
+        if (isLoaded() && applied.head().equals(step.from())) {
+            heads.add(step.to());
+            step.validChanges().forEach(applied::apply);
+            applied.enter(step.version());
+            applied.advance(step.to());
+            changes += step.validChanges().size();
+        }
+    }
+
+    /**
+     * The lane's state as loaded from the store, with cached lookups. Later changes are applied to a separate in-memory
+     * overlay.
+     */
+    private static final class StoredState implements LaneState {
+        private record Key(CardId card, TouchKey touch) {}
+
+        private final int lane;
+        private final Head head;
+        private final long version;
+        private final Map<ChangeId, Boolean> committed = BoundedMap.lru(CACHE_SIZE);
+        private final Map<Key, Optional<ChangeId>> current = BoundedMap.lru(CACHE_SIZE);
+        private final Map<CardId, Optional<Parties>> parties = BoundedMap.lru(CACHE_SIZE);
+        private final Map<CardId, CardSequenceNumber> numbers = BoundedMap.lru(CACHE_SIZE);
+        private LaneState stored;
+        private CommittedChangeTable changes;
+
+        StoredState(int lane, Head head, long version) {
+            this.version = version;
+            this.lane = lane;
+            this.head = head;
+        }
+
+        <T> T withSession(SqlSession session, Supplier<T> action) {
+            stored = new LaneHeadTable(session).state(lane);
+            changes = new CommittedChangeTable(session);
+            try {
+                return action.get();
+            } finally {
+                stored = null;
+                changes = null;
+            }
+        }
+
+        @Override
+        public int lane() {
+            return lane;
+        }
+
+        @Override
+        public String head() {
+            return head.transaction();
+        }
+
+        @Override
+        public long seq() {
+            return head.seq();
+        }
+
+        @Override
+        public long version() {
+            return version;
+        }
+
+        @Override
+        public CardSequenceNumber next(CardId card) {
+            return numbers.computeIfAbsent(card, ignored -> changes.nextSequenceNumber(card, head.seq()));
+        }
+
+        @Override
+        public boolean committed(ChangeId change) {
+            return committed.computeIfAbsent(change, stored::committed);
+        }
+
+        @Override
+        public Optional<ChangeId> current(CardId card, TouchKey key) {
+            return current.computeIfAbsent(new Key(card, key), ignored -> stored.current(card, key));
+        }
+
+        @Override
+        public Optional<Parties> parties(CardId card) {
+            return parties.computeIfAbsent(card, stored::parties);
+        }
+    }
+}

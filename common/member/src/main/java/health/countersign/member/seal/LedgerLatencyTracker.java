@@ -1,0 +1,40 @@
+package health.countersign.member.seal;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.LongSupplier;
+
+/**
+ * Moving average of the ledger's latency, from this organization's seal of a batch until the batch arrives from the
+ * ledger. It is largely independent of the number of queued changes.
+ */
+final class LedgerLatencyTracker {
+    /** Smoothing divisor that limits the effect of a single slow batch. */
+    private static final int SMOOTHING = 8;
+
+    private final LongSupplier nanoTime;
+    private final Map<Integer, Long> sealedAt = new HashMap<>();
+    private long averageNanos;
+
+    LedgerLatencyTracker(LongSupplier nanoTime) {
+        this.nanoTime = nanoTime;
+    }
+
+    /** Records that the next batch of a lane was sealed. */
+    synchronized void onSealed(int lane) {
+        sealedAt.put(lane, nanoTime.getAsLong());
+    }
+
+    /** Records that the next batch of a lane arrived from the ledger. */
+    synchronized void onCommitted(int lane) {
+        Long since = sealedAt.remove(lane);
+        if (since != null) {
+            averageNanos += (nanoTime.getAsLong() - since - averageNanos) / SMOOTHING;
+        }
+    }
+
+    /** Returns the average latency in nanoseconds, or 0 before the first batch. */
+    synchronized long averageNanos() {
+        return averageNanos;
+    }
+}

@@ -1,0 +1,62 @@
+package health.countersign.member.submit;
+
+import health.countersign.domain.Bytes;
+import health.countersign.domain.CanonicalJson;
+import health.countersign.domain.CardId;
+import health.countersign.domain.Handover;
+import health.countersign.domain.MalformedException;
+import health.countersign.domain.Organization;
+import health.countersign.domain.OrganizationId;
+import health.countersign.domain.StrictObjectReader;
+import health.countersign.member.identity.LocalMember;
+import health.countersign.store.content.Content;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.UUID;
+
+/**
+ * Parses the request body of a handover (a change of a card's parties): {@code {parties, history, reason?}}. The
+ * resulting change contains one {@code Organization} entry for the author, so that the card records who changed its
+ * parties.
+ */
+public final class CardHandoverRequestParser {
+    private static final Duration DEADLINE = Duration.ofDays(1);
+
+    private CardHandoverRequestParser() {}
+
+    /**
+     * Returns the submission that makes the organizations in the request body the card's new parties.
+     *
+     * @throws MalformedException if the body is invalid
+     */
+    public static Submission read(LocalMember self, CardId card, byte[] body) {
+        StrictObjectReader fields = StrictObjectReader.of(SubmissionReader.read(body));
+        List<OrganizationId> parties = fields.values("parties", OrganizationId::new);
+        if (parties.isEmpty()) {
+            throw fields.malformed("parties", "'parties' must list at least one organization");
+        }
+        Handover handover = new Handover(List.copyOf(new TreeSet<>(parties)), fields.bool("history"));
+        String reason = fields.has("reason") ? fields.string("reason") : "";
+        fields.end();
+        return Submission.of(card, reason, author(self), DEADLINE, Optional.of(handover));
+    }
+
+    /**
+     * Returns the author's Organization entry. It has the same id on every card, and no other organization writes it.
+     */
+    private static Content.Entry author(LocalMember self) {
+        String member = self.document().version().id() + "/" + self.id();
+        String id =
+                UUID.nameUUIDFromBytes(member.getBytes(StandardCharsets.UTF_8)).toString();
+        String name = self.epoch()
+                .currentOrFormerMember(self.id())
+                .map(Organization::name)
+                .orElse(self.id().value());
+        byte[] resource = CanonicalJson.bytes(Map.of("resourceType", "Organization", "id", id, "name", name));
+        return new Content.Entry("Organization", id, Bytes.of(resource));
+    }
+}

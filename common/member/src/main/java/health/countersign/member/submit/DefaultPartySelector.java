@@ -1,0 +1,53 @@
+package health.countersign.member.submit;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.domain.ConsortiumDocument;
+import health.countersign.domain.Epoch;
+import health.countersign.domain.Organization;
+import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Parties;
+import health.countersign.domain.Role;
+import health.countersign.domain.Section;
+import health.countersign.rules.resource.MemberReferenceResolver;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Chooses the parties of a new card whose author names none. They are either all consortium members, or the author, the
+ * members that the Patient references, and the members configured to share the author's cards.
+ */
+final class DefaultPartySelector {
+
+    private DefaultPartySelector() {}
+
+    /**
+     * Returns the default parties of a new card: the author, the members that the Patient references, and the author's
+     * partners (members configured to share its cards). A partner is omitted if a referenced member has the same roles,
+     * unless the partner may write the identity section. If no partners are configured at all, all members are parties.
+     */
+    static Parties of(Epoch epoch, OrganizationId author, List<JsonNode> resources) {
+        ConsortiumDocument document = epoch.document();
+        if (document.partners().isEmpty()) {
+            return epoch.allMemberParties();
+        }
+        List<Organization> named = resources.stream()
+                .filter(resource -> resource.path("resourceType").asText().equals("Patient"))
+                .flatMap(patient -> Stream.concat(
+                        Stream.of(patient.path("managingOrganization")),
+                        patient.path("generalPractitioner").valueStream()))
+                .flatMap(reference -> MemberReferenceResolver.of(reference, document).stream())
+                .toList();
+        Set<Set<Role>> coveredRoles = named.stream().map(Organization::roles).collect(Collectors.toSet());
+        Set<OrganizationId> parties = new HashSet<>(Set.of(author));
+        named.forEach(member -> parties.add(member.id()));
+        document.partners().getOrDefault(author, List.of()).stream()
+                .filter(partner -> document.writes(partner, Section.IDENTITY)
+                        || !coveredRoles.contains(
+                                document.organization(partner).orElseThrow().roles()))
+                .forEach(parties::add);
+        return Parties.of(List.copyOf(parties));
+    }
+}

@@ -1,0 +1,32 @@
+package health.countersign.member.submit;
+
+import health.countersign.store.proposal.UncommittedMessageRepository.SignedMessage;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Decides how long a message stays in the outbox after its change is committed, rejected or expired. It is retained for
+ * a while, because Kafka brokers may have acknowledged it without flushing it to disk.
+ */
+final class OutboxRetentionPolicy {
+    /**
+     * The number of outbox polls for which a message is retained after its change is decided. Only polls during which
+     * Kafka is available count. This is much longer than brokers take to flush.
+     */
+    static final int RETAINED_POLLS = 24;
+
+    private final Map<SignedMessage, Integer> polls = new HashMap<>();
+
+    /**
+     * Counts one more outbox poll for each given message, whose change must already be decided. Returns the messages
+     * that have been retained long enough.
+     */
+    List<SignedMessage> pollExpired(List<SignedMessage> settled) {
+        polls.keySet().retainAll(Set.copyOf(settled));
+        return settled.stream()
+                .filter(signedMessage -> polls.merge(signedMessage, 1, Integer::sum) > RETAINED_POLLS)
+                .toList();
+    }
+}

@@ -1,0 +1,57 @@
+package health.countersign.member.submit;
+
+import com.fasterxml.jackson.core.JsonPointer;
+import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.domain.Digest;
+import health.countersign.fhir.JsonEditor;
+import health.countersign.store.content.Attachment;
+import java.util.Base64;
+import java.util.Optional;
+
+/**
+ * Normalizes the attachments of a resource that a client has read and now sends back. The API returns a large
+ * attachment twice: inline in {@code data}, and as a file reference in {@code _data}. Only one of the two may be
+ * signed.
+ */
+final class RoundTripAttachmentNormalizer {
+    private RoundTripAttachmentNormalizer() {}
+
+    /**
+     * Returns edits that leave only one form of each attachment. If the client left {@code data} unchanged, {@code
+     * data} is removed. If the client replaced it, the outdated file reference is removed.
+     */
+    static JsonEditor edits(JsonNode resource) {
+        JsonEditor edits = new JsonEditor();
+        if (resource.findValue("_data") != null) {
+            visit(resource, JsonPointer.empty(), edits);
+        }
+        return edits;
+    }
+
+    private static void visit(JsonNode node, JsonPointer at, JsonEditor edits) {
+        if (node.path("data").isTextual()) {
+            reference(node)
+                    .ifPresent(file -> edits.remove(
+                            at + (isContentOf(file, node.get("data").textValue()) ? "/data" : "/_data")));
+        }
+        node.properties().forEach(field -> visit(field.getValue(), at.appendProperty(field.getKey()), edits));
+        for (int i = 0; node.isArray() && i < node.size(); i++) {
+            visit(node.get(i), at.appendIndex(i), edits);
+        }
+    }
+
+    private static Optional<Attachment> reference(JsonNode holder) {
+        JsonNode extension = holder.at("/_data/extension/0");
+        return extension.path("url").asText().equals(Attachment.URL)
+                ? Attachment.of(extension.path("valueString").asText())
+                : Optional.empty();
+    }
+
+    private static boolean isContentOf(Attachment file, String base64) {
+        try {
+            return Digest.of(Base64.getDecoder().decode(base64)).equals(file.plain());
+        } catch (IllegalArgumentException notBase64) {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,246 @@
+package health.countersign.member.submit;
+
+import health.countersign.consortium.keys.SectionKeys;
+import health.countersign.domain.ChangeId;
+import health.countersign.domain.Epoch;
+import health.countersign.domain.DisclosableField;
+import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Parties;
+import health.countersign.domain.ProtocolFeature;
+import health.countersign.domain.Section;
+import health.countersign.domain.Touch;
+import health.countersign.domain.TouchKey;
+import health.countersign.fhir.value.FhirReference;
+import health.countersign.fhir.value.FoundReference;
+import health.countersign.member.card.ConsentAccessEvaluator;
+import health.countersign.member.card.StoredCard;
+import health.countersign.member.identity.LocalMember;
+import health.countersign.platform.http.Problem;
+import health.countersign.platform.http.ProblemException;
+import health.countersign.rules.CardEntry;
+import health.countersign.rules.resource.ResourceSectionTable;
+import health.countersign.rules.rule.UniquenessKeyBuilder;
+import health.countersign.store.ErasureTable;
+import health.countersign.store.content.Content;
+import health.countersign.store.engine.SqlSession;
+import health.countersign.store.entry.EntryTable.EntryVersion;
+import health.countersign.store.ledger.CommittedChangeTable;
+import health.countersign.store.proposal.ProposalTable;
+import health.countersign.store.proposal.StoredProposal;
+import health.countersign.store.proposal.TouchVersionTable;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** Resolves the dependencies of a submission: the versions that it touches, and the changes that it requires. */
+record SubmissionDependencyResolver(LocalMember self, SqlSession session, StoredCard card, Submission submission) {
+
+    /**
+     * Returns the submission's facts: one-time business events, such as paying a claim. Some are derived from the
+     * entries, and the caller may name others.
+     */
+    SortedSet<String> facts() {
+        SortedSet<String> facts = new TreeSet<>(submission.facts());
+        submission.resources().forEach(resource -> facts.addAll(UniquenessKeyBuilder.of(resource, this::typeOf)));
+        return facts;
+    }
+
+    private Optional<String> typeOf(FhirReference reference) {
+        return reference
+                .type()
+                .or(() -> findInSubmission(reference).map(Content.Entry::type))
+                .or(() -> citedType(reference))
+                .or(() -> card.find(reference).map(CardEntry::type));
+    }
+
+    private Optional<String> citedType(FhirReference reference) {
+        return submission.citations().stream()
+                .flatMap(citation -> citation.opened().stream()
+                        .filter(leaf ->
+                                citation.value(leaf.entry(), DisclosableField.ID).equals(Optional.of(reference.id())))
+                        .map(leaf -> citation.value(leaf.entry(), DisclosableField.TYPE))
+                        .flatMap(Optional::stream))
+                .findFirst();
+    }
+
+    /**
+     * Returns the changes that must be committed before the submission. Changes that the caller names, or whose entries
+     * it proves with a citation, are always included: a reviewer's ledger node may lag behind. Changes that wrote a
+     * referenced entry are included only while uncommitted, because reviewers find them in Kafka.
+     *
+     * @param complete whether every reference into a readable section must resolve
+     * @throws DependencyPendingException if such a reference does not resolve
+     */
+    Set<ChangeId> requires(boolean complete) {
+        Set<ChangeId> needed = new HashSet<>();
+        for (int i = 0; i < submission.resources().size(); i++) {
+            String pointer = "/entries/" + i;
+            FoundReference.in(submission.resources().get(i))
+                    .filter(found -> found.reference().isLocal()
+                            && findInSubmission(found.reference()).isEmpty())
+                    .forEach(found -> require(found, pointer, needed, complete));
+        }
+        needed.removeIf(new CommittedChangeTable(session)::isCommitted);
+        needed.addAll(submission.requires());
+        if (self.epoch().allows(ProtocolFeature.ERASURE)) {
+            new ErasureTable(session).of(submission.card()).forEach(erasure -> needed.add(erasure.change()));
+        }
+        submission.citations().forEach(citation -> needed.add(citation.change()));
+        return needed;
+    }
+
+    /**
+     * Returns the non-parties that may read the change by the patient's consent, in ascending order.
+     *
+     * @param requires receives the changes that wrote their Consents
+     */
+    List<OrganizationId> readers(Epoch epoch, Parties parties, Instant now, Set<ChangeId> requires) {
+        ConsentAccessEvaluator consents = new ConsentAccessEvaluator(self, session, submission.card());
+        Map<OrganizationId, ChangeId> permitted = consents.permitted(
+                now, submission.entries().stream().map(Content.Entry::name).collect(Collectors.toSet()));
+        SortedSet<OrganizationId> readers = new TreeSet<>(permitted.keySet());
+        readers.addAll(consents.grantedBy(submission.resources(), now));
+        readers.removeIf(
+                reader -> epoch.isParty(parties, reader) || !epoch.members().contains(reader));
+        readers.stream().filter(permitted::containsKey).map(permitted::get).forEach(requires::add);
+        return List.copyOf(readers);
+    }
+
+    private void require(FoundReference found, String pointer, Set<ChangeId> needed, boolean complete) {
+        Optional<EntryVersion> target = card.stored(found.reference());
+        if (target.isPresent()) {
+            needed.add(target.get().change());
+        } else if (complete && !submission.cites(found.reference()) && mustResolve(found.reference())) {
+            throw DependencyPendingException.reference(pointer + found.pointer());
+        }
+    }
+
+    private Optional<Content.Entry> findInSubmission(FhirReference reference) {
+        return submission.entries().stream()
+                .filter(entry -> reference.refersTo(entry.type(), entry.id()))
+                .findFirst();
+    }
+
+    /**
+     * Returns whether a reference must resolve, because its target would be in a section that this organization reads.
+     * Entries of the identity section other than Patients, such as Practitioners, are exempt.
+     */
+    private boolean mustResolve(FhirReference reference) {
+        if (reference.type().isEmpty()) {
+            return card.canReadAll();
+        }
+        String type = reference.type().get();
+        if (!ResourceSectionTable.r4().supports(type) || reference.mayReferToAnotherCard()) {
+            return false;
+        }
+        Section section = ResourceSectionTable.r4().sectionOf(type);
+        boolean directory = section == Section.IDENTITY && !type.equals("Patient");
+        return !directory && self.reads(section);
+    }
+
+    /**
+     * Rejects a submission whose {@code bases} (the versions that the author saw) name anything that the change does
+     * not touch.
+     */
+    void requireBasesTouched(Set<String> facts) {
+        Set<String> touched = new HashSet<>(facts);
+        submission.entries().forEach(entry -> touched.add(entry.name()));
+        if (!touched.containsAll(submission.bases().keySet())) {
+            throw new ProblemException(
+                    422,
+                    "base-untouched",
+                    "'bases' lists an entry outside the change",
+                    "'bases' (the versions that the change replaces) lists an item that the change does" + " not modify. Remove that item from 'bases'.");
+        }
+    }
+
+    /**
+     * Returns the change's touches, each with its base: the version that the change replaces. The base is the version
+     * that the caller names, or else the latest version. If the caller names none for an entry, its latest version must
+     * be this organization's own.
+     */
+    List<Touch> touches(SectionKeys keys, Set<String> facts, List<Touch> structural) {
+        requireSeen(keys);
+        List<Touch> touches = new ArrayList<>(structural);
+        submission.entries().forEach(entry -> touches.add(touch(keys.touch(entry.name()), entry.name())));
+        facts.forEach(fact -> touches.add(touch(keys.touch(fact), fact)));
+        touches.sort(Comparator.comparing(Touch::key));
+        return touches;
+    }
+
+    private Touch touch(TouchKey key, String name) {
+        Optional<ChangeId> pinned = submission.bases().get(name);
+        return pinned == null
+                ? new Touch(key, new TouchVersionTable(session).latest(submission.card(), key))
+                : new Touch(key, pinned);
+    }
+
+    /** The current version of an entry on the card. */
+    private record Version(int index, String entry, ChangeId change, OrganizationId author) {
+        private Map<String, String> members() {
+            return Map.of("entry", entry, "version", change.hex(), "author", author.value());
+        }
+    }
+
+    /**
+     * Prevents a change from replacing another organization's entry unless it names that version in {@code bases}. Ids
+     * are unique only within the system that assigned them: two hospitals that both number their entries from 1 do not
+     * mean the same entry.
+     */
+    private void requireSeen(SectionKeys keys) {
+        List<Version> unseen = IntStream.range(0, submission.entries().size())
+                .filter(index -> !submission
+                        .bases()
+                        .containsKey(submission.entries().get(index).name()))
+                .mapToObj(index -> current(index, keys))
+                .flatMap(Optional::stream)
+                .filter(version -> !version.author().equals(self.id()))
+                .toList();
+        if (!unseen.isEmpty()) {
+            throw baseMissing(unseen).exception();
+        }
+    }
+
+    private Optional<Version> current(int index, SectionKeys keys) {
+        String name = submission.entries().get(index).name();
+        return new TouchVersionTable(session)
+                .latest(submission.card(), keys.touch(name))
+                .map(change -> new Version(index, name, change, authorOf(change)));
+    }
+
+    /**
+     * Returns the author of a change. Falls back to the committed changes, because the proposal may be unknown if
+     * Kafka's data was lost.
+     */
+    private OrganizationId authorOf(ChangeId change) {
+        return new ProposalTable(session)
+                .summary(change)
+                .map(StoredProposal.Summary::author)
+                .or(() -> new CommittedChangeTable(session)
+                        .find(change)
+                        .map(committed -> committed.evidence().header().author()))
+                .orElseThrow();
+    }
+
+    private static Problem baseMissing(List<Version> unseen) {
+        Version version = unseen.get(0);
+        String detail = "The card already has an entry with the same type and id as entry %d. %s wrote its"
+                + " current version, %s. To update that entry, specify that version in 'bases'."
+                + " If your entry is new, give it a different id.";
+        return Problem.of(
+                        409,
+                        "base-missing",
+                        "Entry was written by another organization",
+                        detail.formatted(version.index(), version.author(), version.change()))
+                .with(Map.of("current", unseen.stream().map(Version::members).toList()));
+    }
+}

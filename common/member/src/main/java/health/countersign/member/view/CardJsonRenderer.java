@@ -1,0 +1,289 @@
+package health.countersign.member.view;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.util.RawValue;
+import health.countersign.domain.Bytes;
+import health.countersign.domain.CardId;
+import health.countersign.domain.ChangeId;
+import health.countersign.domain.Header;
+import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Parties;
+import health.countersign.domain.Section;
+import health.countersign.member.card.ConsentAccessEvaluator;
+import health.countersign.member.identity.LocalMember;
+import health.countersign.member.link.IdentityWarningFinder;
+import health.countersign.platform.operations.WallClock;
+import health.countersign.rules.resource.EnforceableConsent;
+import health.countersign.rules.resource.FhirJson;
+import health.countersign.rules.rule.ClaimReplacementFinder;
+import health.countersign.store.ErasureTable;
+import health.countersign.store.engine.SqlSession;
+import health.countersign.store.entry.EntryTable;
+import health.countersign.store.entry.EntryTable.EntryVersion;
+import health.countersign.store.entry.LinkedCardFinder;
+import health.countersign.store.entry.PatientIndex;
+import health.countersign.store.entry.PatientKey;
+import health.countersign.store.ledger.CardTable;
+import health.countersign.store.ledger.CommittedChange;
+import health.countersign.store.ledger.CommittedChangeTable;
+import health.countersign.store.ledger.MissingContentTable;
+import health.countersign.store.ledger.PartialCardTable;
+import health.countersign.store.ledger.PartialCardTable.Cause;
+import health.countersign.store.proposal.ProposalState;
+import health.countersign.store.proposal.ProposalTable;
+import health.countersign.store.proposal.StoredProposal;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** Renders a card as this organization may see it, and its history with the author and signers of every version. */
+public record CardJsonRenderer(LocalMember self, ProposalStatusRenderer proposals) {
+    /**
+     * The number of matching cards from which a search cannot be about one patient. Such a search uses a common id, or
+     * an identifier without a system.
+     */
+    private static final int MAX_CARDS_PER_PERSON = 100;
+
+    private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
+    private static final String CLAIM = "Claim";
+
+    /**
+     * Returns a card as JSON, with the sections that this organization may read. Committed entries have their version
+     * and ledger position. Entries that are only proposed are listed separately as unconfirmed. A card whose creation
+     * is still pending has only those.
+     */
+    public Optional<ObjectNode> card(SqlSession session, CardId card) {
+        UnconfirmedEntryRenderer unconfirmed = new UnconfirmedEntryRenderer(self, session, proposals, card);
+        Optional<Parties> parties = self.visibleParties(session, card).or(unconfirmed::parties);
+        if (parties.isEmpty()) {
+            return Optional.empty();
+        }
+        ObjectNode body = head(session, card, parties.get());
+        CommittedChangeTable changes = new CommittedChangeTable(session);
+        Map<ChangeId, CommittedChangeTable.Receipt> receipts = changes.receipts(card);
+        ObjectNode sections = body.putObject("sections");
+        ApprovalRemarkRenderer remarks = proposals.remarks(session, card);
+        unconfirmed.addTo(addSections(sections), card, remarks);
+        Map<ChangeId, Instant> times = new ProposalTable(session).appendTimes(card);
+        List<EntryVersion> entries = new EntryTable(session).current(card);
+        Map<String, String> replaced = replaced(entries);
+        for (EntryVersion entry : entries) {
+            ObjectNode node = ((ArrayNode) sections.path(entry.section().wire()).path("entries")).addObject();
+            node.put("type", entry.type());
+            node.put("id", entry.id());
+            node.put("version", entry.change().hex());
+            ProposalStatusRenderer.putTime(node, Optional.ofNullable(times.get(entry.change())));
+            CommittedChangeTable.Receipt receipt = receipts.get(entry.change());
+            if (receipt != null) {
+                node.put("author", receipt.author().value());
+                node.set("receipt", ProposalStatusRenderer.receipt(receipt.position()));
+                Supplier<Header> header = () ->
+                        changes.find(entry.change()).orElseThrow().evidence().header();
+                node.set("remarks", remarks.of(entry.change(), header, receipt.approvals(), entry.position()));
+            }
+            if (entry.type().equals(CLAIM) && replaced.containsKey(entry.id())) {
+                node.put("replacedBy", CLAIM + "/" + replaced.get(entry.id()));
+            }
+            if (entry.type().equals(EnforceableConsent.TYPE)) {
+                addEffect(node, entry);
+            }
+            node.putRawValue("resource", raw(entry.body()));
+        }
+        return Optional.of(body);
+    }
+
+    private void addEffect(ObjectNode node, EntryVersion consent) {
+        Optional<EnforceableConsent> permit = EnforceableConsent.of(
+                        FhirJson.read(consent.body()), self.epoch().amendment())
+                .filter(found -> found.isInEffect(WallClock.system().instant()));
+        node.put("effect", EnforceableConsent.effect(permit.isPresent()));
+        permit.ifPresent(
+                found -> found.readers().stream().map(OrganizationId::value).forEach(node.putArray("readers")::add));
+    }
+
+    /**
+     * Adds an empty JSON object for each section. Returns each section's array for entries that are proposed but not
+     * committed.
+     */
+    private Map<Section, ArrayNode> addSections(ObjectNode sections) {
+        Map<Section, ArrayNode> unconfirmed = new EnumMap<>(Section.class);
+        for (Section section : Section.values()) {
+            ObjectNode node = sections.putObject(section.wire());
+            node.put("readable", self.reads(section));
+            node.putArray("entries");
+            unconfirmed.put(section, node.putArray("unconfirmed"));
+        }
+        return unconfirmed;
+    }
+
+    private static Map<String, String> replaced(List<EntryVersion> entries) {
+        return ClaimReplacementFinder.findAll(entries.stream()
+                .filter(entry -> entry.type().equals(CLAIM))
+                .map(entry -> entry.body().array()));
+    }
+
+    /** Returns all changes of a card in ledger order, together with its pending and failed proposals. */
+    public Optional<ObjectNode> history(SqlSession session, CardId card) {
+        Optional<Parties> parties = self.visibleParties(session, card);
+        if (parties.isEmpty()) {
+            return Optional.empty();
+        }
+        ObjectNode body = head(session, card, parties.get());
+        ArrayNode changes = body.putArray("changes");
+        for (CommittedChange change : new CommittedChangeTable(session).ofCard(card)) {
+            changes.add(change(session, change));
+        }
+        ArrayNode open = body.putArray("proposals");
+        for (StoredProposal.Summary summary : new ProposalTable(session).ofCard(card)) {
+            if (summary.state() != ProposalState.COMMITTED) {
+                ObjectNode node = open.addObject()
+                        .put("change", summary.change().hex())
+                        .put("section", summary.section().wire())
+                        .put("author", summary.author().value())
+                        .put("state", summary.state().wire());
+                ProposalStatusRenderer.putTime(node, summary.appended());
+            }
+        }
+        return Optional.of(body);
+    }
+
+    /** Returns the reports of all pending and failed proposals of a card, in order of arrival. */
+    public Optional<ObjectNode> proposals(SqlSession session, CardId card) {
+        Optional<Parties> parties =
+                self.visibleParties(session, card).or(new UnconfirmedEntryRenderer(self, session, proposals, card)::parties);
+        return parties.map(cardParties -> {
+            ObjectNode body = head(session, card, cardParties);
+            ArrayNode list = body.putArray("proposals");
+            new ProposalTable(session)
+                    .ofCard(card).stream()
+                            .filter(summary -> summary.state() != ProposalState.COMMITTED)
+                            .flatMap(summary -> proposals.withEntries(session, summary.change()).stream())
+                            .filter(report -> self.isInvolved(report.header()))
+                            .forEach(report -> list.add(report.body()));
+            return body;
+        });
+    }
+
+    private ObjectNode change(SqlSession session, CommittedChange change) {
+        ChangeId id = change.evidence().id();
+        ObjectNode node = proposals.onLedger(session, change).body();
+        ArrayNode sealedBy = node.putArray("sealedBy");
+        new CommittedChangeTable(session)
+                .sealedBy(change.position().transaction())
+                .forEach(sealedBy::add);
+        node.set("entries", ChangeEntryReader.list(new ChangeEntryReader(self, session).stored(id)));
+        return node;
+    }
+
+    private ObjectNode head(SqlSession session, CardId card, Parties parties) {
+        ObjectNode body = JSON.objectNode();
+        body.put("card", card.value());
+        body.put("organization", self.id().value());
+        ArrayNode listed = body.putArray("parties");
+        self.epoch().members(parties).stream().map(OrganizationId::value).forEach(listed::add);
+        new ConsentAccessEvaluator(self, session, card)
+                .permitted(WallClock.system().instant()).keySet().stream()
+                        .filter(reader -> !self.epoch().isParty(parties, reader))
+                        .map(OrganizationId::value)
+                        .forEach(body.putArray("readers")::add);
+        ArrayNode joined = body.putArray("joined");
+        new LinkedCardFinder(session).of(card).forEach(each -> joined.add(each.value()));
+        flags(session, card, body.putArray("flags"));
+        return body;
+    }
+
+    private void flags(SqlSession session, CardId card, ArrayNode flags) {
+        Stream.concat(
+                        new PartialCardTable(session).of(card).stream(),
+                        self.hasLeft() ? Stream.of(Cause.NO_LONGER_PARTY) : Stream.empty())
+                .distinct()
+                .forEach(cause -> flags.addObject().put("code", cause.wire()));
+        for (CommittedChangeTable.StoredViolation violation : new CommittedChangeTable(session).violations(card)) {
+            ObjectNode flag = flags.addObject().put("code", violation.code());
+            violation.change().ifPresent(change -> flag.put("change", change.hex()));
+            flag.put("transaction", violation.position().transaction());
+        }
+        new ErasureTable(session)
+                .of(card)
+                .forEach(erased -> flags.addObject()
+                        .put("code", "erased")
+                        .put("section", erased.section().wire())
+                        .put("change", erased.change().hex()));
+        flags.addAll(flags(new MissingContentTable(session).of(card)));
+        flags.addAll(identityFlags(session, List.of(card)));
+    }
+
+    /** Returns JSON warnings that the patients of the given cards may have other cards too. */
+    public static ArrayNode identityFlags(SqlSession session, List<CardId> cards) {
+        ArrayNode flags = JSON.arrayNode();
+        new IdentityWarningFinder(session)
+                .of(cards)
+                .forEach(
+                        warning -> flags.addObject().put("code", warning.code()).put("message", warning.message()));
+        return flags;
+    }
+
+    /**
+     * Returns a JSON warning for each committed change whose content cannot be read. Clients then do not mistake the
+     * gap for an absence of data.
+     */
+    public static ArrayNode flags(List<MissingContentTable.MissingContent> contents) {
+        ArrayNode flags = JSON.arrayNode();
+        contents.forEach(missing -> flags.addObject()
+                .put("code", "content-" + missing.reason().wire())
+                .put("change", missing.change().hex())
+                .put("card", missing.card().value()));
+        return flags;
+    }
+
+    static RawValue raw(Bytes resource) {
+        return new RawValue(new String(resource.array(), StandardCharsets.UTF_8));
+    }
+
+    /**
+     * Returns a page of one patient's cards that this organization may see. It includes linked cards, and cards whose
+     * creation is not committed yet.
+     */
+    public List<CardId> page(SqlSession session, PatientKey person, Optional<CardId> after, int limit) {
+        if (!self.reads(Section.IDENTITY)) {
+            return List.of();
+        }
+        PatientIndex patients = new PatientIndex(session);
+        List<CardId> matches = patients.all(person, Optional.empty(), MAX_CARDS_PER_PERSON);
+        if (matches.size() == MAX_CARDS_PER_PERSON) {
+            return patients.all(person, after, limit);
+        }
+        LinkedCardFinder joined = new LinkedCardFinder(session);
+        return matches.stream()
+                .flatMap(card -> joined.of(card).stream())
+                .distinct()
+                .sorted()
+                .filter(card -> after.map(last -> last.compareTo(card) < 0).orElse(true))
+                .limit(limit)
+                .toList();
+    }
+
+    /** Returns a page of the committed cards that this organization may see. */
+    public List<CardId> page(SqlSession session, Optional<CardId> after, int limit) {
+        List<CardId> page = new ArrayList<>();
+        Optional<CardId> last = after;
+        List<CardId> next;
+        do {
+            next = new CardTable(session).page(last, limit);
+            next.stream()
+                    .filter(card -> page.size() < limit
+                            && self.visibleParties(session, card).isPresent())
+                    .forEach(page::add);
+            last = next.isEmpty() ? last : Optional.of(next.get(next.size() - 1));
+        } while (page.size() < limit && next.size() == limit);
+        return page;
+    }
+}

@@ -1,0 +1,34 @@
+package health.countersign.platform;
+
+import health.countersign.platform.log.EventLog;
+import health.countersign.platform.log.EventLogFactory;
+import health.countersign.platform.log.KafkaSettings;
+import health.countersign.platform.operations.HealthCheckRegistry;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.vertx.core.Vertx;
+import java.time.InstantSource;
+
+/** The clock, metrics registry, health checks and Kafka access that the hosting program provides to every verticle. */
+public record VerticleDependencies(InstantSource clock, MeterRegistry metrics, HealthCheckRegistry health, EventLogFactory logs) {
+    /** Creates the context for a program that runs a single service. */
+    public VerticleDependencies(InstantSource clock, MeterRegistry metrics, HealthCheckRegistry health) {
+        this(clock, metrics, health, EventLogFactory.separate());
+    }
+
+    /**
+     * Publishes a metric that shows whether the service created a new access audit log at startup. This should happen
+     * only on the very first start. On any other start, it means that the previous log is missing.
+     */
+    public void reportAuditLogStart(boolean isNew) {
+        double since = isNew ? clock.instant().getEpochSecond() : 0;
+        Gauge.builder("countersign.reads.begun.seconds", () -> since)
+                .description("Unix time at which this process created a new access audit log, or 0 if it did not")
+                .register(metrics);
+    }
+
+    /** Opens this verticle's connection to the event log, that is, to Countersign's Kafka topics. */
+    public EventLog log(Vertx vertx, KafkaSettings settings) {
+        return logs.open(vertx, settings, metrics);
+    }
+}

@@ -1,0 +1,87 @@
+package health.countersign.platform.access;
+
+import health.countersign.platform.log.Topic;
+import java.util.Collection;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.resource.ResourcePattern;
+
+/**
+ * Examines the brokers' current Kafka ACLs, to tell ACLs that an operator revoked from those that were never granted.
+ */
+public final class AclHistoryAnalyzer {
+    private final Set<String> principals;
+    private final Set<ResourcePattern> resources;
+    private final Set<String> amendmentWriters;
+
+    AclHistoryAnalyzer(Collection<AclBinding> current) {
+        Set<AclBinding> ours = current.stream()
+                .filter(binding -> Principal.of(binding.entry().principal()).isPresent())
+                .collect(Collectors.toSet());
+        this.principals =
+                ours.stream().map(binding -> binding.entry().principal()).collect(Collectors.toSet());
+        this.resources = ours.stream()
+                .filter(binding -> !isReservation(binding))
+                .map(AclHistoryAnalyzer::genericPattern)
+                .collect(Collectors.toSet());
+        this.amendmentWriters = ours.stream()
+                .filter(binding ->
+                        isOnAmendmentsTopic(binding) && binding.entry().operation() == AclOperation.WRITE)
+                .filter(binding -> binding.entry().permissionType() == AclPermissionType.ALLOW)
+                .map(AclHistoryAnalyzer::organization)
+                .collect(Collectors.toUnmodifiableSet());
+    }
+
+    /**
+     * Returns whether the ACL is on the Kafka topic for amendments and grants neither read nor write. Such an ACL may
+     * come from an older release, in which the topic was unused and all principals could only describe it.
+     */
+    private static boolean isReservation(AclBinding binding) {
+        AclOperation operation = binding.entry().operation();
+        return isOnAmendmentsTopic(binding) && operation != AclOperation.READ && operation != AclOperation.WRITE;
+    }
+
+    private static boolean isOnAmendmentsTopic(AclBinding binding) {
+        return binding.pattern().name().equals(Topic.CONSORTIUM.wire());
+    }
+
+    /** Returns whether the brokers have any ACL for the organization. */
+    public boolean hasAclsFor(String organization) {
+        return AccessPlan.ofOrganization(organization).map(Principal::kafkaName).anyMatch(principals::contains);
+    }
+
+    /**
+     * Returns the organizations that were consortium members when the ACLs were last applied. They are recognized by
+     * their write access to the Kafka topic for amendments.
+     */
+    public Set<String> members() {
+        return amendmentWriters;
+    }
+
+    /**
+     * Returns whether a missing ACL was revoked, as opposed to never granted. All principals get their ACLs at the same
+     * time. The ACL was therefore revoked if its principal has no ACLs while others do, or if an equivalent resource
+     * still has ACLs. A topic that is new in this release has none yet, so its ACLs do not count as revoked.
+     */
+    boolean wasRevoked(AclBinding missing) {
+        return !principals.isEmpty()
+                && (!principals.contains(missing.entry().principal()) || resources.contains(genericPattern(missing)));
+    }
+
+    static String organization(AclBinding binding) {
+        return Principal.of(binding.entry().principal()).map(Principal::name).orElse("");
+    }
+
+    /**
+     * Returns the ACL's resource pattern with the organization's name replaced by a wildcard. This makes the consumer
+     * groups of different organizations comparable.
+     */
+    private static ResourcePattern genericPattern(AclBinding binding) {
+        ResourcePattern pattern = binding.pattern();
+        String name = pattern.name().replace("." + organization(binding) + ".", ".*.");
+        return new ResourcePattern(pattern.resourceType(), name, pattern.patternType());
+    }
+}

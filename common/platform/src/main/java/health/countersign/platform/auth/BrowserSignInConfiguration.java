@@ -1,0 +1,62 @@
+package health.countersign.platform.auth;
+
+import io.vertx.core.json.JsonObject;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The OAuth sign-in configuration that the service sends to its web pages, where the script {@code access.js} reads it.
+ */
+public record BrowserSignInConfiguration(
+        URI authorize, URI token, String client, String scope, Optional<URI> endSession, Duration idleTimeout) {
+    private static final String OPENID = "openid";
+
+    /**
+     * Returns the sign-in configuration, or empty if no token issuer has an OAuth client for this service's web pages.
+     * Users must then supply a token themselves.
+     */
+    public static Optional<BrowserSignInConfiguration> of(Optional<SmartConfiguration> configuration) {
+        return configuration
+                .map(SmartConfiguration::smart)
+                .flatMap(smart -> smart.pageClient()
+                        .map(client -> new BrowserSignInConfiguration(
+                                smart.authorizationEndpoint().orElseThrow(),
+                                smart.tokenEndpoint(),
+                                client,
+                                scopeOf(smart),
+                                smart.endSessionEndpoint(),
+                                smart.pageIdleTimeout())));
+    }
+
+    /**
+     * Returns the OAuth scopes that the web page requests. Adds {@code openid} if signing out also ends the identity
+     * provider's session, because that requires an ID token.
+     */
+    private static String scopeOf(SmartSettings smart) {
+        boolean hasOpenId = List.of(smart.pageScope().split(" ", -1)).contains(OPENID);
+        return smart.endSessionEndpoint().isEmpty() || hasOpenId ? smart.pageScope() : OPENID + " " + smart.pageScope();
+    }
+
+    public JsonObject toJson() {
+        JsonObject tree = new JsonObject()
+                .put("authorize", authorize.toString())
+                .put("token", token.toString())
+                .put("client", client)
+                .put("scope", scope)
+                .put("idleMillis", idleTimeout.toMillis());
+        endSession.ifPresent(endpoint -> tree.put("endSession", endpoint.toString()));
+        return tree;
+    }
+
+    /** Returns the origin of the token endpoint, to which the page must be allowed to connect. */
+    public String tokenOrigin() {
+        return origin(token);
+    }
+
+    /** Returns the scheme, host and port of a URL. */
+    public static String origin(URI address) {
+        return address.getScheme() + "://" + address.getRawAuthority();
+    }
+}

@@ -1,0 +1,114 @@
+package health.countersign.platform.auth;
+
+import health.countersign.domain.OrganizationId;
+import health.countersign.platform.client.BoundedHttpClient;
+import health.countersign.platform.client.BoundedHttpClient.Reply;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.streams.ReadStream;
+import java.net.URI;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+
+/** HTTP client for the services of other organizations. It obtains a separate token for each service. */
+public final class CrossOrganizationHttpClient {
+    private static final int MAX_CAUSE_LENGTH = 300;
+    private static final int UNAUTHENTICATED = 401;
+
+    private final OutboundSettings settings;
+    private final MemberEndpointRegistry endpoints;
+    private final OutboundTokenProvider tokens;
+    private final BoundedHttpClient client;
+
+    /**
+     * Creates a client.
+     *
+     * @param scope the scope of every token
+     * @param maxBytes the maximum size of a response body
+     */
+    public CrossOrganizationHttpClient(Vertx vertx, OutboundClientDependencies outbound, String scope, int maxBytes) {
+        this.settings = outbound.settings();
+        this.endpoints = outbound.endpoints();
+        this.tokens = new OutboundTokenProvider(vertx, outbound, scope);
+        this.client = new BoundedHttpClient(vertx, settings.timeout(), maxBytes);
+    }
+
+    /**
+     * Returns whether the organization can be called: it has not left the consortium, and its service URL is known. The
+     * URL comes from the settings or from a consortium amendment.
+     */
+    public boolean hasEndpoint(OrganizationId organization) {
+        return address(organization).isPresent() && !endpoints.hasLeft(organization);
+    }
+
+    private Optional<URI> address(OrganizationId organization) {
+        return Optional.ofNullable(settings.services().get(organization.value()))
+                .or(() -> endpoints.address(organization).filter(other -> !organization.equals(endpoints.self())));
+    }
+
+    /**
+     * Sends a GET request to a known service. If there is no response, the failure's message gives the reason.
+     *
+     * @param path the path and query, such as {@code /v1/cards}
+     */
+    public Future<Reply> get(OrganizationId service, String path, Map<String, String> headers) {
+        return send(service, path, (uri, token) -> client.get(uri, withToken(headers, token)));
+    }
+
+    /** Sends a POST request with a JSON body to a known service. Fails in the same way as {@link #get}. */
+    public Future<Reply> post(OrganizationId service, String path, Buffer json) {
+        return send(
+                service,
+                path,
+                (uri, token) -> client.post(uri, withToken(Map.of("content-type", "application/json"), token), json));
+    }
+
+    /** Streams a 200 response from a known service to the reader, which must limit its size. */
+    public Future<Void> download(
+            OrganizationId service, String path, Function<ReadStream<Buffer>, Future<Void>> reader) {
+        return token(service)
+                .compose(token -> client.download(
+                        uri(service, path), withToken(Map.of(), token), status -> onStatus(service, status), reader));
+    }
+
+    private Future<Reply> send(OrganizationId service, String path, BiFunction<String, String, Future<Reply>> request) {
+        String uri = uri(service, path);
+        return token(service)
+                .compose(token -> request.apply(uri, token).recover(failure -> failed("no response", failure)))
+                .onSuccess(reply -> onStatus(service, reply.status()));
+    }
+
+    private String uri(OrganizationId service, String path) {
+        return address(service).orElseThrow().toString().replaceAll("/+$", "") + path;
+    }
+
+    private Future<String> token(OrganizationId service) {
+        return tokens.tokenFor(service)
+                .recover(failure -> failed("cannot get an access token to call another organization's service", failure));
+    }
+
+    private void onStatus(OrganizationId service, int status) {
+        if (status == UNAUTHENTICATED) {
+            tokens.invalidate(service);
+        }
+    }
+
+    private static Map<String, String> withToken(Map<String, String> headers, String token) {
+        Map<String, String> all = new HashMap<>(headers);
+        all.put("authorization", "Bearer " + token);
+        return all;
+    }
+
+    private static <T> Future<T> failed(String what, Throwable failure) {
+        return Future.failedFuture(what + ": " + truncate(String.valueOf(failure.getMessage())));
+    }
+
+    /** Truncates text from another service so that it fits into one of our messages. */
+    public static String truncate(String text) {
+        return text.length() > MAX_CAUSE_LENGTH ? text.substring(0, MAX_CAUSE_LENGTH) : text;
+    }
+}

@@ -1,0 +1,120 @@
+package health.countersign.platform.auth;
+
+import com.nimbusds.jose.JOSEException;
+import com.nimbusds.jose.JOSEObjectType;
+import com.nimbusds.jose.JWSAlgorithm;
+import com.nimbusds.jose.JWSHeader;
+import com.nimbusds.jose.JWSObject;
+import com.nimbusds.jose.Payload;
+import com.nimbusds.jose.crypto.ECDSASigner;
+import com.nimbusds.jose.jwk.Curve;
+import health.countersign.domain.CanonicalJson;
+import health.countersign.domain.OrganizationId;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * Issues access tokens on a single machine that has no identity provider. It can issue tokens for any organization
+ * whose services are configured to trust it. Anyone who reads its key can do the same, so only the file's owner may
+ * have access to the key file.
+ */
+public final class LocalTokenIssuer {
+    static final Duration TOKEN_LIFETIME = Duration.ofMinutes(10);
+    private static final Set<String> PATIENT_SCOPES = Set.of("patient/*.read", "patient/Consent.cu");
+
+    private final String issuer;
+    private final IssuerKey key;
+    private final InstantSource clock;
+
+    private LocalTokenIssuer(String issuer, IssuerKey key, InstantSource clock) {
+        this.issuer = issuer;
+        this.key = key;
+        this.clock = clock;
+    }
+
+    /**
+     * Creates an issuer with the key in this file. If the file is missing, generates a key that only its owner can
+     * read.
+     *
+     * @param issuer the {@code iss} claim of its tokens
+     * @throws IOException if the file cannot be read or created, or if other users can read it
+     */
+    public static LocalTokenIssuer loadOrCreate(Path keyFile, String issuer, InstantSource clock) throws IOException {
+        return new LocalTokenIssuer(issuer, IssuerKey.loadOrCreate(keyFile), clock);
+    }
+
+    String keyId() {
+        return key.id();
+    }
+
+    /** Returns the public key as a JSON Web Key Set. */
+    public Map<String, Object> keySet() {
+        return Map.of("keys", List.of(key.jwk()));
+    }
+
+    /** Writes the public key to the JWKS file that services read. */
+    public void publish(Path jwksFile) throws IOException {
+        Path draft = jwksFile.resolveSibling(jwksFile.getFileName() + ".new");
+        Files.write(draft, CanonicalJson.bytes(keySet()));
+        Files.move(draft, jwksFile, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+    }
+
+    /** Issues a token that is valid for ten minutes. */
+    public String issue(String audience, OrganizationId organization, String subject, Set<String> scopes) {
+        return issue(Set.of(audience), organization, subject, scopes);
+    }
+
+    /** Issues a token for several audiences that is valid for ten minutes. */
+    public String issue(Set<String> audiences, OrganizationId organization, String subject, Set<String> scopes) {
+        return sign(claims(audiences, organization, subject, scopes));
+    }
+
+    /**
+     * Issues a ten-minute token with which a patient can only read their own record and write its Consents.
+     *
+     * @param patient the id of the Patient resource
+     */
+    public String issueToPatient(String audience, OrganizationId organization, String patient) {
+        Map<String, Object> claims = new HashMap<>(claims(Set.of(audience), organization, patient, PATIENT_SCOPES));
+        claims.put("patient", patient);
+        return sign(claims);
+    }
+
+    private Map<String, Object> claims(
+            Set<String> audiences, OrganizationId organization, String subject, Set<String> scopes) {
+        Instant now = clock.instant();
+        List<String> ascending = audiences.stream().sorted().toList();
+        return Map.of(
+                "iss", issuer,
+                "aud", ascending.size() == 1 ? ascending.get(0) : ascending,
+                "sub", subject,
+                "organization", organization.value(),
+                "scope", String.join(" ", new TreeSet<>(scopes)),
+                "iat", now.getEpochSecond(),
+                "exp", now.plus(TOKEN_LIFETIME).getEpochSecond());
+    }
+
+    private String sign(Map<String, Object> claims) {
+        JWSHeader header = new JWSHeader.Builder(JWSAlgorithm.ES256)
+                .type(JOSEObjectType.JWT)
+                .keyID(key.id())
+                .build();
+        JWSObject token = new JWSObject(header, new Payload(claims));
+        try {
+            token.sign(new ECDSASigner(key.privateKey(), Curve.P_256));
+            return token.serialize();
+        } catch (JOSEException e) {
+            throw new IllegalStateException("failed to sign the token with ES256", e);
+        }
+    }
+}

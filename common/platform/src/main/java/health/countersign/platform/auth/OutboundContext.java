@@ -1,6 +1,0 @@
-package health.countersign.platform.auth;
-
-import java.time.InstantSource;
-
-/** The settings, registry of member URLs and clock that a service needs to call the services of other organizations. */
-public record OutboundContext(OutboundSettings settings, MemberEndpoints endpoints, InstantSource clock) {}

@@ -1,0 +1,206 @@
+package health.countersign.platform.auth;
+
+import health.countersign.domain.OrganizationId;
+import health.countersign.json.JsonLimits;
+import health.countersign.json.MalformedJsonException;
+import health.countersign.json.StrictJson;
+import health.countersign.platform.auth.OutboundSettings.Oauth;
+import health.countersign.platform.client.BoundedHttpClient;
+import health.countersign.platform.client.BoundedHttpClient.Reply;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Obtains and caches tokens for calls to the services of other organizations. Each token is used for half its lifetime.
+ */
+public final class OutboundTokenProvider {
+    private static final Duration DEFAULT_LIFETIME = Duration.ofMinutes(1);
+    private static final JsonLimits LIMITS = JsonLimits.ofBytes(64 * 1024);
+
+    private final Vertx vertx;
+    private final Optional<MemberEndpointRegistry> endpoints;
+    private final OrganizationId self;
+    private final OutboundSettings settings;
+    private final InstantSource clock;
+    private final String scope;
+    private final BoundedHttpClient client;
+    private final Map<OrganizationId, CachedToken> cache = new HashMap<>();
+    private long version;
+
+    private record CachedToken(Future<String> token, Instant until) {
+        boolean isUsable(Instant now) {
+            return !token.failed() && now.isBefore(until);
+        }
+    }
+
+    /**
+     * Creates a token provider that switches to a new signing key when a consortium amendment rotates it.
+     *
+     * @param scope the scope of every token
+     */
+    public OutboundTokenProvider(Vertx vertx, OutboundClientDependencies outbound, String scope) {
+        this(
+                vertx,
+                outbound.settings(),
+                Optional.of(outbound.endpoints()),
+                outbound.endpoints().self(),
+                outbound.clock(),
+                scope);
+    }
+
+    /**
+     * Creates a token provider for a program that only calls its own organization's service. It always uses the
+     * configured credentials, and ignores key rotations in consortium amendments.
+     */
+    public OutboundTokenProvider(
+            Vertx vertx, OutboundSettings settings, OrganizationId self, InstantSource clock, String scope) {
+        this(vertx, settings, Optional.empty(), self, clock, scope);
+    }
+
+    private OutboundTokenProvider(
+            Vertx vertx,
+            OutboundSettings settings,
+            Optional<MemberEndpointRegistry> endpoints,
+            OrganizationId self,
+            InstantSource clock,
+            String scope) {
+        this.vertx = vertx;
+        this.endpoints = endpoints;
+        this.self = self;
+        this.settings = settings;
+        this.clock = clock;
+        this.scope = scope;
+        this.client = new BoundedHttpClient(vertx, settings.timeout(), LIMITS.bytes());
+    }
+
+    /**
+     * Returns an access token for calling the given organization's service. Concurrent callers share one token request.
+     */
+    public Future<String> tokenFor(OrganizationId service) {
+        long inForce = endpoints.map(MemberEndpointRegistry::version).orElse(0L);
+        if (version != inForce) {
+            version = inForce;
+            cache.clear(); // The new consortium version may have rotated the signing key.
+        }
+        Instant now = clock.instant();
+        CachedToken last = cache.get(service);
+        if (last == null || !last.isUsable(now)) {
+            last = new CachedToken(fetch(service), now.plus(settings.timeout()));
+            cache.put(service, last);
+        }
+        return last.token();
+    }
+
+    /** Discards a token that the service rejected, so that the next call obtains a new one. */
+    public void invalidate(OrganizationId service) {
+        cache.remove(service);
+    }
+
+    private Future<String> fetch(OrganizationId service) {
+        String audience = settings.audienceOf(service);
+        return settings.oauth()
+                .map(oauth -> client.post(oauth.tokenUri().toString(), headers(oauth), form(oauth, audience))
+                        .compose(reply -> read(service, reply)))
+                .orElseGet(() -> vertx.executeBlocking(() -> issue(audience)).map(token -> {
+                    cacheToken(service, token, LocalTokenIssuer.TOKEN_LIFETIME);
+                    return token;
+                }));
+    }
+
+    private String issue(String audience) throws IOException {
+        OutboundSettings.Local local = settings.local().orElseThrow();
+        if (!Files.exists(local.key())) {
+            throw new IOException("the issuer key file " + local.key() + " does not exist");
+        }
+        return issuer(local).issue(audience, self, self + "-service", Set.of(scope));
+    }
+
+    /**
+     * Returns the local token issuer with this organization's current key. That is the key published in the
+     * consortium's amendments, or else the configured key. Rotated keys are stored next to the configured key file, and
+     * their file names start with its name.
+     */
+    private LocalTokenIssuer issuer(OutboundSettings.Local local) throws IOException {
+        Set<String> keyIds = endpoints
+                .flatMap(members -> members.tokenKeys(self))
+                .map(Map::keySet)
+                .orElse(Set.of());
+        for (Path file : keyIds.isEmpty() ? List.<Path>of() : rotatedKeyFiles(local.key())) {
+            LocalTokenIssuer issuer = LocalTokenIssuer.loadOrCreate(file, local.issuer(), clock);
+            if (keyIds.contains(issuer.keyId())) {
+                return issuer;
+            }
+        }
+        return LocalTokenIssuer.loadOrCreate(local.key(), local.issuer(), clock);
+    }
+
+    private static List<Path> rotatedKeyFiles(Path first) throws IOException {
+        String prefix = first.getFileName() + ".";
+        try (Stream<Path> files = Files.list(first.toAbsolutePath().getParent())) {
+            return files.filter(file -> file.getFileName().toString().startsWith(prefix))
+                    .filter(Files::isRegularFile)
+                    .toList();
+        }
+    }
+
+    private static Map<String, String> headers(Oauth oauth) {
+        String credentials = urlEncode(oauth.clientId()) + ":"
+                + urlEncode(oauth.clientSecret().reveal());
+        return Map.of(
+                "authorization",
+                "Basic " + Base64.getEncoder().encodeToString(credentials.getBytes(StandardCharsets.US_ASCII)),
+                "content-type",
+                "application/x-www-form-urlencoded",
+                "accept",
+                "application/json");
+    }
+
+    private Buffer form(Oauth oauth, String audience) {
+        return Buffer.buffer("grant_type=client_credentials&scope=%s&audience=%s"
+                .formatted(urlEncode(oauth.requestedScope(scope, audience)), urlEncode(audience)));
+    }
+
+    private Future<String> read(OrganizationId service, Reply reply) {
+        if (reply.status() != 200) {
+            return Future.failedFuture("the identity provider responded with HTTP status " + reply.status());
+        }
+        try {
+            if (StrictJson.read(reply.body().getBytes(), LIMITS) instanceof Map<?, ?> body
+                    && body.get("access_token") instanceof String token) {
+                Duration lifetime =
+                        body.get("expires_in") instanceof Long seconds ? Duration.ofSeconds(seconds) : DEFAULT_LIFETIME;
+                cacheToken(service, token, lifetime);
+                return Future.succeededFuture(token);
+            }
+        } catch (MalformedJsonException e) {
+            return Future.failedFuture(e);
+        }
+        return Future.failedFuture("the identity provider's response contains no access token");
+    }
+
+    private void cacheToken(OrganizationId service, String token, Duration lifetime) {
+        cache.put(
+                service,
+                new CachedToken(Future.succeededFuture(token), clock.instant().plus(lifetime.dividedBy(2))));
+    }
+
+    private static String urlEncode(String text) {
+        return URLEncoder.encode(text, StandardCharsets.UTF_8);
+    }
+}

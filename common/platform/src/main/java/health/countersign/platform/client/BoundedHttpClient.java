@@ -1,0 +1,122 @@
+package health.countersign.platform.client;
+
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpClient;
+import io.vertx.core.http.HttpClientOptions;
+import io.vertx.core.http.HttpClientRequest;
+import io.vertx.core.http.HttpClientResponse;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.PoolOptions;
+import io.vertx.core.http.RequestOptions;
+import io.vertx.core.streams.ReadStream;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.IntConsumer;
+
+/** HTTP client for servers that others operate. It follows no redirects and limits the time and size of responses. */
+public final class BoundedHttpClient {
+    private static final int CONNECTIONS = 32;
+    private static final int IDLE_TIMEOUT_SECONDS = 30;
+
+    private final Vertx vertx;
+    private final HttpClient client;
+    private final Duration timeout;
+    private final int maxBytes;
+
+    /**
+     * Creates a client.
+     *
+     * @param timeout the limit for a whole request, from connecting to the last byte of the response
+     * @param maxBytes the maximum size of a response body
+     */
+    public BoundedHttpClient(Vertx vertx, Duration timeout, int maxBytes) {
+        HttpClientOptions options = new HttpClientOptions().setConnectTimeout((int) timeout.toMillis());
+        this.vertx = vertx;
+        this.client = vertx.createHttpClient(options, new PoolOptions().setHttp1MaxSize(CONNECTIONS));
+        this.timeout = timeout;
+        this.maxBytes = maxBytes;
+    }
+
+    /** The status and body of a response. */
+    public record Reply(int status, Buffer body) {}
+
+    public Future<Reply> get(String uri, Map<String, String> headers) {
+        return send(HttpMethod.GET, uri, headers, Buffer.buffer());
+    }
+
+    public Future<Reply> post(String uri, Map<String, String> headers, Buffer body) {
+        return send(HttpMethod.POST, uri, headers, body);
+    }
+
+    /**
+     * Streams a large response body to the reader. Fails unless the status is 200. This method limits only the idle
+     * time, so the reader must limit the size.
+     *
+     * @param status a callback that receives the HTTP status code, even if it is not 200
+     */
+    public Future<Void> download(
+            String uri,
+            Map<String, String> headers,
+            IntConsumer status,
+            Function<ReadStream<Buffer>, Future<Void>> reader) {
+        RequestOptions options = new RequestOptions().setAbsoluteURI(uri).setFollowRedirects(false);
+        headers.forEach(options::putHeader);
+        HttpClient downloadClient = vertx.createHttpClient(new HttpClientOptions()
+                .setConnectTimeout((int) timeout.toMillis())
+                .setReadIdleTimeout(IDLE_TIMEOUT_SECONDS));
+        return downloadClient
+                .request(options)
+                .compose(request -> request.send()
+                        .compose(response -> {
+                            status.accept(response.statusCode());
+                            return response.statusCode() == 200
+                                    ? reader.apply(response.pause())
+                                    : Future.failedFuture("HTTP status " + response.statusCode());
+                        })
+                        .onFailure(failure -> request.reset()))
+                .eventually(downloadClient::close);
+    }
+
+    public Future<Void> close() {
+        return client.close();
+    }
+
+    /**
+     * Sends a request with one timeout for the whole exchange, because a trickling response would otherwise never end.
+     */
+    private Future<Reply> send(HttpMethod method, String uri, Map<String, String> headers, Buffer body) {
+        RequestOptions options =
+                new RequestOptions().setMethod(method).setAbsoluteURI(uri).setFollowRedirects(false);
+        headers.forEach(options::putHeader);
+        return client.request(options)
+                .compose(request -> exchange(request, body))
+                .timeout(timeout.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    private Future<Reply> exchange(HttpClientRequest request, Buffer body) {
+        return request.send(body)
+                .compose(this::read)
+                .timeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
+                .onFailure(failure -> request.reset());
+    }
+
+    private Future<Reply> read(HttpClientResponse response) {
+        Promise<Reply> reply = Promise.promise();
+        Buffer read = Buffer.buffer();
+        response.handler(part -> {
+            if (read.length() + part.length() > maxBytes) {
+                reply.tryFail("the response exceeds the limit of %d bytes".formatted(maxBytes));
+            } else {
+                read.appendBuffer(part);
+            }
+        });
+        response.exceptionHandler(reply::tryFail);
+        response.endHandler(end -> reply.tryComplete(new Reply(response.statusCode(), read)));
+        return reply.future();
+    }
+}

@@ -1,0 +1,50 @@
+package health.countersign.platform.http;
+
+import io.vertx.core.http.HttpServerRequest;
+import java.util.Optional;
+import java.util.Set;
+
+/** Parses the {@code X-Purpose-Of-Use} header, which states why a caller reads a patient's data. */
+public final class PurposeOfUseParser {
+    /** The code that is reported instead of a purpose given as free text. */
+    private static final String OTHER = "other";
+
+    private static final int MAX_LENGTH = 200;
+
+    /** The codes of HL7's v3 PurposeOfUseParser. */
+    private static final Set<String> CODES = Set.of("""
+        BIORCH BTG CAREMGT CLINTRCH CLINTRCHNPC CLINTRCHPC CLINTRL CLMATTCH COC COVAUTH COVERAGE DISASTER
+        DONAT DSRCH ELIGDTRM ELIGVER ENROLLM ERTREAT ETREAT FAMRQT FRAUD GOV HACCRED HCOMPL HDECD HDIRECT
+        HDM HLEGAL HMARKT HOPERAT HOUTCOMS HPAYMT HPRGRP HQUALIMP HRESCH HSYSADMIN HTEST LABELING MEMADMIN
+        METAMGT MILCDM MILDCRG PATADMIN PATRQT PATSFTY PERFMSR POARCH POPHLTH PRECLINTRCH PUBHLTH PWATRNY
+        RECORDMGT REMITADV SUPNWK SYSDEV THREAT TRAIN TRANSRCH TREAT
+        """.strip().split("\\s+", -1));
+
+    private PurposeOfUseParser() {}
+
+    /**
+     * Returns the stated purpose: an HL7 PurposeOfUseParser code such as {@code TREAT}, or free text. Fails with 400 if it is
+     * too long.
+     */
+    public static Optional<String> of(HttpServerRequest request) {
+        String purpose = request.getHeader("x-purpose-of-use");
+        if (purpose == null || purpose.isBlank()) {
+            return Optional.empty();
+        }
+        if (purpose.length() > MAX_LENGTH || purpose.chars().anyMatch(Character::isISOControl)) {
+            throw Problems.malformed("X-Purpose-Of-Use must have at most %d characters and no control characters."
+                    .formatted(MAX_LENGTH));
+        }
+        return Optional.of(purpose.strip());
+    }
+
+    /**
+     * Returns the HL7 code in a purpose of use, or {@code other} if it has none. The result is safe to disclose: free
+     * text is dropped, because it may identify a person.
+     */
+    public static String code(String purpose) {
+        int end = purpose.indexOf(':');
+        String code = end < 0 ? purpose : purpose.substring(0, end);
+        return CODES.contains(code) ? code : OTHER;
+    }
+}

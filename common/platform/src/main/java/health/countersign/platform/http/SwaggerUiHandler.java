@@ -1,0 +1,31 @@
+package health.countersign.platform.http;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.ext.web.Router;
+import java.util.Map;
+
+/** Serves a service's OpenAPI document and a Swagger UI page for it. Neither requires authentication. */
+public final class SwaggerUiHandler {
+    private static final String DOCS_PATH = "/health/countersign/platform/http/docs/";
+    private static final WebJar SWAGGER_UI = WebJar.of("org.webjars", "swagger-ui");
+
+    /** Static, so that all services in one JVM share the files. */
+    private static final Map<String, WebFile> FILES = Map.of(
+            "/docs", WebFile.read(DOCS_PATH + "index.html"),
+            "/docs/start.js", WebFile.read(DOCS_PATH + "start.js"),
+            "/docs/readable.css", WebFile.read(DOCS_PATH + "readable.css"),
+            "/docs/swagger-ui.css", SWAGGER_UI.read("swagger-ui.css"),
+            "/docs/swagger-ui-bundle.js", SWAGGER_UI.read("swagger-ui-bundle.js"));
+
+    private final ApiResponse document;
+
+    public SwaggerUiHandler(ObjectNode document) {
+        this.document = ApiResponse.json(200, Buffer.buffer(document.toPrettyString()));
+    }
+
+    public void mount(Router router) {
+        router.get("/openapi.json").handler(document::send);
+        FILES.forEach((path, file) -> router.get(path).handler(file::send));
+    }
+}

@@ -1,0 +1,82 @@
+package health.countersign.platform.log;
+
+import io.micrometer.core.instrument.MeterRegistry;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/**
+ * Opens event logs for the services of a process. Services with the same Kafka settings can share one producer and one
+ * reader, because a broker's cost per request barely depends on its content.
+ */
+public final class EventLogFactory {
+    private record ClientKey(Vertx vertx, KafkaSettings settings) {}
+
+    private static final class SharedClients {
+        private final EventProducer producer;
+        private final SharedFetchCache fetchCache;
+        private int logs;
+
+        SharedClients(ClientKey clientKey) {
+            producer = new EventProducer(clientKey.vertx(), clientKey.settings());
+            fetchCache = new SharedFetchCache(clientKey.settings());
+        }
+    }
+
+    private final boolean shared;
+    private final Map<ClientKey, SharedClients> open = new HashMap<>();
+
+    private EventLogFactory(boolean shared) {
+        this.shared = shared;
+    }
+
+    /** Returns a factory that gives each log its own clients. */
+    public static EventLogFactory separate() {
+        return new EventLogFactory(false);
+    }
+
+    /** Returns a factory whose logs share clients if their settings are equal. */
+    public static EventLogFactory shared() {
+        return new EventLogFactory(true);
+    }
+
+    /** Opens a log as {@link EventLog#open} does, reusing shared clients if sharing is enabled. */
+    public EventLog open(Vertx vertx, KafkaSettings settings, MeterRegistry registry) {
+        if (!shared) {
+            return EventLog.open(vertx, settings, registry);
+        }
+        ClientKey clientKey = new ClientKey(vertx, settings);
+        SharedClients clients = acquire(clientKey);
+        AtomicBoolean closed = new AtomicBoolean();
+        return new EventLog(
+                vertx,
+                settings,
+                new LogMetrics(registry),
+                clients.producer,
+                Optional.of(clients.fetchCache),
+                () -> closed.getAndSet(true) ? Future.succeededFuture() : release(clientKey));
+    }
+
+    private synchronized SharedClients acquire(ClientKey clientKey) {
+        SharedClients clients = open.computeIfAbsent(clientKey, SharedClients::new);
+        clients.logs++;
+        return clients;
+    }
+
+    /**
+     * Releases one event log's hold on the shared Kafka clients. The last release closes them. Until then they stay
+     * open and still deliver that log's pending appends.
+     */
+    private synchronized Future<Void> release(ClientKey clientKey) {
+        SharedClients clients = open.get(clientKey);
+        clients.logs--;
+        if (clients.logs > 0) {
+            return Future.succeededFuture();
+        }
+        open.remove(clientKey);
+        return clients.producer.close();
+    }
+}

@@ -1,0 +1,114 @@
+package health.countersign.platform.auth;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import health.countersign.domain.OrganizationId;
+import health.countersign.platform.auth.OutboundSettings.Oauth;
+import health.countersign.platform.settings.Settings;
+import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpServer;
+import io.vertx.core.http.HttpServerRequest;
+import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class OutboundTokenProviderTest {
+    private static final OrganizationId BILLING = new OrganizationId("billing-office");
+    private static final OrganizationId HOSPITAL = new OrganizationId("hospital-a");
+
+    @AutoClose
+    private final Vertx vertx = Vertx.vertx();
+
+    private final AtomicReference<Instant> now = new AtomicReference<>(Instant.parse("2026-03-01T12:00:00Z"));
+    private final List<String> requests = new ArrayList<>();
+    private HttpServer provider;
+    private int status = 200;
+    private OutboundTokenProvider tokens;
+
+    @BeforeEach
+    void start() {
+        provider = vertx.createHttpServer()
+                .requestHandler(this::respond)
+                .listen(0, "127.0.0.1")
+                .await();
+        tokens = tokens(Map.of());
+    }
+
+    private OutboundTokenProvider tokens(Map<String, String> moreSettings) {
+        URI uri = URI.create("http://127.0.0.1:%d/token".formatted(provider.actualPort()));
+        Map<String, String> oauth = new HashMap<>(moreSettings);
+        oauth.putAll(Map.of("token-uri", uri.toString(), "client-id", "billing", "client-secret", "a:b c"));
+        OutboundSettings settings = new OutboundSettings(
+                Map.of("hospital-a", URI.create("https://hospital-a.example")),
+                Optional.empty(),
+                Optional.of(Settings.of(Oauth.class, oauth)),
+                Optional.empty(),
+                Duration.ofSeconds(3));
+        MemberEndpointRegistry endpoints =
+                new MemberEndpointRegistry(BILLING, () -> SampleEpochs.first(BILLING.value(), HOSPITAL.value()));
+        return new OutboundTokenProvider(vertx, new OutboundClientDependencies(settings, endpoints, now::get), "citations:read");
+    }
+
+    private void respond(HttpServerRequest request) {
+        String credentials = request.getHeader("authorization").substring("Basic ".length());
+        request.body().onSuccess(body -> {
+            requests.add(new String(Base64.getDecoder().decode(credentials), UTF_8) + " " + body);
+            request.response()
+                    .setStatusCode(status)
+                    .end("{\"access_token\":\"token-%d\",\"token_type\":\"Bearer\",\"expires_in\":600}"
+                            .formatted(requests.size()));
+        });
+    }
+
+    @Test
+    void reusesTokenForHalfItsLifetime() {
+        assertThat(tokens.tokenFor(HOSPITAL).await()).isEqualTo("token-1");
+        now.set(now.get().plusSeconds(299));
+        assertThat(tokens.tokenFor(HOSPITAL).await()).isEqualTo("token-1");
+        now.set(now.get().plusSeconds(2));
+
+        assertThat(tokens.tokenFor(HOSPITAL).await()).isEqualTo("token-2");
+
+        assertThat(requests.get(0))
+                .isEqualTo("billing:a%3Ab+c"
+                        + " grant_type=client_credentials&scope=citations%3Aread&audience=hospital-a");
+    }
+
+    @Test
+    void requestsTheConfiguredScopeWithItsPlaceholdersFilledIn() {
+        tokens(Map.of("scope", "api://tenant/{audience}/.default"))
+                .tokenFor(HOSPITAL)
+                .await();
+        tokens(Map.of("scope", "{scope} for-{audience}")).tokenFor(HOSPITAL).await();
+
+        assertThat(requests.get(0)).contains("&scope=api%3A%2F%2Ftenant%2Fhospital-a%2F.default&");
+        assertThat(requests.get(1)).contains("&scope=citations%3Aread+for-hospital-a&");
+    }
+
+    @Test
+    void rejectsAScopeWithAnUnknownPlaceholder() {
+        assertThatThrownBy(() -> tokens(Map.of("scope", "api://{organization}/.default")))
+                .hasMessageContaining("only allowed placeholders are {scope} and {audience}");
+    }
+
+    @Test
+    void doesNotCacheFailedTokenRequest() {
+        status = 401;
+        assertThatThrownBy(() -> tokens.tokenFor(HOSPITAL).await()).hasMessageContaining("401");
+        status = 200;
+
+        assertThat(tokens.tokenFor(HOSPITAL).await()).isEqualTo("token-2");
+    }
+}

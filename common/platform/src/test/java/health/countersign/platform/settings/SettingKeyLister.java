@@ -1,0 +1,104 @@
+package health.countersign.platform.settings;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.RecordComponent;
+import java.lang.reflect.Type;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** Lists the setting keys that a record defines or that a file sets. An asterisk stands for a user-chosen name. */
+public final class SettingKeyLister {
+    /**
+     * The word that describes a setting without a default. If the setting is in an optional group, the group's name
+     * follows, as in {@code required in store.postgres}.
+     */
+    public static final String REQUIRED = "required";
+
+    private static final String FILE_SUFFIX = "-file";
+
+    private final SortedMap<String, String> keys = new TreeMap<>();
+
+    private SettingKeyLister() {}
+
+    /** Returns all keys that a settings record defines. */
+    public static Set<String> of(Class<?> settings) {
+        return descriptions(settings).keySet();
+    }
+
+    /**
+     * Returns all keys of a settings record, each described as {@code = 30s}, {@code required}, {@code required in
+     * store.postgres} or an empty string.
+     */
+    public static SortedMap<String, String> descriptions(Class<?> settings) {
+        SettingKeyLister found = new SettingKeyLister();
+        found.record("", settings, REQUIRED);
+        return found.keys;
+    }
+
+    /** Returns the keys of a settings record that the file sets. */
+    public static Set<String> in(JsonNode file, Class<?> settings) {
+        Set<String> given = new TreeSet<>();
+        for (String key : of(settings)) {
+            if (isSet(List.of(file), List.of(key.split("\\.")))) {
+                given.add(key);
+            }
+        }
+        return given;
+    }
+
+    private static boolean isSet(List<JsonNode> nodes, List<String> segments) {
+        if (segments.isEmpty()) {
+            return nodes.stream().anyMatch(node -> !node.isMissingNode());
+        }
+        String segment = segments.get(0);
+        List<JsonNode> below = nodes.stream()
+                .flatMap(node -> segment.equals("*")
+                        ? node.valueStream()
+                        : List.of(node.path(segment), node.path(segment + FILE_SUFFIX)).stream())
+                .toList();
+        return isSet(below, segments.subList(1, segments.size()));
+    }
+
+    private void record(String prefix, Class<?> type, String required) {
+        for (RecordComponent component : type.getRecordComponents()) {
+            String segment =
+                    component.getName().replaceAll("([a-z0-9])([A-Z])", "$1-$2").toLowerCase(Locale.ROOT);
+            Default fallback = component.getAnnotation(Default.class);
+            String description = fallback == null ? required : "= " + fallback.value();
+            value(prefix + segment, component.getGenericType(), description, required);
+        }
+    }
+
+    private void value(String key, Type type, String description, String required) {
+        if (type instanceof ParameterizedType generic) {
+            Type[] arguments = generic.getActualTypeArguments();
+            boolean nested = generic.getRawType() == Map.class && isNested(arguments[1]);
+            if (nested || generic.getRawType() == Optional.class) {
+                String group = nested ? key + ".*" : key;
+                value(group, arguments[arguments.length - 1], "", REQUIRED + " in " + group);
+                return;
+            }
+        }
+        if (isNested(type)) {
+            record(key + ".", (Class<?>) type, required);
+        } else {
+            boolean mayBeEmpty = description.equals(required) && type instanceof ParameterizedType;
+            keys.put(key, mayBeEmpty ? "" : description);
+        }
+    }
+
+    /** Returns whether the type is a nested settings record. Single-string records, such as ids, are scalar values. */
+    private static boolean isNested(Type type) {
+        return type instanceof Class<?> plain
+                && plain.isRecord()
+                && !(plain.getRecordComponents().length == 1
+                        && plain.getRecordComponents()[0].getType() == String.class);
+    }
+}

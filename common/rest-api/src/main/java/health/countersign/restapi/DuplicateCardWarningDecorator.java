@@ -1,0 +1,35 @@
+package health.countersign.restapi;
+
+import health.countersign.member.link.DuplicatePatientWarningPolicy;
+import health.countersign.member.runtime.StoreExecutor;
+import health.countersign.member.submit.Submission;
+import health.countersign.platform.auth.Caller;
+import health.countersign.platform.http.ApiResponse;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.function.Supplier;
+
+/**
+ * Adds a {@link DuplicatePatientWarningPolicy} to the response to {@code POST /v1/cards} if a similar Patient already has a card.
+ */
+record DuplicateCardWarningDecorator(StoreExecutor store, Caller caller) {
+    /**
+     * Submits a change, and warns if it creates a card for a Patient that resembles an existing one. The lookup runs
+     * first, so that its failure cannot hide an accepted change, and the new Patient cannot match itself.
+     */
+    Future<ApiResponse> around(Submission submission, Supplier<Future<ApiResponse>> submit) {
+        if (submission.opens().isEmpty() || !DuplicatePatientWarningPolicy.isVisibleTo(caller)) {
+            return submit.get();
+        }
+        return store.read(session -> new DuplicatePatientWarningPolicy(session).appliesTo(submission))
+                .compose(duplicate -> submit.get().map(response -> duplicate ? withWarning(response) : response));
+    }
+
+    private static ApiResponse withWarning(ApiResponse response) {
+        JsonObject warning = JsonObject.of("code", DuplicatePatientWarningPolicy.CODE, "message", DuplicatePatientWarningPolicy.MESSAGE);
+        JsonObject body = response.body().toJsonObject().put("warnings", JsonArray.of(warning));
+        return new ApiResponse(response.status(), response.headers(), body.toBuffer())
+                .with("warning", DuplicatePatientWarningPolicy.HEADER);
+    }
+}

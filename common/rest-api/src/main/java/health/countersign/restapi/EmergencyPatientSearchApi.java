@@ -1,0 +1,125 @@
+package health.countersign.restapi;
+
+import health.countersign.domain.Epoch;
+import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Section;
+import health.countersign.member.api.ReadinessHandler;
+import health.countersign.member.api.ApiScopes;
+import health.countersign.member.audit.AccessAuditor;
+import health.countersign.member.emergency.PatientQuery;
+import health.countersign.member.emergency.PatientQueryClient;
+import health.countersign.member.emergency.PatientQueryResult;
+import health.countersign.member.identity.LocalMember;
+import health.countersign.member.runtime.StoreExecutor;
+import health.countersign.platform.auth.Caller;
+import health.countersign.platform.http.ApiResponse;
+import health.countersign.platform.http.BearerAuthHandler;
+import health.countersign.platform.http.JsonBodyParser;
+import health.countersign.platform.http.ProblemException;
+import health.countersign.platform.http.Problems;
+import io.vertx.core.Future;
+import io.vertx.ext.web.Router;
+import io.vertx.ext.web.RoutingContext;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Handles {@code POST /v1/patient-queries}, which finds a patient's cards in an emergency. A clinician calls their own
+ * organization's service. That service searches its own database and queries the other members at the same route. A
+ * request from another service is never forwarded.
+ */
+final class EmergencyPatientSearchApi {
+    private static final Duration WINDOW = Duration.ofMinutes(10);
+    private static final int MAX_QUERIES_PER_ORGANIZATION = 60;
+    /**
+     * The maximum number of queries per user in one time window. It is lower than the organization's limit, so that one
+     * user cannot exhaust the organization's quota at the other members.
+     */
+    private static final int MAX_QUERIES_PER_USER = 30;
+
+    private final LocalMember self;
+    private final StoreExecutor store;
+    private final PatientQueryClient client;
+    private final AccessAuditor auditor;
+    private final QueryRateLimiter organizations;
+    private final QueryRateLimiter users;
+
+    EmergencyPatientSearchApi(
+            LocalMember self,
+            StoreExecutor store,
+            PatientQueryClient client,
+            AccessAuditor auditor,
+            InstantSource clock) {
+        this.self = self;
+        this.store = store;
+        this.client = client;
+        this.auditor = auditor;
+        this.organizations = new QueryRateLimiter(MAX_QUERIES_PER_ORGANIZATION, WINDOW, clock);
+        this.users = new QueryRateLimiter(MAX_QUERIES_PER_USER, WINDOW, clock);
+    }
+
+    void mount(Router router) {
+        router.post(PatientQueryClient.PATH).handler(this::query);
+    }
+
+    private void query(RoutingContext context) {
+        boolean own = BearerAuthHandler.caller(context).organization().equals(self.id());
+        Caller caller = BearerAuthHandler.caller(context, own ? ApiScopes.READ : ApiScopes.EMERGENCY);
+        if (!self.document().reads(caller.organization(), Section.MEDICAL)) {
+            throw Problems.forbidden(
+                    "Only organizations with read access to the medical section may send patient queries.");
+        }
+        JsonBodyParser.requireJson(context);
+        PatientQuery query = PatientQuery.parse(JsonBodyParser.bytes(context));
+        Optional<Duration> wait = own
+                ? users.acquire(caller.subject())
+                : organizations.acquire(caller.organization().value());
+        if (wait.isPresent()) {
+            throw tooManyQueries(context, wait.get());
+        }
+        search(query, own ? otherRegistrars() : List.of(), ReadinessHandler.isBehind(context))
+                .compose(result -> auditor.record(
+                                caller, result.cards(), "patient query", Optional.of("ETREAT: " + query.reason()))
+                        .map(own ? result.toClinician() : result.toService()))
+                .compose(response -> ApiResponse.json(200, response.toBuffer()).send(context))
+                .onFailure(context::fail);
+    }
+
+    private Future<PatientQueryResult> search(PatientQuery query, List<OrganizationId> members, boolean behind) {
+        return store.read(query::run)
+                .compose(local -> client.ask(members, query).map(remote -> {
+                    List<PatientQueryResult> results = new ArrayList<>(List.of(local));
+                    results.addAll(remote);
+                    if (behind) {
+                        results.add(PatientQueryResult.unanswered(self.id()));
+                    }
+                    return PatientQueryResult.combine(results);
+                }));
+    }
+
+    /**
+     * Returns the other members that register patients. Only they are queried: an insurer must not learn who is in an
+     * emergency room.
+     */
+    private List<OrganizationId> otherRegistrars() {
+        Epoch epoch = self.epoch();
+        return epoch.members().stream()
+                .filter(member -> !member.equals(self.id()) && epoch.document().writes(member, Section.IDENTITY))
+                .toList();
+    }
+
+    private static ProblemException tooManyQueries(RoutingContext context, Duration wait) {
+        long seconds = wait.toSeconds() + 1;
+        context.response().putHeader("retry-after", Long.toString(seconds));
+        return new ProblemException(
+                        429,
+                        "too-many-queries",
+                        "Too many patient queries",
+                        "The rate limit for patient queries has been reached. Try again in %d seconds."
+                                .formatted(seconds))
+                .asRetryable();
+    }
+}

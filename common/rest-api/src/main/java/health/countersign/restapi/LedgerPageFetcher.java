@@ -1,0 +1,60 @@
+package health.countersign.restapi;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.util.RawValue;
+import health.countersign.ledger.Ledger;
+import health.countersign.ledger.LedgerException;
+import health.countersign.ledger.Transaction;
+import health.countersign.platform.http.Problems;
+import io.vertx.core.Future;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Fetches transactions from the organization's ledger node, up to the size limit of one response. */
+record LedgerPageFetcher(Ledger ledger) {
+    /**
+     * The total length of transactions at which a response page ends. The last transactions on a page may exceed it.
+     */
+    private static final long MAX_BYTES = 16_000_000;
+    /** The number of transactions that are fetched concurrently. */
+    private static final int CONCURRENCY = 8;
+
+    /** Fetches as many of these transactions, in order, as fit in one response. */
+    Future<List<Transaction>> fetch(List<String> ids) {
+        return fetch(ids, new ArrayList<>(), 0)
+                .recover(failure -> Future.failedFuture(
+                        failure instanceof LedgerException
+                                ? Problems.unavailable("The ledger is unavailable. Try again later.")
+                                : failure));
+    }
+
+    private Future<List<Transaction>> fetch(List<String> ids, List<Transaction> found, long length) {
+        List<String> next = ids.subList(found.size(), Math.min(ids.size(), found.size() + CONCURRENCY));
+        if (next.isEmpty() || length > MAX_BYTES) {
+            return Future.succeededFuture(found);
+        }
+        return Future.all(next.stream().map(this::find).toList()).compose(all -> {
+            all.<Transaction>list().forEach(found::add);
+            long more = all.<Transaction>list().stream()
+                    .mapToLong(transaction -> transaction.bytes().length)
+                    .sum();
+            return fetch(ids, found, length + more);
+        });
+    }
+
+    private Future<Transaction> find(String id) {
+        return ledger.find(id)
+                .map(found -> found.orElseThrow(
+                        () -> Problems.unavailable("The ledger node has not caught up yet. Try again later.")));
+    }
+
+    /** Returns the complete transactions as a JSON array, byte for byte. */
+    static ArrayNode list(List<Transaction> transactions) {
+        ArrayNode list = JsonNodeFactory.instance.arrayNode();
+        transactions.forEach(
+                transaction -> list.addRawValue(new RawValue(new String(transaction.bytes(), StandardCharsets.UTF_8))));
+        return list;
+    }
+}

@@ -1,0 +1,129 @@
+package health.countersign.restapi;
+
+import health.countersign.domain.CardId;
+import health.countersign.domain.OrganizationId;
+import health.countersign.member.api.RequestParameterParser;
+import health.countersign.member.api.ApiScopes;
+import health.countersign.member.audit.AccessAuditor;
+import health.countersign.member.audit.RedactedAccessLogPage;
+import health.countersign.member.audit.RemoteAuditLogClient;
+import health.countersign.member.identity.LocalMember;
+import health.countersign.member.runtime.StoreExecutor;
+import health.countersign.platform.auth.Caller;
+import health.countersign.platform.http.ApiResponse;
+import health.countersign.platform.http.BearerAuthHandler;
+import health.countersign.platform.http.Problem;
+import health.countersign.platform.http.Problems;
+import health.countersign.platform.http.PurposeOfUseParser;
+import health.countersign.store.audit.LegacyAuditLogMigration;
+import health.countersign.store.engine.SqlSession;
+import health.countersign.store.ledger.HistoryGrantTable;
+import io.vertx.core.Future;
+import io.vertx.ext.web.Router;
+import io.vertx.ext.web.RoutingContext;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The endpoint at which a patient learns who read their card at any organization. The patient's own organization
+ * forwards the request to the same endpoint of the other organization.
+ */
+record PatientAccessLogApi(LocalMember self, StoreExecutor store, RemoteAuditLogClient remote, AccessAuditor auditor) {
+    private static final Logger LOG = LoggerFactory.getLogger(PatientAccessLogApi.class);
+
+    void mount(Router router) {
+        router.get("/v1/cards/:card/reads/:organization").handler(this::reads);
+    }
+
+    private void reads(RoutingContext context) {
+        RedactedAccessLogPage.Page page =
+                new RedactedAccessLogPage.Page(RequestParameterParser.earlier(context), RequestParameterParser.limit(context));
+        Caller caller = BearerAuthHandler.caller(context);
+        Optional<CardAccessPolicy> patient = patient(context, caller);
+        CardId card = RequestParameterParser.card(context);
+        OrganizationId service = RequestParameterParser.pathParameter(context, "organization", OrganizationId::new);
+        Optional<String> purpose = PurposeOfUseParser.of(context.request());
+        boolean local = service.equals(self.id());
+        if (!local && patient.isEmpty()) {
+            throw Problems.notFound();
+        }
+        store.check(session -> {
+                    patient.ifPresent(reader -> reader.require(session, card));
+                    requireParty(session, card, caller.organization());
+                    requireParty(session, card, service);
+                })
+                .compose(v ->
+                        local ? readLocal(card, page) : Future.succeededFuture(Optional.<RedactedAccessLogPage>empty()))
+                .compose(own -> auditor.record(caller, card, local ? "reads" : "reads at " + service, purpose)
+                        .compose(
+                                v -> own.map(Future::succeededFuture).orElseGet(() -> readRemote(service, card, page))))
+                .compose(reads -> response(card, service, page, reads).send(context))
+                .onFailure(context::fail);
+    }
+
+    /**
+     * Returns the access policy of the calling patient, or empty if the caller is another organization. Rejects all
+     * other callers.
+     */
+    private Optional<CardAccessPolicy> patient(RoutingContext context, Caller caller) {
+        if (!caller.organization().equals(self.id())) {
+            BearerAuthHandler.caller(context, ApiScopes.READS);
+            return Optional.empty();
+        }
+        CardAccessPolicy reader = CardAccessPolicy.of(context, self.id());
+        if (!reader.isPatient()) {
+            throw Problems.forbidden("Only patients may ask who read their records at other organizations.");
+        }
+        return Optional.of(reader);
+    }
+
+    /**
+     * Responds with 404 unless the organization is a party of the card or has had read access to it. Only such
+     * organizations may exchange the card's audit log.
+     */
+    private void requireParty(SqlSession session, CardId card, OrganizationId organization) {
+        boolean hasRead = self.visibleParties(session, card).isPresent()
+                && self.document().organization(organization).isPresent()
+                && new HistoryGrantTable(session).of(card).contains(organization);
+        if (!hasRead && !self.shares(session, card, organization)) {
+            throw Problems.notFound();
+        }
+    }
+
+    private Future<Optional<RedactedAccessLogPage>> readLocal(CardId card, RedactedAccessLogPage.Page page) {
+        return store.update(session -> new LegacyAuditLogMigration(session).migrate(card))
+                .compose(v -> store.read(session -> Optional.of(RedactedAccessLogPage.of(session, card, page))));
+    }
+
+    private Future<RedactedAccessLogPage> readRemote(OrganizationId service, CardId card, RedactedAccessLogPage.Page page) {
+        return remote.fetch(service, card, page).recover(failure -> {
+            LOG.atWarn()
+                    .addKeyValue("organization", service)
+                    .addKeyValue("cause", failure.getMessage())
+                    .log("failed to fetch a card's access audit log from another organization");
+            return Future.failedFuture(noResponse(service).exception());
+        });
+    }
+
+    private ApiResponse response(
+            CardId card, OrganizationId service, RedactedAccessLogPage.Page page, RedactedAccessLogPage reads) {
+        ApiResponse response = ReadApi.json(reads.json(service, self.document()));
+        return reads.earlier() == 0
+                ? response
+                : response.with(
+                        "link",
+                        "</v1/cards/%s/reads/%s?earlier=%d&limit=%d>; rel=\"next\""
+                                .formatted(card.value(), service, reads.earlier(), page.limit()));
+    }
+
+    private static Problem noResponse(OrganizationId service) {
+        return Problem.of(
+                        502,
+                        "no-answer",
+                        "Organization did not respond",
+                        "The service of %s did not return its access audit log for this card. Try again later."
+                                .formatted(service))
+                .asRetryable();
+    }
+}

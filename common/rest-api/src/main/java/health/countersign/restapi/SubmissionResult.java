@@ -1,0 +1,76 @@
+package health.countersign.restapi;
+
+import health.countersign.domain.CardId;
+import health.countersign.member.identity.LocalMember;
+import health.countersign.member.link.IdentityWarningFinder;
+import health.countersign.member.link.LinkedCardHandoverPlanner;
+import health.countersign.member.submit.Submission;
+import health.countersign.member.submit.Submitter;
+import health.countersign.platform.http.ApiResponse;
+import health.countersign.platform.http.ProblemException;
+import health.countersign.store.engine.SqlSession;
+import health.countersign.store.proposal.Outbox.OutboxRecord;
+import health.countersign.store.proposal.ResubmissionTable;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The response to a submitted change, and any matching changes for the same patient's linked cards.
+ *
+ * @param linked the changes for the linked cards; they are signed and stored, but not sent yet
+ */
+record SubmissionResult(ApiResponse response, List<OutboxRecord> linked) {
+    /**
+     * If a change replaces a card's parties, signs matching changes for the same patient's linked cards. The response
+     * warns of each linked card that could not be included.
+     */
+    static SubmissionResult withLinkedCards(
+            LocalMember self, SqlSession session, Submitter submitter, Submission submission, OutboxRecord signed) {
+        ApiResponse accepted = SubmitApi.accepted(signed);
+        if (submission.handover().isEmpty()) {
+            return new SubmissionResult(accepted, List.of());
+        }
+        List<OutboxRecord> linked = new ArrayList<>();
+        JsonArray warnings = new JsonArray();
+        for (Submission handover : new LinkedCardHandoverPlanner(self, session).of(submission)) {
+            try {
+                OutboxRecord outboxRecord = submitter.signWithin(session, handover);
+                new ResubmissionTable(session).add(outboxRecord.change(), handover.deadline());
+                linked.add(outboxRecord);
+            } catch (ProblemException refusal) {
+                warnings.add(notHandedOver(handover.card(), refusal));
+            }
+        }
+        new IdentityWarningFinder(session)
+                .of(List.of(submission.card()))
+                .forEach(warning -> warnings.add(JsonObject.of("code", warning.code(), "message", warning.message())));
+        return new SubmissionResult(extend(accepted, linked, warnings), linked);
+    }
+
+    private static JsonObject notHandedOver(CardId card, ProblemException refusal) {
+        String message = "The parties of the linked card %s were not changed: %s"
+                .formatted(card, refusal.problem().detail());
+        return JsonObject.of("code", "linked-card-not-handed-over", "message", message);
+    }
+
+    private static ApiResponse extend(ApiResponse accepted, List<OutboxRecord> linked, JsonArray warnings) {
+        JsonObject body = accepted.body().toJsonObject();
+        if (!linked.isEmpty()) {
+            body.put(
+                    "linkedChanges",
+                    new JsonArray(linked.stream()
+                            .map(outboxRecord -> JsonObject.of(
+                                    "card",
+                                    outboxRecord.card().value(),
+                                    "change",
+                                    outboxRecord.change().hex()))
+                            .toList()));
+        }
+        if (!warnings.isEmpty()) {
+            body.put("warnings", warnings);
+        }
+        return new ApiResponse(accepted.status(), accepted.headers(), body.toBuffer());
+    }
+}

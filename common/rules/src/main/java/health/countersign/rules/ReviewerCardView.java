@@ -1,0 +1,38 @@
+package health.countersign.rules;
+
+import health.countersign.domain.Section;
+import health.countersign.fhir.value.FhirReference;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * One organization's view of a card while it reviews a change. It holds the current resources of the sections that the
+ * organization can read. These include resources from pending changes that were proposed earlier. If several versions
+ * of a resource are pending, the view shows the one that the reviewed change builds on, or else the latest.
+ */
+public interface ReviewerCardView {
+    /** Returns whether this organization can read the section. If not, this view has none of its entries. */
+    boolean canRead(Section section);
+
+    /**
+     * Returns the entry that a reference within the card points to, or empty if it does not exist or is not readable.
+     */
+    Optional<CardEntry> find(FhirReference reference);
+
+    /**
+     * Resolves a reference, but only to a committed resource or to one from a change that the reviewed change depends
+     * on. Other pending changes are ignored, because they may already have been rejected.
+     */
+    Optional<CardEntry> findInBase(FhirReference reference);
+
+    /** Returns the entries of a FHIR type in the order of their arrival. */
+    Stream<CardEntry> entries(String type);
+
+    /**
+     * Returns whether this organization can read every section. Only then does a failed lookup prove that a resource is
+     * not on the card.
+     */
+    default boolean canReadAll() {
+        return Stream.of(Section.values()).allMatch(this::canRead);
+    }
+}

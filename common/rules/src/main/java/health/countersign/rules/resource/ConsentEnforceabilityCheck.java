@@ -1,0 +1,147 @@
+package health.countersign.rules.resource;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.fhir.value.FhirReference;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * Checks that a FHIR R4 Consent means "these recipients may read the whole record" and nothing narrower. An absent
+ * element restricts nothing. An element that is present must have a value that is known not to narrow the permission.
+ *
+ * <p>Do not make this check more lenient than in a released version. Reviewers that still run that version would refuse
+ * Consents that upgraded authors accept.
+ */
+final class ConsentEnforceabilityCheck {
+    /** The policy rule of a Consent that records emergency access. Stored Consents contain this exact text. */
+    private static final String EMERGENCY_POLICY = "Opened in an emergency, without the patient's word";
+
+    private static final String HL7 = "http://terminology.hl7.org/CodeSystem/";
+    private static final String ACT_CODE = HL7 + "v3-ActCode";
+    private static final String EMERGENCY_CATEGORY = "EMRGONLY";
+    private static final String EMERGENCY_PURPOSE = "ETREAT";
+
+    /**
+     * The allowed elements of {@code Consent.provision}. Any other element would narrow the permission, which cannot be
+     * enforced because access is granted to whole sections.
+     */
+    private static final Set<String> PROVISION_ELEMENTS = Set.of("type", "actor", "period", "purpose");
+
+    private static final Set<String> PERIOD_ELEMENTS = Set.of("start", "end");
+    private static final Set<String> TREATMENT_PURPOSES = Set.of("TREAT", EMERGENCY_PURPOSE);
+    private static final Set<String> RECIPIENT_ROLES = Set.of("IRCP", "PRCP");
+    private static final Set<String> ACCESS_CATEGORIES =
+            Set.of("IDSCL", "INFA", "INFAO", "INFASO", "IRDSCL", "OPTIN", EMERGENCY_CATEGORY);
+
+    private ConsentEnforceabilityCheck() {}
+
+    /**
+     * Returns whether a Consent can be enforced: it is active, permits access, and has only restrictions that the
+     * system supports.
+     */
+    static boolean areEnforceable(JsonNode consent) {
+        return consent.path("status").asText().equals("active")
+                && !consent.has("implicitRules")
+                && consent.findValue("modifierExtension") == null
+                && isAbsentOrCoded(consent.path("scope"), HL7 + "consentscope", Set.of("patient-privacy"))
+                && all(consent.path("category"), ConsentEnforceabilityCheck::isAccessCategory)
+                && isOptIn(consent)
+                && all(
+                        consent.path("verification"),
+                        entry -> entry.path("verified").booleanValue())
+                && isUnrestricted(consent.path("provision"));
+    }
+
+    /** Returns whether a Consent permits access in emergencies only. */
+    static boolean areEmergencyOnly(JsonNode consent) {
+        JsonNode purposes = consent.path("provision").path("purpose");
+        return (!purposes.isEmpty()
+                        && all(
+                                purposes,
+                                purpose -> purpose.path("code").asText().equals(EMERGENCY_PURPOSE)))
+                || consent.path("category")
+                        .valueStream()
+                        .anyMatch(category -> codes(category, ACT_CODE).contains(EMERGENCY_CATEGORY));
+    }
+
+    /**
+     * Returns whether a category is compatible with record access. Local categories are accepted, but some HL7 codes
+     * denote research, advance directives and the like.
+     */
+    private static boolean isAccessCategory(JsonNode category) {
+        return ACCESS_CATEGORIES.containsAll(codes(category, ACT_CODE))
+                && codes(category, HL7 + "consentcategorycodes").stream().allMatch("npp"::equals);
+    }
+
+    /**
+     * Returns whether the policy is known to be an opt-in. A policy that is only linked or described in free text could
+     * be an opt-out.
+     */
+    private static boolean isOptIn(JsonNode consent) {
+        JsonNode rule = consent.path("policyRule");
+        if (rule.isMissingNode()) {
+            return !consent.has("policy");
+        }
+        return rule.has("coding")
+                ? isAbsentOrCoded(rule, ACT_CODE, Set.of("OPTIN"))
+                : rule.path("text").asText().equals(EMERGENCY_POLICY);
+    }
+
+    private static boolean isUnrestricted(JsonNode provision) {
+        JsonNode period = provision.path("period");
+        return provision.path("type").asText().equals("permit")
+                && hasOnly(provision, PROVISION_ELEMENTS)
+                && (period.isMissingNode() || hasOnly(period, PERIOD_ELEMENTS))
+                && all(provision.path("purpose"), ConsentEnforceabilityCheck::isTreatment)
+                && all(provision.path("actor"), ConsentEnforceabilityCheck::isRecipient);
+    }
+
+    private static boolean isTreatment(JsonNode purpose) {
+        return isInSystem(purpose, HL7 + "v3-ActReason")
+                && TREATMENT_PURPOSES.contains(purpose.path("code").asText());
+    }
+
+    /**
+     * Returns whether the actor is a recipient. Another role, such as custodian or author, limits the provision to that
+     * actor's data.
+     */
+    private static boolean isRecipient(JsonNode actor) {
+        JsonNode reference = actor.path("reference");
+        boolean namesMember = reference.at("/identifier/system").asText().equals(MemberReferenceResolver.SYSTEM);
+        String type = FhirReference.of(reference.path("reference").asText())
+                .type()
+                .orElse(reference.path("type").asText("Organization"));
+        return isAbsentOrCoded(actor.path("role"), HL7 + "v3-ParticipationType", RECIPIENT_ROLES)
+                && (!namesMember || type.equals("Organization"));
+    }
+
+    private static boolean isAbsentOrCoded(JsonNode concept, String system, Set<String> accepted) {
+        List<String> codes = codes(concept, system);
+        return concept.isMissingNode() || (!codes.isEmpty() && accepted.containsAll(codes));
+    }
+
+    private static List<String> codes(JsonNode concept, String system) {
+        return concept.path("coding")
+                .valueStream()
+                .filter(coding -> isInSystem(coding, system))
+                .map(coding -> coding.path("code").asText())
+                .toList();
+    }
+
+    private static boolean isInSystem(JsonNode coding, String system) {
+        return coding.path("system").asText(system).equals(system);
+    }
+
+    private static boolean hasOnly(JsonNode object, Set<String> elements) {
+        return object.isObject() && object.properties().stream().allMatch(field -> elements.contains(field.getKey()));
+    }
+
+    /**
+     * Returns whether a repeating element is absent, or is an array whose items all satisfy the condition. Returns
+     * false for a non-array, which can occur because the REST API does not validate FHIR.
+     */
+    private static boolean all(JsonNode list, Predicate<JsonNode> condition) {
+        return list.isMissingNode() || (list.isArray() && list.valueStream().allMatch(condition));
+    }
+}

@@ -1,0 +1,91 @@
+package health.countersign.rules.rule;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.domain.Section;
+import health.countersign.fhir.value.FhirReference;
+import health.countersign.fhir.value.FieldPath;
+import health.countersign.fhir.value.Identifier;
+import health.countersign.rules.CardEntry;
+import health.countersign.rules.ReviewerCardView;
+import health.countersign.rules.ProposedChange;
+import health.countersign.rules.resource.FhirJson;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Finds the claims that a corrected claim has replaced. A corrected claim references its predecessor in {@code
+ * Claim.related} with the relationship {@code prior}. The predecessor stays stored unchanged, but has no effect while
+ * its replacement is active.
+ */
+public final class ClaimReplacementFinder {
+    private static final String CLAIM = "Claim";
+    private static final String PRIOR = "prior";
+
+    private ClaimReplacementFinder() {}
+
+    /** Returns the active claim that replaces the given one. */
+    static Optional<CardEntry> of(CardEntry claim, ProposedChange change, ReviewerCardView card) {
+        return claim.type().equals(CLAIM)
+                ? change.activeSiblings(claim, card)
+                        .filter(other -> replaces(other.resource(), claim.resource()))
+                        .findFirst()
+                : Optional.empty();
+    }
+
+    /**
+     * Finds all replacements among the claims of a card.
+     *
+     * @param bodies the current version of each claim, in UTF-8
+     * @return a map from the id of each replaced claim to the id of its replacement
+     */
+    public static Map<String, String> findAll(Stream<byte[]> bodies) {
+        List<JsonNode> claims =
+                bodies.flatMap(body -> FhirJson.tryRead(body).stream()).toList();
+        Map<String, String> replaced = new HashMap<>();
+        claims.stream()
+                .filter(claim -> priors(claim).findAny().isPresent()
+                        && !CardEntry.proposed(claim, Section.BILLING).isWithdrawn())
+                .forEach(later -> claims.stream()
+                        .filter(earlier -> !earlier.equals(later) && replaces(later, earlier))
+                        .forEach(earlier -> replaced.put(
+                                earlier.path("id").asText(), later.path("id").asText())));
+        return replaced;
+    }
+
+    /**
+     * Returns whether a claim replaces an earlier claim. It must reference the earlier claim as {@code prior}, and both
+     * must have the same provider.
+     */
+    static boolean replaces(JsonNode claim, JsonNode earlier) {
+        return priors(claim).anyMatch(prior -> refersTo(prior.node(), earlier)) && sameProvider(claim, earlier);
+    }
+
+    /** Returns a claim's references to the claims that it replaces, with their locations. */
+    static Stream<FieldPath.LocatedNode> priors(JsonNode claim) {
+        return FieldPath.of("related")
+                .locate(claim)
+                .filter(related -> FieldPath.of("relationship.coding.code")
+                        .all(related.node())
+                        .anyMatch(code -> code.asText().equals(PRIOR)))
+                .flatMap(related -> FieldPath.of("claim")
+                        .locate(related.node())
+                        .map(found -> new FieldPath.LocatedNode(related.pointer() + found.pointer(), found.node())));
+    }
+
+    /** Returns whether both claims name the same provider, or neither names one. */
+    static boolean sameProvider(JsonNode claim, JsonNode other) {
+        return DuplicateClaimDetector.agree(claim, other, "provider");
+    }
+
+    /** Returns whether a reference points to the claim, by id or by identifier. */
+    private static boolean refersTo(JsonNode reference, JsonNode claim) {
+        String text = reference.path("reference").asText("");
+
+        return text.isEmpty()
+                ? Identifier.anyMatch(claim, reference, Identifier::matches)
+                : FhirReference.of(text).refersTo(CLAIM, claim.path("id").asText(""));
+    }
+}

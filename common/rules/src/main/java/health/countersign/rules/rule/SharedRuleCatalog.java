@@ -1,0 +1,82 @@
+package health.countersign.rules.rule;
+
+import static health.countersign.rules.RuleSet.RatedRule.refuse;
+import static health.countersign.rules.RuleSet.RatedRule.remark;
+
+import health.countersign.rules.RuleSet.RatedRule;
+import health.countersign.rules.RuleSettings;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The review rules that several kinds of organization apply, grouped by subject. By default, a rule blocks a change
+ * only for a defect that every hospital would consider an error. Data that is merely unusual is only reported. Each
+ * organization may configure stricter severities.
+ */
+public final class SharedRuleCatalog {
+    private SharedRuleCatalog() {}
+
+    /** Returns the rules that apply to every entry of every section. */
+    public static List<RatedRule> forEveryEntry() {
+        return List.of(
+                remark(ReferenceRules.resolvable()),
+                remark(ReferenceRules.notExternal()),
+                remark(ReferenceRules.knownFormat()),
+                refuse(PatientRules.samePatient()),
+                remark(PatientRules.certainPatient()),
+                refuse(PatientRules.onePatient()),
+                refuse(CorrectionRules.hasBaseVersion()),
+                refuse(CorrectionRules.targetExists()),
+                refuse(UniquenessRules.allFactsTouched()),
+                refuse(UniquenessRules.noExtraTouches()));
+    }
+
+    /** Returns the rules for claims. */
+    public static List<RatedRule> forClaims(RuleSettings settings) {
+        return List.of(
+                remark(ClaimRules.billsCare()),
+                refuse(ClaimRules.citesCare()),
+                remark(ClaimRules.citesSupport()),
+                refuse(ClaimRules.careNotWithdrawn()),
+                remark(ClaimRules.careCurrent()),
+                remark(ClaimRules.sameCode()),
+                remark(ClaimRules.sameVisit()),
+                remark(ClaimRules.sameTime()),
+                refuse(UniquenessRules.billedOnce()),
+                refuse(ClaimRules.replacesOwn()),
+                refuse(AmountRules.itemsAddUp(settings)),
+                refuse(AmountRules.inRange()),
+                remark(AmountRules.netOfItem(settings)));
+    }
+
+    /** Returns the rules for payments. */
+    public static List<RatedRule> forPayments(RuleSettings settings) {
+        return List.of(
+                remark(PaymentRules.claimExists()),
+                refuse(PaymentRules.paidOnce()),
+                refuse(PaymentRules.claimNotReplaced()),
+                refuse(PaymentRules.withinClaim(settings)),
+                remark(PaymentRules.sameCurrency()));
+    }
+
+    /** Returns the rules for claim responses and the coverage that they rely on. */
+    public static List<RatedRule> forClaimResponses(RuleSettings settings) {
+        return List.of(
+                remark(ClaimResponseRules.claimExists()),
+                remark(ClaimResponseRules.hasClaimReference()),
+                remark(ClaimResponseRules.matches(settings)),
+                remark(ClaimResponseRules.sameItems()),
+                remark(ClaimResponseRules.paysNoMore(settings)),
+                refuse(UniquenessRules.answeredOnce()),
+                refuse(UniquenessRules.respondedOnce()),
+                remark(CoverageRules.inForce()),
+                remark(CoverageRules.coversPatient()));
+    }
+
+    /** Returns all shared rules. */
+    public static List<RatedRule> all(RuleSettings settings) {
+        return Stream.of(forEveryEntry(), forClaims(settings), forPayments(settings), forClaimResponses(settings))
+                .flatMap(List::stream)
+                .toList();
+    }
+}

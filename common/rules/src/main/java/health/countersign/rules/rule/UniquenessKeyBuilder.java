@@ -1,0 +1,111 @@
+package health.countersign.rules.rule;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.fhir.value.FhirReference;
+import health.countersign.fhir.value.FieldPath;
+import health.countersign.fhir.value.Identifier;
+import health.countersign.rules.CardEntry;
+import health.countersign.rules.ProposedChange;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Derives the keys that make concurrent changes conflict if they record the same business event, such as paying one
+ * claim. A change must touch these keys for each of its resources: {@code billed|<care>} for the care that a claim
+ * bills, {@code paid|<claim>} for payments, {@code answer|<claim>} for explanations of benefit and {@code
+ * response|<claim>} for claim responses.
+ *
+ * <p>Care and claims are written as {@code Type/id}, regardless of the reference format. A claim that is referenced by
+ * identifier is written as {@code Claim?identifier=system|value}.
+ */
+public final class UniquenessKeyBuilder {
+    /** The resource types that a claim can bill. Other referenced entries only support the claim. */
+    private static final Set<String> BILLABLE = Set.of(
+            "Encounter",
+            "Procedure",
+            "Immunization",
+            "MedicationRequest",
+            "MedicationDispense",
+            "MedicationAdministration",
+            "SupplyDelivery",
+            "DeviceRequest",
+            "VisionPrescription");
+
+    private static final String CLAIM = "Claim";
+
+    private UniquenessKeyBuilder() {}
+
+    static boolean isBillable(String type) {
+        return BILLABLE.contains(type);
+    }
+
+    /**
+     * Returns the keys that a change with this resource must touch, one for each business event that it records, such
+     * as {@code paid|Claim/9}.
+     *
+     * @param typeOf looks up the target type of a reference, if known; see {@link ProposedChange#typeOf}
+     */
+    public static NavigableSet<String> of(JsonNode resource, Function<FhirReference, Optional<String>> typeOf) {
+        Stream<String> facts =
+                switch (resource.path("resourceType").asText("")) {
+                    case CLAIM -> billedCare(resource, typeOf).map(care -> "billed|" + care);
+                    case "PaymentNotice" -> claims(resource, "request").map(claim -> "paid|" + claim);
+                    case "PaymentReconciliation" ->
+                        claims(resource, "detail.request").map(claim -> "paid|" + claim);
+                    case "ExplanationOfBenefit" -> claims(resource, "claim").map(claim -> "answer|" + claim);
+                    case "ClaimResponse" -> claims(resource, "request").map(claim -> "response|" + claim);
+                    default -> Stream.empty();
+                };
+        return facts.collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /**
+     * Returns the keys that a change must touch for one of its resources, one for each business event that it records,
+     * such as {@code paid|Claim/9}.
+     */
+    public static NavigableSet<String> of(CardEntry entry, ProposedChange change) {
+        return of(entry.resource(), change::typeOf);
+    }
+
+    /**
+     * Returns the care that a claim bills, as {@code Type/id}. This includes its procedures and either its prescription
+     * or, if it has none, its encounters. An encounter is therefore billed only once, even if each of its prescriptions
+     * has a separate claim.
+     */
+    private static Stream<String> billedCare(JsonNode claim, Function<FhirReference, Optional<String>> typeOf) {
+        Stream<String> main = claim.has("prescription")
+                ? targetNames(claim, "prescription", typeOf, "MedicationRequest")
+                : targetNames(claim, "item.encounter", typeOf, "Encounter");
+        Stream<String> procedures = targetNames(claim, "procedure.procedureReference", typeOf, "Procedure");
+        Stream<String> information = targetNames(claim, "supportingInfo.valueReference", typeOf, "");
+        return Stream.of(main, procedures, information)
+                .flatMap(names -> names)
+                .filter(name -> isBillable(name.substring(0, name.indexOf('/'))));
+    }
+
+    private static Stream<String> claims(JsonNode resource, String path) {
+        Stream<String> byReference = targetNames(resource, path, reference -> Optional.empty(), CLAIM)
+                .filter(name -> name.startsWith(CLAIM + "/"));
+        Stream<String> byIdentifier = FieldPath.of(path)
+                .all(resource)
+                .filter(node -> !node.has("reference"))
+                .flatMap(node -> Identifier.at(node, "identifier").stream())
+                .map(identifier -> CLAIM + "?identifier=" + identifier.system() + "|" + identifier.value());
+        return Stream.concat(byReference, byIdentifier);
+    }
+
+    private static Stream<String> targetNames(
+            JsonNode resource, String path, Function<FhirReference, Optional<String>> typeOf, String defaultType) {
+        return FieldPath.of(path)
+                .all(resource)
+                .map(node -> FhirReference.of(node.path("reference").asText("")))
+                .filter(FhirReference::isLocal)
+                .map(reference ->
+                        reference.type().or(() -> typeOf.apply(reference)).orElse(defaultType) + "/" + reference.id());
+    }
+}

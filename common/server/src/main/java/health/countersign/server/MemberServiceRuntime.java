@@ -1,0 +1,368 @@
+package health.countersign.server;
+
+import health.countersign.domain.ChangeId;
+import health.countersign.domain.ConsortiumDocument;
+import health.countersign.domain.Epoch;
+import health.countersign.domain.Section;
+import health.countersign.fhirapi.FhirApi;
+import health.countersign.fhirapi.FhirSettings;
+import health.countersign.fhirapi.write.DuplicateCardLinker;
+import health.countersign.ledger.Ledger;
+import health.countersign.member.amendment.AmendmentHandler;
+import health.countersign.member.api.SharedApiDependencies;
+import health.countersign.member.api.ApiScopes;
+import health.countersign.member.api.SubmissionPipeline;
+import health.countersign.member.attachment.AttachmentFileService;
+import health.countersign.member.attachment.AttachmentDownloader;
+import health.countersign.member.audit.AccessAuditor;
+import health.countersign.member.audit.RemoteAuditLogClient;
+import health.countersign.member.card.ParsedEntryCache;
+import health.countersign.member.citation.ClaimCitationCollector;
+import health.countersign.member.emergency.PatientQueryClient;
+import health.countersign.member.emergency.RemoteEmergencyAccessClient;
+import health.countersign.member.erasure.ErasureCompletionHandler;
+import health.countersign.member.identity.LocalMember;
+import health.countersign.member.keyrecovery.KeyRecoveryService;
+import health.countersign.member.link.ConsentCopier;
+import health.countersign.member.reviewer.ClockTickResponder;
+import health.countersign.member.reviewer.OutcomeRetentionPolicy;
+import health.countersign.member.reviewer.ReviewHandler;
+import health.countersign.member.reviewer.Reviewer;
+import health.countersign.member.runtime.ChangeUpdateNotifier;
+import health.countersign.member.runtime.MemberServiceDependencies;
+import health.countersign.member.runtime.PeriodicTaskScheduler;
+import health.countersign.member.runtime.StoreExecutor;
+import health.countersign.member.seal.LaneStateProvider;
+import health.countersign.member.seal.SealHandler;
+import health.countersign.member.submit.ProposalSigner;
+import health.countersign.member.submit.ResubmissionScheduler;
+import health.countersign.member.submit.Resubmitter;
+import health.countersign.member.submit.Retransmitter;
+import health.countersign.member.submit.Submitter;
+import health.countersign.member.view.EpochListener;
+import health.countersign.member.view.FindingCatalog;
+import health.countersign.member.view.LedgerFollowerService;
+import health.countersign.member.view.LostOutcomeHandler;
+import health.countersign.member.view.OutcomeHandler;
+import health.countersign.member.view.ProposalStatusRenderer;
+import health.countersign.member.view.ReadModelReadiness;
+import health.countersign.member.view.StartupEndOffsets;
+import health.countersign.platform.auth.MemberEndpointRegistry;
+import health.countersign.platform.auth.CrossOrganizationHttpClient;
+import health.countersign.platform.auth.OutboundClientDependencies;
+import health.countersign.platform.auth.OutboundSettings;
+import health.countersign.platform.auth.SmartConfiguration;
+import health.countersign.platform.log.EventConsumer;
+import health.countersign.platform.log.EventLog;
+import health.countersign.platform.log.LaneHandler;
+import health.countersign.platform.log.RecordBatch;
+import health.countersign.platform.log.Topic;
+import health.countersign.platform.log.TopicLane;
+import health.countersign.restapi.CertificateExpiryReporter;
+import health.countersign.restapi.MemberApi;
+import health.countersign.rules.RuleSet;
+import health.countersign.server.page.RecordPage;
+import health.countersign.store.Database;
+import health.countersign.store.engine.AttachmentSettings;
+import health.countersign.store.engine.SqlSession;
+import health.countersign.store.entry.ResourceIndex;
+import health.countersign.store.ledger.MissingContentTable;
+import health.countersign.store.proposal.ProposalTable;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.ext.web.Router;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * The running components of one member organization: it submits and reviews changes, signs batches and maintains its
+ * read model. Confined to the Vert.x context that creates it.
+ */
+public final class MemberServiceRuntime {
+    /**
+     * The resources that a member uses. The caller opens and closes them.
+     *
+     * @param outages supplies one message for each component that is currently unavailable
+     */
+    public record Dependencies(
+            Database database,
+            EventLog log,
+            Duration outcomeRetention,
+            Ledger ledger,
+            InstantSource clock,
+            Optional<OutboundSettings> outbound,
+            FhirSettings fhir,
+            CertificateExpiryReporter certificates,
+            Optional<AttachmentSettings> attachments,
+            Supplier<Future<List<String>>> outages) {}
+
+    private final Vertx vertx;
+    private final LocalMember self;
+    private final Dependencies dependencies;
+    private final StoreExecutor store;
+    private final ReviewHandler reviews;
+    private final SealHandler seals;
+    private final ClockTickResponder clockTicks;
+    private final OutcomeHandler outcomes;
+    private final LostOutcomeHandler lostOutcomes;
+    private final LedgerFollowerService follower;
+    private final Submitter submitter;
+    private final ResubmissionScheduler resubmissionScheduler;
+    private final DuplicateCardLinker joiner;
+    private final Retransmitter retransmitter;
+    private final MemberApi api;
+    private final FhirApi fhir;
+    private final ChangeUpdateNotifier waiters;
+    private final PeriodicTaskScheduler periodicTasks;
+    private final ReadModelReadiness readiness;
+    private final StartupEndOffsets startupOffsets;
+    private final KeyRecoveryService keys;
+    private final ErasureCompletionHandler receipts;
+    private final Reviewer reviewer;
+    private final AmendmentHandler amendments;
+    private final MemberEndpointRegistry endpoints;
+    private final AttachmentFileService files;
+    private final AttachmentDownloader attachments;
+    private EventConsumer consumer;
+
+    public MemberServiceRuntime(Vertx vertx, LocalMember self, RuleSet rules, Dependencies dependencies) {
+        this.vertx = vertx;
+        this.self = self;
+        this.dependencies = dependencies;
+        EventLog log = dependencies.log();
+        this.store = new StoreExecutor(vertx, "member " + self.id(), dependencies.database());
+        this.waiters = new ChangeUpdateNotifier(vertx, dependencies.outages());
+        MemberServiceDependencies memberContext =
+                new MemberServiceDependencies(vertx, store, log, dependencies.ledger(), waiters, dependencies.clock());
+        ParsedEntryCache resources = new ParsedEntryCache();
+        ProposalSigner signer = new ProposalSigner(self, resources, dependencies.clock(), log::brokerTime);
+        OutcomeRetentionPolicy retention = new OutcomeRetentionPolicy(dependencies.outcomeRetention());
+        this.reviewer = new Reviewer(self, rules, resources, retention, dependencies.clock());
+        this.clockTicks = new ClockTickResponder(self.id(), log);
+        this.lostOutcomes = new LostOutcomeHandler(self, memberContext, clockTicks, retention);
+        this.periodicTasks = new PeriodicTaskScheduler(vertx);
+        this.readiness = new ReadModelReadiness(vertx, store, self.id());
+        this.startupOffsets = new StartupEndOffsets(log, self.document().lanes());
+        this.files = new AttachmentFileService(vertx, store, dependencies.attachments(), dependencies.clock());
+        this.receipts = new ErasureCompletionHandler(self, store, log, files);
+        this.keys = new KeyRecoveryService(self, memberContext, reviewer, receipts::onReceipt);
+        LaneStateProvider lanes = new LaneStateProvider(store, self.document().lanes());
+        this.seals = new SealHandler(self, store, lanes, log);
+        this.follower = new LedgerFollowerService(self, memberContext, lanes, seals);
+        this.reviews = new ReviewHandler(self, reviewer, store, log, waiters, follower::catchUp);
+        this.amendments = new AmendmentHandler(vertx, self, store, log, seals);
+        this.submitter = new Submitter(vertx, store, signer, log, waiters, seals::ledgerNanos);
+        Resubmitter resubmitter = new Resubmitter(self, signer, dependencies.clock());
+        this.outcomes = new OutcomeHandler(store, waiters, resubmitter, submitter, follower::catchUp);
+        this.resubmissionScheduler = new ResubmissionScheduler(store, resubmitter, submitter);
+        this.joiner =
+                new DuplicateCardLinker(self, store, submitter, new ConsentCopier(self, store, submitter, dependencies.clock()));
+        this.retransmitter = new Retransmitter(vertx, self, store, log);
+        this.endpoints = new MemberEndpointRegistry(self.id(), self::epoch);
+        this.attachments = new AttachmentDownloader(self, memberContext, files, attachmentClient(), reviewer, submitter);
+        SharedApiDependencies apiContext = apiContext(rules);
+        this.api = restApi(apiContext);
+        this.fhir = new FhirApi(apiContext, dependencies.fhir());
+    }
+
+    private Optional<CrossOrganizationHttpClient> attachmentClient() {
+        return outbound().map(context -> new CrossOrganizationHttpClient(vertx, context, ApiScopes.ATTACHMENTS, 0));
+    }
+
+    private SharedApiDependencies apiContext(RuleSet rules) {
+        return new SharedApiDependencies(
+                self,
+                store,
+                new SubmissionPipeline(ClaimCitationCollector.of(vertx, self, store, outbound(), ApiScopes.CITE), submitter),
+                waiters,
+                dependencies.clock(),
+                new ProposalStatusRenderer(self, new FindingCatalog(rules.catalog())),
+                files,
+                new AccessAuditor(store, dependencies.clock()));
+    }
+
+    private MemberApi restApi(SharedApiDependencies context) {
+        MemberApi.RemoteClients remote = new MemberApi.RemoteClients(
+                new RemoteAuditLogClient(vertx, outbound(), ApiScopes.READS),
+                new RemoteEmergencyAccessClient(vertx, outbound(), ApiScopes.EMERGENCY),
+                new PatientQueryClient(vertx, outbound(), ApiScopes.EMERGENCY));
+        return new MemberApi(context, remote, dependencies.ledger(), amendments, dependencies.certificates());
+    }
+
+    /**
+     * Catches up with the ledger, starts consuming the event log, and then sends any unsent messages. The future
+     * succeeds when the read model can be queried.
+     */
+    public Future<Void> start() {
+        return fhir.start(vertx)
+                .compose(v -> store.check(self::loadEpochs))
+                .compose(v -> reindex(ResourceIndex::catchUp))
+                .compose(v -> reindex(ResourceIndex::upgradeRows))
+                .compose(v -> indexMissingContent(Optional.empty()))
+                .compose(v -> {
+                    Future<Void> ready = readiness.start(
+                            Map.of(ReadModelReadiness.LEDGER, follower::isCaughtUp, "log", startupOffsets::areReached));
+                    return follow().compose(following -> ready);
+                });
+    }
+
+    private Future<Void> follow() {
+        String group =
+                "countersign." + self.id() + "." + dependencies.database().generation();
+        Set<Topic> topics = Set.of(Topic.PROPOSALS, Topic.ANSWERS, Topic.BATCHES, Topic.OUTCOMES);
+        return follower.start(new EpochChangeListener())
+                .compose(v -> lostOutcomes.start())
+                .compose(v -> dependencies.log().consume(group, topics, new TopicDispatcher()))
+                .onSuccess(started -> {
+                    consumer = started;
+                    startupOffsets.setConsumer(started);
+                    resubmissionScheduler.start(periodicTasks);
+                    reviews.start(periodicTasks);
+                    joiner.start(periodicTasks);
+                    keys.start(group + ".keys", () -> readiness.state() == ReadModelReadiness.State.CURRENT);
+                    amendments.start();
+                    receipts.start(periodicTasks);
+                    attachments.start();
+                    submitter.start(periodicTasks);
+                    retransmitter.start(started::lanes);
+                })
+                .mapEmpty();
+    }
+
+    /**
+     * Repeats an indexing step until it is done, so that entries written by an earlier release are indexed before FHIR
+     * clients query them.
+     */
+    private Future<Void> reindex(Predicate<ResourceIndex> step) {
+        return store.write(session -> step.test(new ResourceIndex(session, self.id())))
+                .compose(more -> more ? reindex(step) : Future.succeededFuture());
+    }
+
+    private Future<Void> indexMissingContent(Optional<ChangeId> after) {
+        return store.write(
+                        session -> new MissingContentTable(session).backfill(after, header -> self.reads(session, header)))
+                .compose(last -> last.isPresent() ? indexMissingContent(last) : Future.succeededFuture());
+    }
+
+    /**
+     * Mounts the routes that need no token: the web pages, the capability documents and the token endpoint discovery.
+     */
+    public void mountOpen(Router router, Optional<SmartConfiguration> smart) {
+        MemberApi.mountPage(router);
+        api.mountOpen(router);
+        fhir.mountOpen(router, smart);
+        new RecordPage(self.id(), smart).mount(router);
+    }
+
+    /** Mounts the organization's endpoints on a router that has already authenticated its callers. */
+    public void mount(Router router) {
+        api.mount(router);
+        fhir.mount(router);
+    }
+
+    /** Returns the service endpoints of the other members, as published in amendments. */
+    MemberEndpointRegistry endpoints() {
+        return endpoints;
+    }
+
+    private Optional<OutboundClientDependencies> outbound() {
+        return dependencies.outbound().map(settings -> new OutboundClientDependencies(settings, endpoints, dependencies.clock()));
+    }
+
+    /** Returns the tracker that reports whether the local database has caught up enough to serve requests. */
+    public ReadModelReadiness readiness() {
+        return readiness;
+    }
+
+    /** Ends all long-polling waits in preparation for shutdown. */
+    public void endWaiting() {
+        waiters.stop();
+    }
+
+    /** Stops accepting new work and shuts down the work in progress. */
+    public Future<Void> stop() {
+        readiness.stop();
+        periodicTasks.stop();
+
+        attachments.stop();
+        retransmitter.stop();
+
+        lostOutcomes.stop();
+        follower.stop();
+        Future<Void> consumerClosed = consumer == null ? Future.succeededFuture() : consumer.close();
+        return Future.join(consumerClosed, keys.stop(), amendments.stop())
+                .<Void>mapEmpty()
+                .eventually(fhir::stop)
+                .onComplete(ignored -> files.close());
+    }
+
+    /** Returns the reason why this service cannot sign, or empty if it can. */
+    public Optional<String> signingProblem() {
+        if (follower.isOutdated()) {
+            return Optional.of("a lane uses a protocol feature that requires a newer version of this service");
+        }
+        return self.keys(self.epoch()).isPresent()
+                ? Optional.empty()
+                : Optional.of(("version %d of the consortium document does not list the organization %s, or lists" + " keys for it that this service does not have")
+                        .formatted(self.epoch().version(), self.id()));
+    }
+
+    /** Resumes work on pending proposals and batches when a lane enters a new epoch. */
+    private final class EpochChangeListener implements EpochListener {
+        @Override
+        public void onEntering(SqlSession session, int lane) {
+            Epoch epoch = self.epochContext(session, lane).epoch();
+            ConsortiumDocument before = self.epochs().at(epoch.version() - 1).document();
+            if (lane == 0
+                    && Stream.of(Section.values())
+                            .anyMatch(section -> self.reads(section) && !before.reads(self.id(), section))) {
+                new MissingContentTable(session).resetBackfill();
+            }
+            new ProposalTable(session)
+                    .undecided().stream()
+                            .filter(proposal -> self.lane(proposal.card()) == lane)
+                            .forEach(proposal -> reviewer.currentResponse(session, proposal.change()));
+        }
+
+        @Override
+        public void onEntered(int lane) {
+            amendments.reconcile();
+            if (consumer != null) {
+                retransmitter.onTruncated(lane);
+            }
+            if (lane == 0) {
+                indexMissingContent(Optional.empty());
+                IntStream.range(1, self.document().lanes()).forEach(seals::onLaneAdvanced);
+            }
+        }
+    }
+
+    /** Dispatches event log records to the handler for their topic. */
+    private final class TopicDispatcher implements LaneHandler {
+        @Override
+        public Future<Void> handle(RecordBatch records) {
+            return switch (records.topic()) {
+                case PROPOSALS -> reviews.handle(records).onComplete(done -> attachments.fetchForReviewer());
+                case ANSWERS -> outcomes.onResponses(records);
+                case BATCHES -> seals.handle(records);
+                case OUTCOMES -> outcomes.onOutcomes(records).compose(v -> clockTicks.onOutcomes(records));
+                default -> Future.succeededFuture();
+            };
+        }
+
+        @Override
+        public void onTruncated(TopicLane lane, long from) {
+            startupOffsets.onTruncated(lane, from);
+            retransmitter.onTruncated(lane.lane());
+            receipts.resendAll();
+        }
+    }
+}

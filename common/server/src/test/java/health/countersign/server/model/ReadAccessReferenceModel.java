@@ -1,0 +1,133 @@
+package health.countersign.server.model;
+
+import health.countersign.domain.CardId;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** A reference model of which organization may read which Observation. It shares no logic with the production code. */
+final class ReadAccessReferenceModel {
+    final List<Card> cards = new ArrayList<>();
+    final List<Link> links = new ArrayList<>();
+    final List<Result> results = new ArrayList<>();
+
+    /** A card with one Patient. */
+    static final class Card {
+        final String label;
+        final String person;
+        final CardId id = CardId.random();
+        final String patientId = UUID.randomUUID().toString();
+        final Set<String> parties = new TreeSet<>();
+        final Set<String> consentReaders = new TreeSet<>();
+        final Set<String> emergencyReaders = new TreeSet<>();
+        boolean erased;
+
+        Card(String label, String person) {
+            this.label = label;
+            this.person = person;
+        }
+
+        @Override
+        public String toString() {
+            return label + parties;
+        }
+    }
+
+    /** A pair of cards that organizations may link. */
+    static final class Link {
+        final Card one;
+        final Card other;
+        final Set<String> statedBy = new TreeSet<>();
+        boolean wasEffective;
+
+        Link(Card one, Card other) {
+            this.one = one;
+            this.other = other;
+        }
+
+        /**
+         * Returns whether the link is in effect. Neither card may be erased, and a link between different patients must
+         * be stated by two organizations.
+         */
+        boolean isEffective() {
+            return !one.erased && !other.erased && statedBy.size() >= (one.person.equals(other.person) ? 1 : 2);
+        }
+    }
+
+    /** An Observation, with every organization that has ever been allowed to read it. Revocation is not retroactive. */
+    static final class Result {
+        final String id = UUID.randomUUID().toString();
+        final String label;
+        final Card card;
+        final String author;
+        final Set<String> entitled = new HashSet<>();
+        boolean erased;
+
+        Result(String label, Card card, String author) {
+            this.label = label;
+            this.card = card;
+            this.author = author;
+            entitled.addAll(card.parties);
+        }
+
+        @Override
+        public String toString() {
+            return label + " on " + card.label;
+        }
+    }
+
+    /** Returns the cards that currently form one record with this card. */
+    Set<Card> linked(Card card) {
+        return reachable(card, Link::isEffective);
+    }
+
+    /**
+     * Returns the cards that were ever linked to this card. An organization with outdated data may still treat them as
+     * one record.
+     */
+    Set<Card> everLinked(Card card) {
+        return reachable(card, link -> link.wasEffective);
+    }
+
+    private Set<Card> reachable(Card start, Predicate<Link> follow) {
+        Set<Card> reached = new HashSet<>(Set.of(start));
+        boolean grown = true;
+        while (grown) {
+            grown = reached.addAll(links.stream()
+                    .filter(follow)
+                    .filter(link -> reached.contains(link.one) || reached.contains(link.other))
+                    .flatMap(link -> Stream.of(link.one, link.other))
+                    .toList());
+        }
+        return reached;
+    }
+
+    /** Returns the Observations on these cards that are not erased. */
+    Set<Result> results(Set<Card> of) {
+        return results.stream()
+                .filter(result -> !result.erased && of.contains(result.card))
+                .collect(Collectors.toSet());
+    }
+
+    /**
+     * Extends the current consents and emergency access to the Observations of all linked cards. Call it after each
+     * test step.
+     */
+    void settle() {
+        links.forEach(link -> link.wasEffective |= link.isEffective());
+        for (Card card : cards) {
+            if (!card.erased) {
+                results(linked(card)).forEach(result -> {
+                    result.entitled.addAll(card.consentReaders);
+                    result.entitled.addAll(card.emergencyReaders);
+                });
+            }
+        }
+    }
+}

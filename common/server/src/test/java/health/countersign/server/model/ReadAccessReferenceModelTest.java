@@ -1,0 +1,115 @@
+package health.countersign.server.model;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import health.countersign.member.InMemoryConsortiumTestBase;
+import health.countersign.platform.auth.Caller;
+import health.countersign.server.model.ConsortiumDriver.SearchResult;
+import health.countersign.server.model.ReadAccessReferenceModel.Card;
+import health.countersign.server.model.ReadAccessReferenceModel.Result;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Applies random operations and compares every organization's FHIR searches with {@link ReadAccessReferenceModel} after each one.
+ * The operations link and unlink cards, grant consents and emergency access, change parties, erase and re-import. Run
+ * more seeds with {@code -Dmodel.seeds=100}.
+ */
+class ReadAccessReferenceModelTest extends InMemoryConsortiumTestBase {
+    private static final int STEPS = 40;
+    private static final Set<String> OUTDATED_COPY = Set.of("no-longer-party", "no-longer-reader");
+
+    /**
+     * The warning codes that justify a missing search result. Other warnings, such as one about a possible duplicate,
+     * do not.
+     */
+    private static final Set<String> EXPLAINS_MISSING_RESULT = Set.of(
+            "no-longer-party",
+            "no-longer-reader",
+            "history-not-shared",
+            "content-unavailable",
+            "linked-card-unavailable",
+            "link-unconfirmed");
+
+    private final ReadAccessReferenceModel model = new ReadAccessReferenceModel();
+    private ConsortiumDriver driver;
+
+    static LongStream seeds() {
+        return LongStream.rangeClosed(1, Long.getLong("model.seeds", 3));
+    }
+
+    @ParameterizedTest(name = "seed {0}")
+    @MethodSource("seeds")
+    void nothingLeaksOrReturnsAndPartialRecordsHaveAWarning(long seed) {
+        consortium.amend(members -> members);
+        driver = new ConsortiumDriver(consortium);
+        RandomOperationRunner steps = new RandomOperationRunner(new Random(seed), model, driver);
+        steps.register();
+        List<String> history = new ArrayList<>();
+        try {
+            for (int step = 0; step < STEPS; step++) {
+                history.add(steps.next());
+                driver.runBackgroundTasks(
+                        model.cards.stream().map(card -> card.id).toList());
+                model.settle();
+                ConsortiumDriver.ORGANIZATIONS.forEach(this::check);
+            }
+        } catch (AssertionError | RuntimeException failure) {
+            throw new AssertionError(
+                    "seed %d: %s%nafter these steps:%n%s".formatted(seed, failure, String.join("\n", history)),
+                    failure);
+        }
+    }
+
+    private void check(String organization) {
+        Caller staff = driver.staff(organization);
+        Set<Result> readable = results(driver.search(staff, "Observation", Map.of()));
+        assertThat(readable).as("erased results at %s", organization).noneMatch(result -> result.erased);
+        assertThat(readable)
+                .as("entitlement of %s", organization)
+                .allMatch(result -> result.entitled.contains(organization));
+        Set<String> patients = driver.search(staff, "Patient", Map.of()).ids();
+        for (Card card : model.cards) {
+            if (patients.contains(card.patientId)) {
+                assertThat(card.erased)
+                        .as("%s is erased, and %s has it", card, organization)
+                        .isFalse();
+                checkRecord(card, staff, Map.of("patient", card.patientId));
+                checkRecord(card, driver.patient(organization, card.patientId), Map.of());
+            } else {
+                assertThat(card.erased || !card.parties.contains(organization))
+                        .as("%s lacks the Patient of %s", organization, card)
+                        .isTrue();
+            }
+        }
+    }
+
+    private void checkRecord(Card card, Caller reader, Map<String, String> parameters) {
+        SearchResult response = driver.search(reader, "Observation", parameters);
+        Set<Result> shown = results(response);
+        Set<Result> complete = model.results(model.linked(card));
+        boolean outdated = response.warnings().stream().anyMatch(OUTDATED_COPY::contains);
+        String subject = "record of %s for %s at %s".formatted(card, reader.subject(), reader.organization());
+        assertThat(shown).as(subject).isSubsetOf(outdated ? model.results(model.everLinked(card)) : complete);
+        if (!shown.containsAll(complete)) {
+            assertThat(response.warnings())
+                    .as("warnings of the %s, which shows %s of %s", subject, shown, complete)
+                    .containsAnyElementsOf(EXPLAINS_MISSING_RESULT);
+        }
+    }
+
+    private Set<Result> results(SearchResult response) {
+        Set<Result> known = model.results.stream()
+                .filter(result -> response.ids().contains(result.id))
+                .collect(Collectors.toSet());
+        assertThat(known).as("results that were written once").hasSameSizeAs(response.ids());
+        return known;
+    }
+}

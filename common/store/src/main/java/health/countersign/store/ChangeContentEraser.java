@@ -1,0 +1,108 @@
+package health.countersign.store;
+
+import health.countersign.domain.CardId;
+import health.countersign.domain.Proposal;
+import health.countersign.domain.Section;
+import health.countersign.store.engine.SqlSession;
+import health.countersign.store.entry.OrphanFileTable;
+import health.countersign.store.proposal.ContentState;
+import health.countersign.store.proposal.ProposalState;
+import health.countersign.store.proposal.ProposalTable;
+import health.countersign.store.proposal.ResubmissionTable;
+import health.countersign.store.proposal.StoredProposal;
+import health.countersign.store.proposal.TouchVersionTable;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Erases the content of changes from every table that holds any. A test fails for any table that is neither listed here
+ * nor known to hold no content. {@link Database#scrub} removes the leftover bytes of deleted rows from the files.
+ */
+public record ChangeContentEraser(SqlSession session) {
+
+    /** A subquery for the local ordinals of the changes that are being erased. */
+    private static final String MARKED = "(SELECT ord FROM proposals WHERE card = ? AND content = 'erased')";
+
+    private static final String MARKED_IDS = "(SELECT change_id FROM proposals WHERE card = ? AND content = 'erased')";
+
+    /** The erase statement for each table. Its only parameter is the card. */
+    private static final Map<String, String> STATEMENTS = new TreeMap<>(Map.ofEntries(
+            Map.entry("attachments", "DELETE FROM attachments WHERE ord IN " + MARKED),
+            Map.entry("entries", "DELETE FROM entries WHERE ord IN " + MARKED),
+            Map.entry("current_entries", "DELETE FROM current_entries WHERE ord IN " + MARKED),
+            Map.entry("resources", "DELETE FROM resources WHERE ord IN " + MARKED),
+            Map.entry("resource_keys", "DELETE FROM resource_keys WHERE ord IN " + MARKED),
+            Map.entry("match_keys", "DELETE FROM match_keys WHERE ord IN " + MARKED),
+            Map.entry(
+                    "duplicate_candidates",
+                    "DELETE FROM duplicate_candidates AS d WHERE EXISTS (SELECT 1 FROM proposals p WHERE p.card = ?"
+                            + " AND p.content = 'erased' AND p.ord IN (d.ord, d.other_ord))"),
+            Map.entry("patient_index", "DELETE FROM patient_index WHERE ord IN " + MARKED),
+            Map.entry("signed_proposals", "UPDATE signed_proposals SET ciphertext = NULL WHERE ord IN " + MARKED),
+            Map.entry("section_keys", "DELETE FROM section_keys WHERE change_id IN " + MARKED_IDS),
+            Map.entry("outbox", "DELETE FROM outbox WHERE change_id IN " + MARKED_IDS),
+            // Only the idempotency rows of FHIR requests hold content. Other rows hold only an id and are retained, so
+            // that a repeated request is not written again.
+            Map.entry(
+                    "idempotency", "DELETE FROM idempotency WHERE key LIKE 'fhir %' AND change_id IN " + MARKED_IDS)));
+
+    /**
+     * The statement that schedules the erased attachment files for deletion and removes their encryption keys from the
+     * table {@code loose_files}.
+     */
+    private static final String DELETE_FILES = OrphanFileTable.expireNowSql(" FROM attachments WHERE ord IN " + MARKED);
+
+    /** The erase statement for each per-section table. Its parameters are the card and the section. */
+    private static final Map<String, String> SECTION_STATEMENTS = Map.of(
+            "index_keys", "DELETE FROM index_keys WHERE card = ? AND section = ?",
+            "missing_contents", "DELETE FROM missing_contents WHERE card = ? AND section = ?");
+
+    /** Returns the tables that have an erase statement. */
+    public static Set<String> tables() {
+        return Stream.of(STATEMENTS.keySet(), SECTION_STATEMENTS.keySet(), Set.of("loose_files"))
+                .flatMap(Set::stream)
+                .collect(Collectors.toSet());
+    }
+
+    /**
+     * Erases the content of all changes that a committed erasure covers, whether or not they are decided.
+     *
+     * @return whether this organization could read any of the erased content
+     */
+    public boolean erase(Proposal erasure) {
+        CardId card = erasure.header().card();
+        ErasureTable erasures = new ErasureTable(session);
+        erasures.add(erasure);
+        ProposalTable proposals = new ProposalTable(session);
+        List<StoredProposal> covered = proposals.ofCard(card).stream()
+                .filter(summary -> erasure.header().erases().contains(summary.section()))
+                .flatMap(summary -> proposals.find(summary.change()).stream())
+                .filter(stored -> stored.header().erasure().isEmpty() && erasures.cover(stored.header()))
+                .toList();
+        new PreErasureProcessor(session).record(erasure, covered);
+        covered.forEach(this::markErased);
+        session.update(DELETE_FILES, card.value());
+        STATEMENTS.values().forEach(statement -> session.update(statement, card.value()));
+        for (Section section : erasure.header().erases()) {
+            SECTION_STATEMENTS.values().forEach(statement -> session.update(statement, card.value(), section.wire()));
+        }
+        return covered.stream().anyMatch(stored -> stored.ciphertext().isPresent());
+    }
+
+    /**
+     * Marks a change as erased. If the change has not reached Kafka yet, it is also marked as expired, because it can
+     * no longer be sent.
+     */
+    private void markErased(StoredProposal stored) {
+        new ProposalTable(session).setContentState(stored.change(), ContentState.ERASED);
+        new ResubmissionTable(session).remove(stored.change());
+        if (stored.state() == ProposalState.SUBMITTED) {
+            session.update("UPDATE proposals SET state = 'expired' WHERE ord = ?", stored.ord());
+            new TouchVersionTable(session).removePending(stored.change());
+        }
+    }
+}

@@ -1,0 +1,25 @@
+package health.countersign.store;
+
+import health.countersign.store.engine.SqlSession;
+import health.countersign.store.engine.StoreMetadata;
+
+/**
+ * Tracks whether a newly created store has caught up with the data that the event log and the ledger held when it was
+ * created.
+ */
+public record InitialSyncTracker(SqlSession session) {
+    private static final String NAME = "filling";
+
+    void begin() {
+        new StoreMetadata(session).put(NAME, "");
+    }
+
+    /** Records that the initial sync is complete. */
+    public void markComplete() {
+        new StoreMetadata(session).remove(NAME);
+    }
+
+    public boolean isComplete() {
+        return new StoreMetadata(session).get(NAME).isEmpty();
+    }
+}

@@ -1,0 +1,77 @@
+package health.countersign.store;
+
+import health.countersign.domain.ChangeId;
+import health.countersign.domain.Header;
+import health.countersign.store.engine.SqlSession;
+import health.countersign.store.entry.ChangeLookup;
+import health.countersign.store.ledger.CommittedChange;
+import health.countersign.store.ledger.CommittedChangeTable;
+import health.countersign.store.proposal.ProposalTable;
+import health.countersign.store.proposal.StoredProposal;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Finds groups of proposals, which are committed together or not at all. */
+public record ProposalGroupFinder(SqlSession session) {
+
+    /**
+     * Returns all proposals of an uncommitted proposal's group (changes that commit together), in group order. Returns
+     * only the given proposal if it has no group.
+     */
+    public List<StoredProposal> of(StoredProposal proposal) {
+        Header header = proposal.header();
+        List<StoredProposal> all = header.group().isEmpty()
+                ? List.of()
+                : new ProposalTable(session)
+                        .uncommitted(header.card()).stream()
+                                .filter(other -> other.header().inSameGroup(header))
+                                .sorted(Comparator.comparingInt(
+                                        other -> other.header().indexInGroup()))
+                                .toList();
+        return all.isEmpty() ? List.of(proposal) : all;
+    }
+
+    /**
+     * Returns the last proposal of the given proposal's group (changes that commit together). The author tracks and
+     * resubmits a group by its last proposal.
+     */
+    public StoredProposal last(StoredProposal proposal) {
+        List<StoredProposal> all = of(proposal);
+        return all.get(all.size() - 1);
+    }
+
+    /**
+     * Returns the proposal whose rejection or expiry made the rest of its group (changes that commit together) fail.
+     * Returns empty while any proposal of the group is undecided.
+     */
+    public Optional<StoredProposal> endCause(StoredProposal proposal) {
+        List<StoredProposal> all = of(proposal);
+        Set<ChangeId> ids = all.stream().map(StoredProposal::change).collect(Collectors.toSet());
+        return all.stream().allMatch(each -> each.state().isFinal())
+                ? all.stream()
+                        .filter(each ->
+                                each.rejectedRequirement().filter(ids::contains).isEmpty())
+                        .findFirst()
+                        .or(() -> Optional.of(proposal))
+                : Optional.empty();
+    }
+
+    /**
+     * Returns the changes that precede a committed change in its group (changes that commit together), in order,
+     * followed by the change itself.
+     */
+    public List<ChangeId> upTo(ChangeId change) {
+        CommittedChangeTable changes = new CommittedChangeTable(session);
+        CommittedChange last = changes.find(change).orElseThrow();
+        int before = last.evidence().header().indexInGroup();
+        if (before <= 0) {
+            return List.of(change);
+        }
+        List<ChangeId> batch =
+                new ChangeLookup(session).inTransaction(last.position().transaction());
+        return batch.subList(batch.indexOf(change) - before, batch.indexOf(change) + 1);
+    }
+}

@@ -1,0 +1,103 @@
+package health.countersign.store.audit;
+
+import health.countersign.domain.CardId;
+import health.countersign.domain.ChangeId;
+import health.countersign.domain.HashChainPosition;
+import health.countersign.platform.operations.WallClock;
+import health.countersign.store.audit.AuditLogTable.AccessEvent;
+import health.countersign.store.audit.AuditLogTable.LoggedAccess;
+import health.countersign.store.engine.SqlSession;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+
+/**
+ * Redacts audit log entries without breaking the log's hash chain. A redacted entry keeps its original hash. A
+ * redaction notice is appended to the log; it holds the sequence number of the redacted entry and a hash of its new
+ * text.
+ */
+public record AuditLogRedactor(SqlSession session) {
+    /** The text that replaces each redacted value. */
+    public static final String MARK = "[erased]";
+
+    /** The placeholder card id for redaction notices: audit entries that record the redaction of another entry. */
+    public static final CardId NOTICES = new CardId("ffffffff-ffff-ffff-ffff-ffffffffffff");
+
+    private static final int PAGE_SIZE = 1_000;
+
+    /**
+     * Applies a redaction to the audit entries of all cards. Must be called inside a write transaction of the store.
+     */
+    public void redactAll(ChangeId erasure, UnaryOperator<AccessEvent> redaction) {
+        AuditLogTable log = new AuditLogTable(session);
+        List<LoggedAccess> page = log.withFreeText(0, PAGE_SIZE);
+        while (!page.isEmpty()) {
+            redact(page, erasure, redaction);
+            page = log.withFreeText(lastNumber(page), PAGE_SIZE);
+        }
+    }
+
+    /** Applies a redaction to the audit entries of one card. Must be called inside a write transaction of the store. */
+    public void redactCard(CardId card, ChangeId erasure, UnaryOperator<AccessEvent> redaction) {
+        AuditLogTable log = new AuditLogTable(session);
+        List<LoggedAccess> page = log.of(card, 0, PAGE_SIZE);
+        while (!page.isEmpty()) {
+            redact(page, erasure, redaction);
+            page = log.of(card, lastNumber(page), PAGE_SIZE);
+        }
+    }
+
+    private void redact(List<LoggedAccess> page, ChangeId erasure, UnaryOperator<AccessEvent> redaction) {
+        List<Object[]> updates = new ArrayList<>();
+        List<AccessEvent> notices = new ArrayList<>();
+        AuditLogTable log = new AuditLogTable(session);
+        for (LoggedAccess entry : page) {
+            AccessEvent redacted = redaction.apply(entry.event());
+            if (!redacted.equals(entry.event())) {
+                updates.add(new Object[] {
+                    redacted.what(),
+                    redacted.reason().orElse(null),
+                    entry.position().length()
+                });
+                String notice = notice(log.before(entry), new LoggedAccess(entry.position(), redacted));
+                notices.add(new AccessEvent(
+                        WallClock.system().millis(), redacted.organization(), "erasure " + erasure, NOTICES, notice));
+            }
+        }
+        session.updateAuditLog("UPDATE read_records SET what = ?, reason = ? WHERE number = ?", updates);
+        log.add(notices);
+    }
+
+    /** Returns the text of all redaction notices: audit entries that record the redaction of another entry. */
+    Set<String> notices() {
+        return new AuditLogTable(session)
+                .of(NOTICES).stream().map(AccessEvent::what).collect(Collectors.toSet());
+    }
+
+    /** Returns whether an entry is marked as redacted and exactly matches one of the given redaction notices. */
+    static boolean isRedacted(HashChainPosition previous, LoggedAccess entry, Set<String> notices) {
+        AccessEvent event = entry.event();
+        boolean marked =
+                event.what().contains(MARK) || event.reason().orElse("").contains(MARK);
+        return marked && notices.contains(notice(previous, entry));
+    }
+
+    /**
+     * Builds the text of the audit entry that records a redaction. The hash in this text also covers the preceding
+     * entry, because the redacted entry's original hash can no longer prove which entry precedes it.
+     */
+    private static String notice(HashChainPosition previous, LoggedAccess entry) {
+        return "redaction %d %s"
+                .formatted(
+                        entry.position().length(),
+                        previous.next(List.of(
+                                        entry.position().head(), entry.event().row()))
+                                .head());
+    }
+
+    private static long lastNumber(List<LoggedAccess> page) {
+        return page.get(page.size() - 1).position().length();
+    }
+}

@@ -1,0 +1,100 @@
+package health.countersign.store.content;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.domain.Bytes;
+import health.countersign.domain.ChangeId;
+import health.countersign.domain.Citation;
+import health.countersign.domain.ContentCommitment;
+import health.countersign.domain.Digest;
+import health.countersign.domain.DisclosableField;
+import health.countersign.domain.MerklePathCalculator;
+import health.countersign.domain.MerkleTree;
+import health.countersign.domain.Sha256;
+import health.countersign.rules.resource.EntrySummary;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import javax.crypto.Mac;
+
+/**
+ * The Merkle tree over the salted fields of a change's content. The change's header contains a hash of its root. Each
+ * entry has seven leaves, in entry order.
+ */
+public final class ContentMerkleTree {
+    private record Leaf(Bytes random, Bytes value, Digest hash) {}
+
+    private final List<Leaf> leaves;
+    private final MerklePathCalculator tree;
+
+    private ContentMerkleTree(List<Leaf> leaves) {
+        this.leaves = leaves;
+        this.tree = new MerklePathCalculator(leaves.stream().map(Leaf::hash).toList());
+    }
+
+    /**
+     * Computes the Merkle tree of a change's content.
+     *
+     * @param resources the parsed entries, in the same order as in the content
+     */
+    public static ContentMerkleTree of(Content content, List<JsonNode> resources) {
+        Mac mac = Sha256.mac(content.seed().array());
+        List<Leaf> leaves = new ArrayList<>(content.entries().size() * Citation.LEAVES_PER_ENTRY);
+        for (int entry = 0; entry < resources.size(); entry++) {
+            EntrySummary summary = EntrySummary.forCommitment(resources.get(entry));
+            byte[] body = content.entries().get(entry).body().array();
+            for (DisclosableField field : DisclosableField.values()) {
+                byte[] random = mac.doFinal((entry + "/" + field.wire()).getBytes(StandardCharsets.UTF_8));
+                byte[] value = value(field, summary, body);
+                leaves.add(new Leaf(Bytes.of(random), Bytes.of(value), MerkleTree.leaf(random, value)));
+            }
+        }
+        return new ContentMerkleTree(leaves);
+    }
+
+    /** Returns the number of entries in the content. */
+    public int entryCount() {
+        return leaves.size() / Citation.LEAVES_PER_ENTRY;
+    }
+
+    /**
+     * Returns the commitment: the hash of the Merkle root and leaf count, which binds a change's header to this
+     * content.
+     */
+    public Digest commitment() {
+        return ContentCommitment.of(leaves.size(), tree.root());
+    }
+
+    /** Passes the salt and the value of every Merkle leaf to the consumer, in order. */
+    public void forEach(BiConsumer<Bytes, Bytes> consumer) {
+        leaves.forEach(leaf -> consumer.accept(leaf.random(), leaf.value()));
+    }
+
+    /** Creates a citation: the given fields of one entry, with Merkle proofs that they are part of the change. */
+    public Citation cite(ChangeId change, int entry, Set<DisclosableField> fields) {
+        List<Citation.Leaf> opened = fields.stream()
+                .sorted()
+                .map(field -> {
+                    int index = entry * Citation.LEAVES_PER_ENTRY + field.position();
+                    Leaf leaf = leaves.get(index);
+                    return new Citation.Leaf(entry, field, leaf.random(), leaf.value(), tree.path(index));
+                })
+                .toList();
+        return new Citation(change, leaves.size(), opened);
+    }
+
+    private static byte[] value(DisclosableField field, EntrySummary summary, byte[] body) {
+        String text =
+                switch (field) {
+                    case CONTENT -> "";
+                    case TYPE -> summary.type();
+                    case ID -> summary.id();
+                    case CODE -> summary.code();
+                    case PERIOD -> summary.period();
+                    case ENCOUNTER -> summary.encounter();
+                    case PATIENT -> summary.patient();
+                };
+        return field == DisclosableField.CONTENT ? body : text.getBytes(StandardCharsets.UTF_8);
+    }
+}

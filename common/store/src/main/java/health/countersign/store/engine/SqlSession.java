@@ -1,0 +1,266 @@
+package health.countersign.store.engine;
+
+import health.countersign.domain.BoundedMap;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** A database connection with a cache of prepared statements. Not thread-safe. */
+public final class SqlSession implements AutoCloseable {
+    /** Maps one row of a result set. */
+    @FunctionalInterface
+    public interface RowMapper<T> {
+        T read(ResultSet row) throws SQLException;
+    }
+
+    private final Connection connection;
+    private static final String ROLLBACK = "ROLLBACK";
+    private static final int MAX_CACHED_ROWS = 20_000;
+
+    private final PendingWrites pendingWrites;
+    private final Map<List<Object>, Object> rowCache = BoundedMap.lru(MAX_CACHED_ROWS);
+    private final Map<String, PreparedStatement> prepared = new HashMap<>();
+
+    public SqlSession(Connection connection) {
+        this(connection, new PendingWrites(false));
+    }
+
+    /**
+     * Creates a session that records its writes.
+     *
+     * @param pendingWrites receives every write of this session
+     */
+    SqlSession(Connection connection, PendingWrites pendingWrites) {
+        this.connection = connection;
+        this.pendingWrites = pendingWrites;
+    }
+
+    PendingWrites pendingWrites() {
+        return pendingWrites;
+    }
+
+    Connection connection() {
+        return connection;
+    }
+
+    /** Returns all rows in the order of the query. */
+    public <T> List<T> list(String sql, RowMapper<T> row, Object... arguments) {
+        try (ResultSet rows = prepareAndBind(sql, arguments).executeQuery()) {
+            List<T> list = new ArrayList<>();
+            while (rows.next()) {
+                list.add(row.read(rows));
+            }
+            return list;
+        } catch (SQLException e) {
+            throw handleFailure(sql, e);
+        }
+    }
+
+    /** Returns all rows as a map. The keys must be unique. */
+    public <K, V> Map<K, V> map(String sql, RowMapper<K> key, RowMapper<V> value, Object... arguments) {
+        return list(sql, row -> Map.entry(key.read(row), value.read(row)), arguments).stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
+
+    /** Returns the first row, if any. */
+    public <T> Optional<T> one(String sql, RowMapper<T> row, Object... arguments) {
+        try (ResultSet rows = prepareAndBind(sql, arguments).executeQuery()) {
+            return rows.next() ? Optional.ofNullable(row.read(rows)) : Optional.empty();
+        } catch (SQLException e) {
+            throw handleFailure(sql, e);
+        }
+    }
+
+    /**
+     * Returns the first row and caches it once it is found. Use this only for rows that are never changed or deleted.
+     */
+    @SuppressWarnings("unchecked") // a statement always yields the same type
+    public <T> Optional<T> oneCached(String sql, RowMapper<T> row, Object... arguments) {
+        List<Object> cacheKey =
+                Stream.concat(Stream.of(sql), Stream.of(arguments)).toList();
+        T cached = (T) rowCache.get(cacheKey);
+        if (cached == null) {
+            cached = one(sql, row, arguments).orElse(null);
+            if (cached != null) {
+                rowCache.put(cacheKey, cached);
+            }
+        }
+        return Optional.ofNullable(cached);
+    }
+
+    /** Returns whether a row exists, and caches a positive result. Use this only for rows that are never deleted. */
+    public boolean existsCached(String sql, Object... arguments) {
+        return oneCached(sql, row -> true, arguments).isPresent();
+    }
+
+    public boolean exists(String sql, Object... arguments) {
+        return one(sql, row -> true, arguments).isPresent();
+    }
+
+    public boolean hasTable(String name) {
+        try (ResultSet tables = connection.getMetaData().getTables(null, connection.getSchema(), name, null)) {
+            return tables.next();
+        } catch (SQLException e) {
+            throw StoreException.of(e);
+        }
+    }
+
+    /** Executes a statement and returns the number of changed rows. */
+    public int update(String sql, Object... arguments) {
+        int rows = execute(sql, arguments);
+        if (rows > 0) {
+            pendingWrites.add(sql, arguments);
+        }
+        return rows;
+    }
+
+    /**
+     * Runs part of a write in a savepoint, so that a failure rolls back only that part. Must be called inside a write
+     * transaction.
+     */
+    public <T> T inSavepoint(Supplier<T> part) {
+        int before = pendingWrites.size();
+        control("SAVEPOINT part");
+        try {
+            T result = part.get();
+            control("RELEASE part");
+            return result;
+        } catch (StoreException fatal) {
+            throw fatal;
+        } catch (RuntimeException e) {
+            control("ROLLBACK TO part");
+            control("RELEASE part");
+            pendingWrites.truncate(before);
+            throw e;
+        }
+    }
+
+    /** Executes a statement that begins or ends a transaction or a savepoint. */
+    void control(String sql) {
+        if (sql.startsWith(ROLLBACK)) {
+            rowCache.clear();
+        }
+        execute(sql);
+    }
+
+    private int execute(String sql, Object... arguments) {
+        try {
+            return prepareAndBind(sql, arguments).executeUpdate();
+        } catch (SQLException e) {
+            throw handleFailure(sql, e);
+        }
+    }
+
+    /** Executes a statement as a batch, once for each row of arguments. */
+    public void updateEach(String sql, List<Object[]> rows) {
+        executeEach(sql, rows);
+        rows.forEach(arguments -> pendingWrites.add(sql, arguments));
+    }
+
+    /**
+     * Executes a batch of statements against the access audit log. These writes bypass the write journal, so they force
+     * a database commit.
+     */
+    public void updateAuditLog(String sql, List<Object[]> rows) {
+        executeEach(sql, rows);
+        pendingWrites.requireCommit();
+    }
+
+    private void executeEach(String sql, List<Object[]> rows) {
+        try {
+            PreparedStatement statement = prepare(sql);
+            for (Object[] arguments : rows) {
+                bind(statement, arguments);
+                statement.addBatch();
+            }
+            statement.executeBatch();
+        } catch (SQLException e) {
+            throw handleFailure(sql, e);
+        }
+    }
+
+    /**
+     * Discards the prepared statement and converts the failure. Some failures, such as a full disk, leave a statement
+     * permanently unusable, so it is prepared again on its next use.
+     */
+    private StoreException handleFailure(String sql, SQLException failure) {
+        PreparedStatement broken = prepared.remove(sql);
+        if (broken != null) {
+            try {
+                broken.close();
+            } catch (SQLException onClosing) {
+                failure.addSuppressed(onClosing);
+            }
+        }
+        return StoreException.of(failure);
+    }
+
+    /** Runs the work on one consistent snapshot of the store. */
+    public <T> T inSnapshot(Function<SqlSession, T> work) {
+        try {
+            connection.setAutoCommit(false);
+            T result = work.apply(this);
+            end();
+            return result;
+        } catch (SQLException e) {
+            throw StoreException.of(e);
+        } catch (RuntimeException e) {
+            endAfter(e);
+            throw e;
+        }
+    }
+
+    private void end() throws SQLException {
+        connection.rollback();
+        connection.setAutoCommit(true);
+    }
+
+    /** Ends the transaction after a failure. A second failure is suppressed, because the first is more informative. */
+    private void endAfter(RuntimeException failure) {
+        try {
+            end();
+        } catch (SQLException e) {
+            failure.addSuppressed(e);
+        }
+    }
+
+    @Override
+    public void close() {
+        try {
+            connection.close();
+        } catch (SQLException e) {
+            throw StoreException.of(e);
+        }
+    }
+
+    private PreparedStatement prepareAndBind(String sql, Object... arguments) throws SQLException {
+        PreparedStatement statement = prepare(sql);
+        bind(statement, arguments);
+        return statement;
+    }
+
+    private PreparedStatement prepare(String sql) throws SQLException {
+        PreparedStatement statement = prepared.get(sql);
+        if (statement == null) {
+            statement = connection.prepareStatement(sql);
+            prepared.put(sql, statement);
+        }
+        return statement;
+    }
+
+    private static void bind(PreparedStatement statement, Object... arguments) throws SQLException {
+        for (int i = 0; i < arguments.length; i++) {
+            statement.setObject(i + 1, arguments[i]);
+        }
+    }
+}

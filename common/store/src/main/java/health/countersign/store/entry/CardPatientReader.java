@@ -1,0 +1,157 @@
+package health.countersign.store.entry;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.domain.CardId;
+import health.countersign.domain.ChangeId;
+import health.countersign.domain.OrganizationId;
+import health.countersign.fhir.value.FhirReference;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Reads the Patient resources of one card: their demographics, their links to other cards, and users' decisions on
+ * whether another card belongs to the same patient.
+ */
+public final class CardPatientReader {
+    private static final String PATIENT = "Patient";
+    private static final List<String> DEMOGRAPHICS = List.of("name", "birthDate", "gender", "multipleBirthInteger");
+
+    /**
+     * The origin of a link or of a same-patient decision that is still on the card: the organization and the change
+     * that first wrote it.
+     */
+    record Statement(OrganizationId author, ChangeId change) {}
+
+    private final ResourceRepository resources;
+    private final CardId card;
+    private final List<StoredResource> patients;
+    private final Map<StoredResource.Version, JsonNode> trees = new HashMap<>();
+    private final Map<String, Optional<CardId>> targets = new HashMap<>();
+
+    public CardPatientReader(ResourceRepository resources, CardId card) {
+        this.resources = resources;
+        this.card = card;
+        this.patients = resources.ofCard(card, PATIENT);
+    }
+
+    /** Returns the other card whose Patient a reference points to, if that Patient is available locally. */
+    public Optional<CardId> target(String reference) {
+        return targets.computeIfAbsent(
+                reference,
+                text -> sharedId(text)
+                        .flatMap(id -> resources.find(PATIENT, id))
+                        .map(StoredResource::card)
+                        .filter(other -> !other.equals(card)));
+    }
+
+    /** Returns the other cards that the Patients link to. */
+    SortedSet<CardId> linked() {
+        return cards(linkReferences());
+    }
+
+    /** Returns the other cards that any version of a Patient has linked to. */
+    public SortedSet<CardId> everLinked() {
+        return cards(patients.stream()
+                .flatMap(patient -> resources.versions(patient).stream())
+                .flatMap(version -> linkReferences(ResourceIndex.read(version.body()))));
+    }
+
+    /** Returns whether a Patient links to a Patient that is not available here. */
+    boolean hasUnresolvedLink() {
+        return linkReferences()
+                .flatMap(reference -> sharedId(reference).stream())
+                .anyMatch(id -> resources.findByName(id).isEmpty()
+                        && resources.onCard(card, Optional.empty(), id).isEmpty());
+    }
+
+    /** Returns the other cards that a user has declared to belong to a different patient. */
+    SortedSet<CardId> differentPeople() {
+        return cards(patients.stream().map(this::tree).flatMap(SamePatientDecision.DIFFERENT::references));
+    }
+
+    /** Returns who first wrote each link from this card to the given card, and in which change. */
+    List<Statement> links(CardId other) {
+        return statements(CardPatientReader::linkReferences, other);
+    }
+
+    /** Returns who first wrote each decision that the given card belongs to the same patient, and in which change. */
+    List<Statement> confirmations(CardId other) {
+        return statements(SamePatientDecision.SAME::references, other);
+    }
+
+    /**
+     * Returns the demographics of each Patient on the card. A field that a newer version omits keeps its last value, so
+     * that deleting it cannot hide a conflict between linked cards. HL7 merge messages often remove every field except
+     * the link.
+     */
+    List<JsonNode> descriptions() {
+        return patients.stream().<JsonNode>map(this::description).toList();
+    }
+
+    /** Returns the demographics of one Patient, as {@link #descriptions} does. */
+    public ObjectNode description(StoredResource patient) {
+        ObjectNode description = JsonNodeFactory.instance.objectNode();
+        for (ResourceRepository.Content version : resources.versions(patient)) {
+            JsonNode tree = ResourceIndex.read(version.body());
+            DEMOGRAPHICS.stream().filter(tree::has).forEach(field -> description.putIfAbsent(field, tree.get(field)));
+        }
+        return description;
+    }
+
+    /**
+     * Returns the author and change that introduced each current link or decision about the given card. An organization
+     * that updates a Patient and leaves the link or decision in place does not become its author.
+     */
+    private List<Statement> statements(Function<JsonNode, Stream<String>> references, CardId other) {
+        Predicate<JsonNode> states = tree -> cards(references.apply(tree)).contains(other);
+        return patients.stream()
+                .filter(patient -> states.test(tree(patient)))
+                .flatMap(patient -> resources.versions(patient).stream()
+                        .takeWhile(version -> states.test(ResourceIndex.read(version.body())))
+                        .reduce((newer, older) -> older)
+                        .stream())
+                .map(first -> new Statement(first.author(), first.change()))
+                .toList();
+    }
+
+    private Stream<String> linkReferences() {
+        return patients.stream().flatMap(patient -> patient.search().of("link").stream());
+    }
+
+    private static Stream<String> linkReferences(JsonNode patient) {
+        return patient.path("link")
+                .valueStream()
+                .map(link -> link.at("/other/reference").asText());
+    }
+
+    private SortedSet<CardId> cards(Stream<String> references) {
+        return references.flatMap(text -> target(text).stream()).collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    private JsonNode tree(StoredResource patient) {
+        return trees.computeIfAbsent(
+                patient.version(),
+                version -> ResourceIndex.read(resources.content(patient).body()));
+    }
+
+    /**
+     * Returns the reference's id if it is the same at every organization. Only such an id can identify a Patient of
+     * another card.
+     */
+    private static Optional<String> sharedId(String text) {
+        return Optional.of(FhirReference.of(text))
+                .filter(reference -> reference.isLocal() && FhirReference.isGloballyUnique(reference.id()))
+                .filter(reference -> reference.type().map(PATIENT::equals).orElse(true))
+                .map(FhirReference::id);
+    }
+}

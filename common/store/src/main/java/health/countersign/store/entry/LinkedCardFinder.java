@@ -1,0 +1,64 @@
+package health.countersign.store.entry;
+
+import health.countersign.domain.CardId;
+import health.countersign.store.engine.SqlSession;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+
+/**
+ * Finds the cards that belong to one patient and are shown as one record. Two cards are linked if a Patient on each
+ * links to a Patient on the other. If the Patients conflict, the link takes effect only after a user at another party
+ * has confirmed it.
+ */
+public record LinkedCardFinder(ResourceRepository resources) {
+    private static final String PATIENT = "Patient";
+
+    public LinkedCardFinder(SqlSession session) {
+        this(new ResourceRepository(session));
+    }
+
+    /** Returns a card and all cards that are shown as one patient record with it, in the order of their ids. */
+    public SortedSet<CardId> of(CardId card) {
+        return person(card).cards();
+    }
+
+    /** Returns all cards of the patient to whom the given card belongs, with the links between them. */
+    public LinkedCardGroup person(CardId card) {
+        return new LinkedCardGroup(resources, card);
+    }
+
+    /** Returns all cards of the Patient with the given FHIR id. The set is empty if there is no such Patient. */
+    public Set<CardId> ofPatient(String id) {
+        return resources
+                .find(PATIENT, id)
+                .<Set<CardId>>map(patient -> of(patient.card()))
+                .orElse(Set.of());
+    }
+
+    /** Returns the card's most informative Patient resource: one with an identifier, or else the first one. */
+    public Optional<StoredResource> patient(CardId card) {
+        return resources.ofCard(card, PATIENT).stream()
+                .min(Comparator.comparing((StoredResource patient) ->
+                                patient.search().of("identifier").isEmpty())
+                        .thenComparing(StoredResource::version));
+    }
+
+    /**
+     * Returns up to {@code limit} cards that have a Patient with a {@code link} element, in id order and starting after
+     * {@code after}.
+     */
+    public List<CardId> withLinks(Optional<CardId> after, int limit) {
+        return resources
+                .session()
+                .list(
+                        "SELECT DISTINCT card FROM resources WHERE type = 'Patient' AND search LIKE ? AND card > ?"
+                                + " ORDER BY card LIMIT ?",
+                        row -> new CardId(row.getString(1)),
+                        "%\nlink=%",
+                        after.map(CardId::value).orElse(""),
+                        limit);
+    }
+}

@@ -1,0 +1,94 @@
+package health.countersign.store.entry;
+
+import health.countersign.domain.CardId;
+import health.countersign.store.entry.CardLink.State;
+import health.countersign.store.ledger.PartialCardTable;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * The linked cards of one patient, which are shown as one record, and all links that start or end at them. It reflects
+ * one snapshot of the store.
+ */
+public final class LinkedCardGroup {
+    private final ResourceRepository resources;
+    private final CardId start;
+    private final LinkGraph graph;
+    private final SortedSet<CardId> cards;
+
+    LinkedCardGroup(ResourceRepository resources, CardId card) {
+        this.resources = resources;
+        this.start = card;
+        this.graph = new LinkGraph(resources, card);
+        this.cards = graph.person(card);
+    }
+
+    /** Returns the cards in the order of their ids. */
+    public SortedSet<CardId> cards() {
+        return cards;
+    }
+
+    /**
+     * Returns the linked cards to which a consent, a change of parties or an erasure also applies. These are the {@link
+     * #cards}, except those reachable only through a link whose Patients conflict. An earlier release allowed such
+     * links; they still merge cards for reading, but have no other effect.
+     */
+    public SortedSet<CardId> undisputed() {
+        SortedSet<CardId> reached = new TreeSet<>(Set.of(start));
+        List<CardLink> effective =
+                links().stream().filter(link -> link.state() == State.EFFECTIVE).toList();
+        boolean grown = true;
+        while (grown) {
+            grown = reached.addAll(effective.stream()
+                    .filter(link -> link.touches(reached))
+                    .flatMap(link -> Stream.of(link.card(), link.other()))
+                    .toList());
+        }
+        return reached;
+    }
+
+    /** Returns all links that start or end at these cards, including those that are not in effect. */
+    public List<CardLink> links() {
+        return graph.links().stream().filter(link -> link.touches(cards)).toList();
+    }
+
+    public boolean hasLink(State state) {
+        return links().stream().anyMatch(link -> link.state() == state);
+    }
+
+    /** Returns whether one of the cards links to a card that this organization cannot read, or cannot read yet. */
+    public boolean hasUnavailableCard() {
+        return hasLink(State.INCOMPLETE)
+                || cards.stream().map(graph::identity).anyMatch(CardPatientReader::hasUnresolvedLink)
+                || cards.stream()
+                        .flatMap(card -> graph.identity(card).linked().stream())
+                        .filter(other -> !cards.contains(other) && !graph.areDifferent(cards, Set.of(other)))
+                        .anyMatch(other -> graph.isIncomplete(other) || isOutdated(other));
+    }
+
+    /**
+     * Returns whether this organization no longer receives a card's changes. Its copy of that card may then lack the
+     * reverse link to this patient's cards.
+     */
+    private boolean isOutdated(CardId card) {
+        return new PartialCardTable(resources.session())
+                .of(card).stream()
+                        .anyMatch(cause -> cause == PartialCardTable.Cause.NO_LONGER_PARTY
+                                || cause == PartialCardTable.Cause.NO_LONGER_READER);
+    }
+
+    /**
+     * Returns whether the given card is neither linked to this patient's cards nor declared to belong to a different
+     * patient.
+     */
+    public boolean isUndecidedAbout(CardId other) {
+        if (cards.contains(other)) {
+            return false;
+        }
+        Set<CardId> others = new LinkedCardGroup(resources, other).cards();
+        return links().stream().noneMatch(link -> link.touches(others)) && !graph.areDifferent(cards, others);
+    }
+}

@@ -1,0 +1,39 @@
+package health.countersign.store.entry;
+
+import health.countersign.domain.CardId;
+import health.countersign.fhir.identity.NormalizedPatientProfile;
+import health.countersign.fhir.identity.PatientMatch;
+import health.countersign.store.engine.SqlSession;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Finds the people who match given demographics. All Patient resources on a card and on its linked cards count as one
+ * person.
+ */
+public record PersonMatchFinder(SqlSession session) {
+    /**
+     * A person who may match the demographics that are searched for.
+     *
+     * @param patient the person's Patient that matches best
+     * @param cards the card of that Patient and the cards that are linked to it
+     */
+    public record Person(StoredResource patient, PatientMatch match, Set<CardId> cards) {}
+
+    /** Returns each matching person once, best match first. */
+    public List<Person> find(NormalizedPatientProfile wanted) {
+        LinkedCardFinder links = new LinkedCardFinder(session);
+        Set<CardId> seen = new HashSet<>();
+        List<Person> people = new ArrayList<>();
+        for (MatchIndex.Hit hit : new MatchIndex(session).find(wanted)) {
+            if (!seen.contains(hit.patient().card())) {
+                Set<CardId> cards = links.of(hit.patient().card());
+                seen.addAll(cards);
+                people.add(new Person(hit.patient(), hit.match(), cards));
+            }
+        }
+        return people;
+    }
+}

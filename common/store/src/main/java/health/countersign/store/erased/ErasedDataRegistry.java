@@ -1,0 +1,107 @@
+package health.countersign.store.erased;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.domain.CardId;
+import health.countersign.rules.resource.ResourceSectionTable;
+import health.countersign.store.engine.SqlSession;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Stores keyed hashes (tombstones) of erased patients and entries, and recognizes that data if it is submitted again.
+ * An instance is valid for one transaction.
+ */
+public final class ErasedDataRegistry {
+    /**
+     * The resource types that are not remembered as erased, because they describe no patient. New entries may refer to
+     * the same practitioners, places and drugs as erased ones.
+     */
+    private static final Set<String> SHARED_TYPES = Set.of(
+            "Practitioner",
+            "PractitionerRole",
+            "Organization",
+            "Location",
+            "HealthcareService",
+            "Medication",
+            "Substance",
+            "Questionnaire");
+
+    private final TombstoneTable table;
+
+    private ErasedDataRegistry(TombstoneTable table) {
+        this.table = table;
+    }
+
+    /**
+     * Opens the stored hashes of erased data for reading. Returns empty if this organization has never erased anything.
+     */
+    public static Optional<ErasedDataRegistry> open(SqlSession session) {
+        return TombstoneTable.open(session).map(ErasedDataRegistry::new);
+    }
+
+    /** Opens the stored hashes of erased data for writing. Must be called inside a write transaction of the store. */
+    public static ErasedDataRegistry openOrCreate(SqlSession session) {
+        return new ErasedDataRegistry(TombstoneTable.openOrCreate(session));
+    }
+
+    /**
+     * Stores hashes that identify the card's patient, so that the erased entries are also recognized on another card of
+     * that patient.
+     */
+    public void addPatient(CardId card, JsonNode patient) {
+        NormalizedPatientDemographics traits = new NormalizedPatientDemographics(patient);
+        table.add(card, ErasedResourceFingerprints.ofPatientId(traits).stored());
+        table.add(card, ErasedResourceFingerprints.ofPerson(traits).stored());
+    }
+
+    /** Remembers an erased entry other than a Patient. */
+    public void addEntry(CardId card, JsonNode resource) {
+        if (describesPatient(resource)) {
+            table.add(card, ErasedResourceFingerprints.ofEntry(resource).scopedTo(card).stored());
+        }
+    }
+
+    /** Remembers that a card is erased as a whole. */
+    public void addWholeCard(CardId card) {
+        table.add(card, List.of(ErasedResourceFingerprints.wholeCard(card)));
+    }
+
+    public boolean isWholeCard(CardId card) {
+        return table.contains(ErasedResourceFingerprints.wholeCard(card));
+    }
+
+    /** Returns the cards from which this exact Patient resource was erased. */
+    public Set<CardId> cardsWithPatient(JsonNode patient) {
+        return table.cardsWith(
+                ErasedResourceFingerprints.ofPatientId(new NormalizedPatientDemographics(patient)).probes());
+    }
+
+    /** Returns the cards that belong to the person described by this Patient and from which data was erased. */
+    public Set<CardId> cardsOfPerson(JsonNode patient) {
+        Set<CardId> byTraits = table.cardsWith(
+                ErasedResourceFingerprints.ofPerson(new NormalizedPatientDemographics(patient)).probes());
+        return Stream.concat(byTraits.stream(), cardsWithPatient(patient).stream())
+                .collect(Collectors.toSet());
+    }
+
+    /** Returns whether this entry was erased from one of these cards. */
+    public boolean containsEntry(Collection<CardId> cards, JsonNode resource) {
+        if (cards.isEmpty() || !describesPatient(resource)) {
+            return false;
+        }
+        ErasedResourceFingerprints fingerprints = ErasedResourceFingerprints.ofEntry(resource);
+        return cards.stream()
+                .flatMap(card -> fingerprints.scopedTo(card).probes().stream())
+                .anyMatch(table::contains);
+    }
+
+    private static boolean describesPatient(JsonNode resource) {
+        String type = resource.path("resourceType").asText("");
+        boolean sharedDevice = type.equals("Device") && !resource.has("patient");
+        return ResourceSectionTable.r4().supports(type) && !SHARED_TYPES.contains(type) && !sharedDevice;
+    }
+}

@@ -1,0 +1,183 @@
+package health.countersign.store.erased;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.domain.CardId;
+import health.countersign.fhir.value.Identifier;
+import health.countersign.platform.http.PurposeOfUseParser;
+import health.countersign.store.audit.AuditLogTable.AccessEvent;
+import health.countersign.store.audit.AuditLogRedactor;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Removes an erased patient's data from the search queries in audit log entries. In entries of the erased card, all
+ * query values are redacted. In other entries, they are redacted only if the query identifies the patient. Parameter
+ * names are preserved.
+ */
+public final class ErasedPatientQueryRedactor {
+    private static final String MARK = AuditLogRedactor.MARK;
+
+    /**
+     * Patterns that locate caller-supplied text in an audit entry: a query string, the argument of a trace request, or
+     * the id of a Patient.
+     */
+    private static final Pattern QUERY = Pattern.compile("(?s)(?!trace )([^?]*\\?|search )(.*)");
+
+    private static final Pattern TRACE = Pattern.compile("(?s)trace (.*)");
+    private static final Pattern PATIENT_ID = Pattern.compile("(?<=\\bPatient/)[^/?\\s]+");
+
+    /**
+     * The search parameters whose values are compared with the patient's name. In other parameters, a name such as
+     * "Long" or "Day" is an ordinary word.
+     */
+    private static final Pattern NAME_PARAMETER = Pattern.compile("name|family|given|phonetic|text|content|filter");
+
+    private static final Pattern PAGING_PARAMETER = Pattern.compile("_(count|offset|sort|total|summary)");
+    private static final Pattern VALUE_SEPARATOR = Pattern.compile("[,|/$]");
+    private static final Pattern DATE_PREFIX = Pattern.compile("^(eq|ge|le|ap)(?=\\d{4}-)");
+    private static final int MIN_PREFIX_LENGTH = 3;
+
+    /** The minimum length of an id that identifies a patient. Shorter ids are counters that many patients share. */
+    private static final int MIN_ID_LENGTH = 4;
+
+    private final CardId card;
+    private final Set<String> nameWords = new HashSet<>();
+
+    /** The erased patient's identifiers, ids, birth dates, phone numbers, email addresses and street addresses. */
+    private final Set<String> values = new HashSet<>();
+
+    /**
+     * Creates a redactor for an erased card.
+     *
+     * @param patients all versions of the card's Patients; empty if they are no longer known
+     */
+    public ErasedPatientQueryRedactor(CardId card, List<JsonNode> patients) {
+        this.card = card;
+        patients.stream().map(NormalizedPatientDemographics::new).forEach(this::collectTraits);
+        values.remove("");
+    }
+
+    private void collectTraits(NormalizedPatientDemographics patient) {
+        patient.strings("name.family", "name.given", "name.text")
+                .flatMap(name -> Stream.concat(NormalizedPatientDemographics.words(name).stream(), Stream.of(normalize(name))))
+                .filter(word -> word.length() > 1 || word.codePoints().anyMatch(Character::isIdeographic))
+                .forEach(nameWords::add);
+        patient.identifiers().stream().map(Identifier::value).forEach(values::add);
+        if (patient.id().length() >= MIN_ID_LENGTH) {
+            values.add(normalize(patient.id()));
+        }
+        patient.strings("birthDate", "telecom.value", "address.line", "address.text")
+                .map(ErasedPatientQueryRedactor::normalize)
+                .forEach(values::add);
+    }
+
+    /**
+     * Returns the audit entry with the erased patient's data redacted, or an equal entry if it contains no such data.
+     */
+    public AccessEvent redact(AccessEvent entry) {
+        boolean ownCard = entry.card().equals(card);
+        return new AccessEvent(
+                entry.at(),
+                entry.organization(),
+                entry.subject(),
+                entry.card(),
+                redactAction(entry.what(), ownCard),
+                entry.reason().map(purpose -> redactPurpose(purpose, ownCard)));
+    }
+
+    private String redactAction(String action, boolean ownCard) {
+        Matcher trace = TRACE.matcher(action);
+        if (trace.matches()) {
+            return hasValue(trace.group(1)) || mentions(trace.group(1), 1) ? "trace " + MARK : action;
+        }
+        Matcher query = QUERY.matcher(action);
+        if (!query.matches()) {
+            return redactPath(action, ownCard);
+        }
+        List<String> parameters = List.of(query.group(2).split("&", -1));
+        boolean redact =
+                !query.group(2).isEmpty() && (ownCard || parameters.stream().anyMatch(this::namesPerson));
+        return redactPath(query.group(1), ownCard)
+                + (redact
+                        ? parameters.stream().map(ErasedPatientQueryRedactor::withoutValue).collect(Collectors.joining("&"))
+                        : query.group(2));
+    }
+
+    private String redactPath(String path, boolean ownCard) {
+        return PATIENT_ID
+                .matcher(path)
+                .replaceAll(
+                        id -> ownCard || hasValue(decode(id.group())) ? MARK : Matcher.quoteReplacement(id.group()));
+    }
+
+    private static String withoutValue(String parameter) {
+        return parameter.substring(0, parameter.indexOf('=') + 1) + MARK;
+    }
+
+    private boolean namesPerson(String parameter) {
+        int equals = parameter.indexOf('=');
+        String name = parameter.substring(0, Math.max(0, equals));
+        String value = decode(parameter.substring(equals + 1));
+        if (PAGING_PARAMETER.matcher(name).matches() || value.equals(MARK)) {
+            return false;
+        }
+        boolean takesNames = name.isEmpty() || NAME_PARAMETER.matcher(name).find();
+        return hasValue(value)
+                || (takesNames && NormalizedPatientDemographics.words(value).stream().anyMatch(this::isPartOfName));
+    }
+
+    /**
+     * Returns whether a word is part of the erased patient's name. Substrings count, because FHIR searches can match
+     * any part of a name.
+     */
+    private boolean isPartOfName(String word) {
+        return nameWords.contains(word)
+                || (word.length() >= MIN_PREFIX_LENGTH && nameWords.stream().anyMatch(name -> name.contains(word)));
+    }
+
+    private boolean hasValue(String text) {
+        return Stream.of(
+                        Stream.of(text, text.substring(text.indexOf('|') + 1)),
+                        Stream.of(text.split("[,|]", -1)),
+                        VALUE_SEPARATOR.splitAsStream(text))
+                .flatMap(parts -> parts)
+                .map(part -> normalize(DATE_PREFIX.matcher(part).replaceFirst("")))
+                .anyMatch(values::contains);
+    }
+
+    /**
+     * Redacts the free text of a purpose of use. Its code is preserved, because it distinguishes an emergency from
+     * other access.
+     */
+    private String redactPurpose(String purpose, boolean ownCard) {
+        String code = PurposeOfUseParser.code(purpose);
+        if (purpose.equals(code) || !mentions(purpose, ownCard ? 1 : 2)) {
+            return purpose;
+        }
+        return purpose.startsWith(code + ":") ? code + ": " + MARK : MARK;
+    }
+
+    private boolean mentions(String text, int minNameWords) {
+        long names = NormalizedPatientDemographics.words(text).stream()
+                .distinct()
+                .filter(nameWords::contains)
+                .count();
+        return names >= minNameWords || Stream.of(text.split("[\\s=]+", -1)).anyMatch(this::hasValue);
+    }
+
+    private static String normalize(String text) {
+        return NormalizedPatientDemographics.normalize(text);
+    }
+
+    /** URL-decodes a query and tolerates incomplete escape sequences, because long queries are stored truncated. */
+    private static String decode(String text) {
+        return URLDecoder.decode(text.replaceAll("%(?!\\p{XDigit}{2})", "%25"), StandardCharsets.UTF_8);
+    }
+}

@@ -1,0 +1,162 @@
+package health.countersign.store.erased;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.domain.CardId;
+import health.countersign.fhir.value.FhirReference;
+import health.countersign.fhir.value.Identifier;
+import health.countersign.rules.resource.EntryFieldPaths;
+import health.countersign.rules.resource.ResourceSectionTable;
+import health.countersign.store.content.Attachment;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The strings by which an erased resource is recognized when it is sent again. Their hashes are stored forever. If the
+ * way they are built changes, data that was erased earlier is no longer recognized.
+ *
+ * @param stored the fingerprints to store when the resource is erased
+ * @param probes the fingerprints to look up when a resource arrives
+ */
+record ErasedResourceFingerprints(List<String> stored, List<String> probes) {
+    /** The FHIR elements that fingerprints ignore, because they differ from one import to the next. */
+    private static final Set<String> VOLATILE = Set.of("id", "meta", "reference");
+
+    private static final int NAME_BASED_UUID = 3;
+    private static final int DAY_LENGTH = "2026-03-01".length();
+
+    private ErasedResourceFingerprints() {
+        this(new ArrayList<>(), new ArrayList<>());
+    }
+
+    /** Returns the fingerprint that marks a card as erased as a whole. */
+    static String wholeCard(CardId card) {
+        return join("whole card", card.value());
+    }
+
+    /**
+     * Returns the fingerprints that recognize this exact Patient resource. A local id such as {@code 1} matches only
+     * with the same demographics.
+     */
+    static ErasedResourceFingerprints ofPatientId(NormalizedPatientDemographics patient) {
+        ErasedResourceFingerprints result = new ErasedResourceFingerprints();
+        if (patient.hasUniqueId()) {
+            result.add(join("patient", patient.id().toLowerCase(Locale.ROOT)));
+        } else if (!patient.birthDate().isEmpty()) {
+            patient.names().forEach(name -> result.add(join("patient", patient.id(), name, patient.birthDate())));
+        }
+        return result;
+    }
+
+    /**
+     * Returns the fingerprints that recognize an erased patient by demographics. An equal identifier is a match, unless
+     * both name and birth date differ: placeholder and family identifiers are shared between people. Name and birth
+     * date alone match only if one of the two Patients has no identifier and both have a UUID as id. Such ids may be
+     * regenerated for each import.
+     */
+    static ErasedResourceFingerprints ofPerson(NormalizedPatientDemographics patient) {
+        ErasedResourceFingerprints result = new ErasedResourceFingerprints();
+        String birthDate = patient.birthDate();
+        List<String> names = patient.names();
+        List<Identifier> identifiers = patient.identifiers();
+        for (Identifier identifier : identifiers) {
+            String value = identifier.value();
+            result.addIfEither(join("identifier", identifier.system(), value), birthDate.isEmpty() || names.isEmpty());
+            names.forEach(name -> result.add(join("identifier and name", value, name)));
+            if (!birthDate.isEmpty()) {
+                result.add(join("identifier and birth date", value, birthDate));
+            }
+        }
+        if (!birthDate.isEmpty() && patient.hasUniqueId()) {
+            names.forEach(
+                    name -> result.addIfEither(join("name and birth date", name, birthDate), identifiers.isEmpty()));
+        }
+        return result;
+    }
+
+    /**
+     * Returns the fingerprints that recognize an erased entry by its id, a business identifier or its content. An id
+     * that is not a UUID matches only together with the same code and day, because separate exports reuse such ids.
+     * Equal content matches only if at least one of the two entries has a UUID.
+     */
+    static ErasedResourceFingerprints ofEntry(JsonNode resource) {
+        String type = resource.path("resourceType").asText();
+        String id = resource.path("id").asText();
+        EntryFieldPaths paths = ResourceSectionTable.r4().row(type).paths();
+        String code = paths.code().all(resource).map(ErasedResourceFingerprints::canonical).collect(Collectors.joining());
+        String day = paths.when().first(resource).map(ErasedResourceFingerprints::day).orElse("");
+        boolean unique = FhirReference.isUuid(id);
+        ErasedResourceFingerprints result = new ErasedResourceFingerprints();
+        if (!unique) {
+            result.add(join(type, "id", id, code, day));
+        } else if (type.equals("Observation") && UUID.fromString(id).version() == NAME_BASED_UUID) {
+            // Include the time. The HL7 gateway derives the id from the lab order and test, so a repeated test has the
+            // same id as the erased one.
+            result.add(join(
+                    type,
+                    "id",
+                    id,
+                    paths.when().first(resource).map(ErasedResourceFingerprints::canonical).orElse("")));
+        } else {
+            result.add(join(type, "id", id.toLowerCase(Locale.ROOT)));
+        }
+        Identifier.at(resource, "identifier")
+                .forEach(each -> result.add(join(type, "identifier", each.system(), each.value(), code, day)));
+        result.addIfEither(join(type, "content", canonical(resource)), unique);
+        return result;
+    }
+
+    /** Limits the fingerprints to one card, so that the same entry can still be written for another person. */
+    ErasedResourceFingerprints scopedTo(CardId card) {
+        return new ErasedResourceFingerprints(
+                stored.stream().map(each -> card.value() + each).toList(),
+                probes.stream().map(each -> card.value() + each).toList());
+    }
+
+    private void add(String fingerprint) {
+        stored.add(fingerprint);
+        probes.add(fingerprint);
+    }
+
+    /**
+     * Adds a fingerprint that matches only if {@code condition} was true for the erased resource, or is true for the
+     * incoming resource.
+     */
+    private void addIfEither(String fingerprint, boolean condition) {
+        stored.add(fingerprint);
+        probes.add(fingerprint + "!");
+        if (condition) {
+            stored.add(fingerprint + "!");
+            probes.add(fingerprint);
+        }
+    }
+
+    private static String day(JsonNode time) {
+        String text = (time.isTextual() ? time : time.path("start")).asText("");
+        return text.substring(0, Math.min(text.length(), DAY_LENGTH));
+    }
+
+    /** Serializes JSON with sorted fields and without volatile elements. An attachment is represented by its hash. */
+    private static String canonical(JsonNode node) {
+        if (node.isArray()) {
+            return node.valueStream().map(ErasedResourceFingerprints::canonical).collect(Collectors.joining(",", "[", "]"));
+        }
+        if (node.isObject()) {
+            return node.propertyStream()
+                    .filter(field -> !VOLATILE.contains(field.getKey()))
+                    .sorted(Map.Entry.comparingByKey())
+                    .map(field -> field.getKey() + ":" + canonical(field.getValue()))
+                    .collect(Collectors.joining(",", "{", "}"));
+        }
+        return Attachment.of(node.asText()).map(file -> file.plain().hex()).orElseGet(() -> join(node.asText()));
+    }
+
+    private static String join(String... parts) {
+        return Stream.of(parts).map(part -> part.length() + ":" + part).collect(Collectors.joining());
+    }
+}

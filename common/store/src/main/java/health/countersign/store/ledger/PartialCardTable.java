@@ -1,0 +1,48 @@
+package health.countersign.store.ledger;
+
+import health.countersign.domain.CardId;
+import health.countersign.store.engine.SqlSession;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * Tracks cards of which this organization has only a part. Every response reports this, so that data that is not shown
+ * is not mistaken for data that does not exist.
+ */
+public record PartialCardTable(SqlSession session) {
+    /** The reason why this organization has only a part of a card. */
+    public enum Cause {
+        /** This organization became a party of an existing card without receiving the card's history. */
+        HISTORY_NOT_SHARED,
+        /** This organization was removed from the card's parties. It retains the content written until then. */
+        NO_LONGER_PARTY,
+        /** This organization is not a party. It reads the card, or has read it, by the patient's consent. */
+        READER_ONLY,
+        /** This organization read the card by consent, and no longer receives its changes. */
+        NO_LONGER_READER;
+
+        private final String wire = name().toLowerCase(Locale.ROOT).replace('_', '-');
+
+        public String wire() {
+            return wire;
+        }
+    }
+
+    public List<Cause> of(CardId card) {
+        return session.list(
+                "SELECT why FROM partial_cards WHERE card = ? ORDER BY why",
+                row -> Cause.valueOf(row.getString(1)),
+                card.value());
+    }
+
+    public void add(CardId card, Cause cause) {
+        session.update(
+                "INSERT INTO partial_cards (card, why) VALUES (?, ?) ON CONFLICT DO NOTHING",
+                card.value(),
+                cause.name());
+    }
+
+    public void remove(CardId card, Cause cause) {
+        session.update("DELETE FROM partial_cards WHERE card = ? AND why = ?", card.value(), cause.name());
+    }
+}

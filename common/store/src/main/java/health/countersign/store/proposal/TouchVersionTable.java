@@ -1,0 +1,122 @@
+package health.countersign.store.proposal;
+
+import health.countersign.domain.CardId;
+import health.countersign.domain.ChangeId;
+import health.countersign.domain.Header;
+import health.countersign.domain.Proposal;
+import health.countersign.domain.Touch;
+import health.countersign.domain.TouchKey;
+import health.countersign.store.engine.SqlSession;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * Tracks, for each touch key, the change that created its current version and the undecided proposals that would create
+ * the next one.
+ */
+public record TouchVersionTable(SqlSession session) {
+    private record Pending(ChangeId change, String base) {}
+
+    /** Returns the change that created the committed version. */
+    public Optional<ChangeId> current(CardId card, TouchKey key) {
+        return session.one(
+                "SELECT change_id FROM current_touches WHERE card = ? AND touch = ?",
+                row -> new ChangeId(row.getString(1)),
+                card.value(),
+                key.hex());
+    }
+
+    /** Returns whether a committed version exists. */
+    public boolean exists(CardId card, TouchKey key) {
+        return session.existsCached(
+                "SELECT 1 FROM current_touches WHERE card = ? AND touch = ?", card.value(), key.hex());
+    }
+
+    /**
+     * Returns the version of a touch key that a new change should build on. Starts at the committed version and follows
+     * the chain of undecided proposals that build on it. If several build on the same version, the earliest is
+     * followed.
+     */
+    public Optional<ChangeId> latest(CardId card, TouchKey key) {
+        return latest(card, key, any -> true);
+    }
+
+    /** Returns the version that a new change should build on, following only the proposals that match the predicate. */
+    public Optional<ChangeId> latest(CardId card, TouchKey key, Predicate<ChangeId> filter) {
+        Optional<ChangeId> latest = current(card, key);
+        List<Pending> pending = session
+                .list(
+                        "SELECT change_id, base FROM pending_touches WHERE card = ? AND touch = ? ORDER BY ord",
+                        row -> new Pending(new ChangeId(row.getString(1)), row.getString(2)),
+                        card.value(),
+                        key.hex())
+                .stream()
+                .filter(each -> filter.test(each.change()))
+                .toList();
+        for (Optional<ChangeId> next = successor(latest, pending);
+                next.isPresent();
+                next = successor(latest, pending)) {
+            latest = next;
+        }
+        return latest;
+    }
+
+    /** Returns whether the given change is undecided and touches the key. */
+    public boolean isPending(CardId card, TouchKey key, ChangeId change) {
+        return session.exists(
+                "SELECT 1 FROM pending_touches WHERE card = ? AND touch = ? AND change_id = ?",
+                card.value(),
+                key.hex(),
+                change.hex());
+    }
+
+    void addPending(Proposal proposal, long ord) {
+        Header header = proposal.header();
+        for (Touch touch : header.touches()) {
+            session.update(
+                    "INSERT INTO pending_touches (card, touch, change_id, base, ord) VALUES (?, ?, ?, ?, ?)"
+                            + " ON CONFLICT DO NOTHING",
+                    header.card().value(),
+                    touch.key().hex(),
+                    proposal.id().hex(),
+                    touch.base().map(ChangeId::hex).orElse(null),
+                    ord);
+        }
+    }
+
+    public void removePending(ChangeId change) {
+        session.update(
+                "DELETE FROM pending_touches WHERE change_id = ? AND card ="
+                        + " (SELECT card FROM proposals WHERE change_id = ?)",
+                change.hex(),
+                change.hex());
+    }
+
+    /** Makes a committed change the current version of everything that it touches. */
+    public void commit(Proposal proposal) {
+        Header header = proposal.header();
+        for (Touch touch : header.touches()) {
+            session.update(
+                    "INSERT INTO current_touches (card, touch, change_id) VALUES (?, ?, ?)"
+                            + " ON CONFLICT (card, touch) DO UPDATE SET change_id = excluded.change_id",
+                    header.card().value(),
+                    touch.key().hex(),
+                    proposal.id().hex());
+            session.update(
+                    "DELETE FROM pending_touches WHERE card = ? AND touch = ? AND change_id = ?",
+                    header.card().value(),
+                    touch.key().hex(),
+                    proposal.id().hex());
+        }
+    }
+
+    private static Optional<ChangeId> successor(Optional<ChangeId> version, List<Pending> pending) {
+        String base = version.map(ChangeId::hex).orElse(null);
+        return pending.stream()
+                .filter(each -> Objects.equals(each.base(), base))
+                .findFirst()
+                .map(Pending::change);
+    }
+}

@@ -1,0 +1,59 @@
+package health.countersign.bigchaindb;
+
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+import java.util.List;
+import org.apache.commons.io.FileUtils;
+import org.apache.commons.io.IOUtils;
+import org.apache.commons.io.function.Uncheck;
+
+/** Extracts the files under {@code node/} from this module's JAR. */
+final class BundledFileExtractor {
+    /** The files that pin the exact versions of the programs to build. */
+    private static final List<String> BUILD =
+            List.of("build.lock", "requirements.lock", "tendermint/go.mod", "tendermint/go.sum", "tendermint/main.go");
+
+    private static final List<String> SCRIPTS = List.of("guard.py", "recovery.py", "start.py");
+    private static final int HASH_LENGTH = 12;
+
+    private BundledFileExtractor() {}
+
+    /** Writes the lock files and the Go module to the directory. */
+    static void writeBuild(Path directory) {
+        write(BUILD, directory);
+    }
+
+    /** Writes the start script and the modules that it loads to the directory. */
+    static void writeScripts(Path directory) {
+        write(SCRIPTS, directory);
+    }
+
+    /**
+     * Returns a cache key of twelve hex digits. It is a hash of the files that pin dependency versions, and of {@code
+     * target}, the Python version.
+     */
+    static String hash(String target) {
+        try {
+            MessageDigest digest = MessageDigest.getInstance("SHA-256");
+            BUILD.forEach(name -> digest.update(bytes(name)));
+            digest.update(target.getBytes(StandardCharsets.UTF_8));
+            return HexFormat.of().formatHex(digest.digest()).substring(0, HASH_LENGTH);
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("this JDK does not provide SHA-256", e);
+        }
+    }
+
+    private static void write(List<String> names, Path directory) {
+        for (String name : names) {
+            Uncheck.run(
+                    () -> FileUtils.writeByteArrayToFile(directory.resolve(name).toFile(), bytes(name)));
+        }
+    }
+
+    private static byte[] bytes(String name) {
+        return Uncheck.get(() -> IOUtils.toByteArray(BundledFileExtractor.class.getResource("node/" + name)));
+    }
+}

@@ -1,0 +1,117 @@
+package health.countersign.embedded.ledger;
+
+import health.countersign.domain.SignatureVerifier;
+import health.countersign.ledger.InvalidTransactionException;
+import health.countersign.ledger.Transaction;
+import health.countersign.ledger.BigchainDbTransactionValidator;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The ledger's single writer thread. It collects pending transactions, revalidates each against the store and the
+ * current block, and syncs the block to disk with one write before reporting the outcomes. The next block accumulates
+ * during the write, so many transactions share one fsync.
+ */
+final class BlockCommitter implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(BlockCommitter.class);
+    /**
+     * A verifier that accepts every signature, for transactions that were verified when they were queued. The outputs
+     * that they spend are immutable, so verifying once is enough.
+     */
+    private static final SignatureVerifier VERIFIED_BEFORE = (key, message, signature) -> true;
+
+    private final Mempool mempool;
+    private final LedgerStore store;
+    private final BigchainDbTransactionValidator fullValidation;
+    private final BigchainDbTransactionValidator revalidation;
+    private final Consumer<Block> onCommitted;
+    private final Thread thread;
+
+    BlockCommitter(Mempool mempool, LedgerStore store, SignatureVerifier signatures, Consumer<Block> onCommitted) {
+        this.mempool = mempool;
+        this.store = store;
+        this.fullValidation = new BigchainDbTransactionValidator(store, signatures);
+        this.revalidation = new BigchainDbTransactionValidator(store, VERIFIED_BEFORE);
+        this.onCommitted = onCommitted;
+        this.thread = new Thread(this::run, "ledger-committer");
+    }
+
+    void start() {
+        thread.start();
+    }
+
+    private void run() {
+        try {
+            for (List<BlockCandidate> work = mempool.take(); !work.isEmpty(); work = mempool.take()) {
+                commit(work);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (RuntimeException e) {
+            // After a failed write, the state of the disk is unknown. Writing must not resume before a restart.
+            LOG.error("the ledger store failed; no transactions will be committed until the node is restarted", e);
+        } finally {
+            mempool.close();
+            fail(mempool.takeAll(), new IllegalStateException("the ledger has stopped committing transactions"));
+        }
+    }
+
+    private void commit(List<BlockCandidate> work) {
+        Map<PendingTransaction, CommitOutcome> outcomes = new LinkedHashMap<>();
+        List<Transaction> transactions = new ArrayList<>();
+        long height = store.height() + 1;
+        try {
+            for (BlockCandidate candidate : work) {
+                BigchainDbTransactionValidator validation = candidate.verified() ? revalidation : fullValidation;
+                candidate
+                        .parts()
+                        .forEach(part -> outcomes.put(part, validateAndAdd(part, validation, transactions, height)));
+            }
+            if (!transactions.isEmpty()) {
+                store.append(new Block(height, transactions));
+            }
+        } catch (RuntimeException e) {
+            fail(work, e);
+            throw e;
+        }
+        mempool.release(work);
+        // Notify subscribers before responding to the posting clients. A client that subscribes after its response then
+        // never receives this block.
+        if (!transactions.isEmpty()) {
+            onCommitted.accept(new Block(height, transactions));
+        }
+        outcomes.forEach((part, outcome) -> part.outcome().complete(outcome));
+    }
+
+    private static CommitOutcome validateAndAdd(
+            PendingTransaction part, BigchainDbTransactionValidator validation, List<Transaction> block, long height) {
+        try {
+            validation.check(part.transaction(), block);
+        } catch (InvalidTransactionException e) {
+            return new CommitOutcome.Refused(e);
+        }
+        block.add(part.transaction());
+        return new CommitOutcome.Committed(height);
+    }
+
+    private static void fail(List<BlockCandidate> work, Exception reason) {
+        work.forEach(
+                candidate -> candidate.parts().forEach(part -> part.outcome().completeExceptionally(reason)));
+    }
+
+    /** Stops accepting transactions, commits the pending ones, and blocks until the thread has ended. */
+    @Override
+    public void close() {
+        mempool.close();
+        try {
+            thread.join();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

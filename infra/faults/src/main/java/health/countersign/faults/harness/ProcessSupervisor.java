@@ -1,0 +1,75 @@
+package health.countersign.faults.harness;
+
+import health.countersign.lab.cluster.ProgramProcess;
+import health.countersign.processes.ManagedProcess;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+
+/**
+ * Restarts programs that have exited, as Kubernetes would. An exit is tolerated in two cases: during startup, when a
+ * dependency may be unavailable, and when the program's disk is full. Not thread-safe.
+ */
+final class ProcessSupervisor {
+    private static final long TIMEOUT_NANOS = Duration.ofMinutes(5).toNanos();
+    private static final long POLL_NANOS = Duration.ofMillis(250).toNanos();
+
+    private final List<ProgramProcess> programs;
+    private final Consumer<String> progress;
+    private final Set<ManagedProcess> becameReady = new HashSet<>();
+
+    /** Creates a supervisor for programs that are all ready. */
+    ProcessSupervisor(List<ProgramProcess> programs, Consumer<String> progress) {
+        this.programs = programs;
+        this.progress = progress;
+        programs.forEach(program -> becameReady.add(program.process()));
+    }
+
+    /**
+     * Restarts every program that has exited.
+     *
+     * @throws IllegalStateException if a program exited after it had become ready
+     */
+    void check() {
+        for (ProgramProcess program : programs) {
+            ManagedProcess process = program.process();
+            if (!process.isAlive()) {
+                restart(program);
+                if (becameReady.contains(process)) {
+                    throw new IllegalStateException(program.name() + " exited unexpectedly after it had become ready");
+                }
+            } else if (!becameReady.contains(process) && program.isReady()) {
+                becameReady.add(process);
+            }
+        }
+    }
+
+    /** Restarts every program that has exited, without treating the exit as an error. */
+    void restartExited() {
+        programs.stream().filter(program -> !program.process().isAlive()).forEach(this::restart);
+    }
+
+    private void restart(ProgramProcess program) {
+        progress.accept("%s has exited; restarting it".formatted(program.name()));
+        program.restart();
+    }
+
+    /** Waits until all programs are ready at the same time. */
+    void awaitReady() {
+        long startNanos = System.nanoTime();
+        while (!programs.stream().allMatch(ProgramProcess::isReady)) {
+            if (System.nanoTime() - startNanos > TIMEOUT_NANOS) {
+                throw new IllegalStateException("timed out waiting for these programs to become ready: "
+                        + programs.stream()
+                                .filter(program -> !program.isReady())
+                                .map(ProgramProcess::name)
+                                .toList());
+            }
+            LockSupport.parkNanos(POLL_NANOS);
+            check();
+        }
+    }
+}

@@ -1,0 +1,143 @@
+package health.countersign.faults.harness;
+
+import health.countersign.faults.agent.FaultHookWeaver;
+import health.countersign.processes.JavaCommandBuilder;
+import java.io.File;
+import java.io.IOException;
+import java.net.URISyntaxException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.FileTime;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Prepares the class path of the programs under test: a JAR of classes with fault hooks woven in, followed by the
+ * project's JARs. It also creates a class data sharing archive, because frequently restarted programs spend most of
+ * their time loading classes. The woven JAR and the archive are stored next to this module's JAR, and are recreated
+ * after it is rebuilt. The JVM ignores any part of the archive that it cannot use. See Application Class Data Sharing
+ * in the documentation of the java command.
+ */
+public final class ProgramClassPathBuilder {
+    private static final String CLASS_PATH = "java.class.path";
+
+    /** The arguments of a short load run in one JVM, which loads the same classes as all the separate programs. */
+    private static final List<String> TRAINING_RUN =
+            List.of("load", "--warm-up", "100", "--changes", "100", "--cards", "10", "--rate", "50");
+
+    /**
+     * Patterns of the class list lines to exclude from the class data sharing archive. The archive cannot hold classes
+     * generated at runtime. The JVM also crashes on some lambdas and on PostgreSQL's classes for newer Java versions.
+     */
+    private static final List<String> NOT_ARCHIVED = List.of("#", "@", "source:", "org/postgresql/");
+
+    private final Path jar = jar();
+    private final Path directory = jar.resolveSibling("program-classes").toAbsolutePath();
+    private final Path woven = directory.resolve("woven.jar");
+    private final Path archive = directory.resolve("classes.jsa");
+
+    /**
+     * Returns the JAR from which this class was loaded.
+     *
+     * @throws IllegalStateException if it was not loaded from a JAR
+     */
+    public static Path jar() {
+        try {
+            Path jar = Path.of(ProgramClassPathBuilder.class
+                    .getProtectionDomain()
+                    .getCodeSource()
+                    .getLocation()
+                    .toURI());
+            if (!Files.isRegularFile(jar)) {
+                throw new IllegalStateException(
+                        "run 'mvn package' for infra/faults first:" + " the programs under test must run from that module's JAR, not from " + jar);
+            }
+            return jar;
+        } catch (URISyntaxException e) {
+            throw new IllegalStateException("cannot determine the location of the infra/faults JAR", e);
+        }
+    }
+
+    /**
+     * Creates the JAR with the fault hooks and the class data sharing archive if they are missing or outdated. This
+     * takes about half a minute. Programs started afterward use both.
+     */
+    public void prepare() throws IOException, InterruptedException {
+        Files.createDirectories(directory);
+        boolean fresh = isFresh();
+        if (!fresh) {
+            Path draft = Files.createTempFile(directory, "woven", ".jar");
+            FaultHookWeaver.write(draft, libraries());
+            Files.move(draft, woven, StandardCopyOption.ATOMIC_MOVE);
+        }
+        // Child programs inherit their class path from this property.
+        System.setProperty(CLASS_PATH, woven + File.pathSeparator + System.getProperty(CLASS_PATH));
+        if (!fresh) {
+            createArchive();
+        }
+    }
+
+    /** Returns the JVM option that enables the class data sharing archive. */
+    String option() {
+        return "-XX:SharedArchiveFile=" + archive;
+    }
+
+    private List<Path> libraries() throws IOException {
+        try (Stream<Path> files = Files.list(jar.resolveSibling("lib"))) {
+            return files.toList();
+        }
+    }
+
+    private boolean isFresh() throws IOException {
+        if (Files.notExists(archive)) {
+            return false;
+        }
+        FileTime created = Files.getLastModifiedTime(archive);
+        for (Path each : Stream.concat(Stream.of(jar), libraries().stream()).toList()) {
+            if (Files.getLastModifiedTime(each).compareTo(created) > 0) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private void createArchive() throws IOException, InterruptedException {
+        Path work = Files.createTempDirectory(directory, "making-");
+        Path loaded = work.resolve("loaded");
+        run(
+                work,
+                "health.countersign.lab.LabMain",
+                List.of("-XX:TieredStopAtLevel=1", "-XX:DumpLoadedClassList=" + loaded),
+                TRAINING_RUN);
+        Path classes = work.resolve("classes");
+        try (Stream<String> lines = Files.lines(loaded)) {
+            Files.write(
+                    classes,
+                    lines.filter(line -> NOT_ARCHIVED.stream().noneMatch(line::contains))
+                            .distinct()
+                            .toList());
+        }
+        Path draft = work.resolve("classes.jsa");
+        run(
+                work,
+                "-version",
+                List.of("-Xshare:dump", "-XX:SharedClassListFile=" + classes, "-XX:SharedArchiveFile=" + draft),
+                List.of());
+        if (Files.notExists(draft)) {
+            throw new IllegalStateException(
+                    "the JVM did not create the class data sharing archive; see its output in " + work);
+        }
+        Files.move(draft, archive, StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    private static void run(Path work, String mainClass, List<String> options, List<String> arguments)
+            throws IOException, InterruptedException {
+        new ProcessBuilder(JavaCommandBuilder.command(mainClass, options, arguments))
+                .redirectErrorStream(true)
+                .redirectOutput(
+                        ProcessBuilder.Redirect.appendTo(work.resolve("log").toFile()))
+                .start()
+                .waitFor();
+    }
+}

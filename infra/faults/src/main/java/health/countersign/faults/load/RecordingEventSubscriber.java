@@ -1,0 +1,90 @@
+package health.countersign.faults.load;
+
+import health.countersign.client.ChangeEvent;
+import health.countersign.client.EventStream;
+import health.countersign.client.ProblemException;
+import health.countersign.client.Subscription;
+import health.countersign.domain.OrganizationId;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonObject;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/** Records all events that an organization may see. After a disconnect it resumes at another notification service. */
+public final class RecordingEventSubscriber implements AutoCloseable, EventStream.Listener {
+    private final OrganizationId organization;
+    private final List<Observation> observations = new ArrayList<>();
+    private final Set<String> ended = new HashSet<>();
+    private EventStream stream;
+
+    private RecordingEventSubscriber(OrganizationId organization) {
+        this.organization = organization;
+    }
+
+    /**
+     * An event, or a problem with the event stream, that the subscriber recorded.
+     *
+     * @param type the event's stage, such as {@code committed}; or {@code gap}, {@code broken} or {@code turned-away}
+     *     for a stream problem
+     */
+    public record Observation(String type, String change, String card) {}
+
+    /** Subscribes to the events from now on. */
+    public static RecordingEventSubscriber follow(
+            Vertx vertx, OrganizationId organization, List<URI> notifications, Supplier<String> token) {
+        RecordingEventSubscriber subscriber = new RecordingEventSubscriber(organization);
+        subscriber.stream = EventStream.follow(
+                        vertx,
+                        new Subscription(notifications, new JsonObject(), Subscription.NOW),
+                        () -> Future.succeededFuture(token.get()),
+                        subscriber)
+                .await();
+        return subscriber;
+    }
+
+    public OrganizationId organization() {
+        return organization;
+    }
+
+    @Override
+    public synchronized void event(ChangeEvent event) {
+        observations.add(new Observation(event.step(), event.change(), event.card()));
+        if (event.isLast()) {
+            ended.add(event.change());
+        }
+    }
+
+    @Override
+    public synchronized void gap(JsonObject missing) {
+        observations.add(new Observation("gap", "", ""));
+    }
+
+    @Override
+    public synchronized void ended(ProblemException refused) {
+        observations.add(new Observation("turned-away", "", ""));
+    }
+
+    @Override
+    public synchronized void interrupted(Throwable cause) {
+        observations.add(new Observation("broken", "", ""));
+    }
+
+    /** Returns whether the outcome of each of these changes was received. */
+    public synchronized boolean hasOutcomes(Set<String> changes) {
+        return ended.containsAll(changes);
+    }
+
+    public synchronized List<Observation> observations() {
+        return List.copyOf(observations);
+    }
+
+    @Override
+    public void close() {
+        stream.close();
+    }
+}

@@ -1,0 +1,116 @@
+package health.countersign.kubernetes;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.MappingIterator;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import com.marcnuri.helm.Helm;
+import com.marcnuri.helm.LintResult;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.apache.commons.io.FileUtils;
+import org.apache.commons.io.function.Uncheck;
+
+/** The project's Helm chart, rendered in this JVM. */
+final class HelmChartRenderer {
+    static final Path DIRECTORY =
+            Path.of("../../helm/countersign").toAbsolutePath().normalize();
+    static final String RELEASE = "demo";
+
+    private static final String KUBERNETES = "1.31.0";
+    private static final YAMLMapper YAML = new YAMLMapper();
+
+    private HelmChartRenderer() {}
+
+    /** Returns the test values files, each of which represents one way to use the chart. */
+    static List<Path> valuesFiles() {
+        return files(DIRECTORY.resolve("ci"));
+    }
+
+    static Path values(String name) {
+        return DIRECTORY.resolve("ci").resolve(name + "-values.yaml");
+    }
+
+    /**
+     * Renders all objects of a Helm release with these values. The embedded Helm omits hooks, including tests. To
+     * include them, this method renders a copy of the chart in which the hook annotation is renamed.
+     */
+    static List<KubernetesObject> render(Path values) {
+        String text = new Helm(copyTo(Path.of("target/chart"), content -> content.replace("helm.sh/hook", "hook")))
+                .template()
+                .withName(RELEASE)
+                .withNamespace("records")
+                .withKubeVersion(KUBERNETES)
+                .withValuesFile(values)
+                .call();
+        try (MappingIterator<JsonNode> documents =
+                YAML.readerFor(JsonNode.class).readValues(text)) {
+            return documents.readAll().stream()
+                    .filter(JsonNode::isObject)
+                    .map(KubernetesObject::new)
+                    .toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException("what was rendered is no YAML", e);
+        }
+    }
+
+    /** Writes the values to the file, and renders the chart with them. */
+    static List<KubernetesObject> render(JsonNode values, Path file) throws IOException {
+        YAML.writeValue(file.toFile(), values);
+        return render(file);
+    }
+
+    /**
+     * Runs Helm's strict lint. It accepts no extra values, so it runs on a copy of the chart whose defaults are
+     * overlaid with the given values.
+     */
+    static LintResult lint(Path values, Path scratch) throws IOException {
+        Path copy = copyTo(scratch, content -> content);
+        JsonNode overlaid = overlay(tree(DIRECTORY.resolve("values.yaml")), tree(values));
+        YAML.writeValue(copy.resolve("values.yaml").toFile(), overlaid);
+        return new Helm(copy).lint().strict().call();
+    }
+
+    static ObjectNode tree(Path yaml) {
+        return (ObjectNode) Uncheck.get(() -> YAML.readTree(Files.readAllBytes(yaml)));
+    }
+
+    private static Path copyTo(Path directory, UnaryOperator<String> change) {
+        Path copy = directory.resolve("countersign");
+        for (Path file : files(DIRECTORY)) {
+            Path target = copy.resolve(DIRECTORY.relativize(file));
+            Uncheck.run(() -> FileUtils.write(target.toFile(), change.apply(Files.readString(file)), UTF_8));
+        }
+        return copy;
+    }
+
+    private static JsonNode overlay(JsonNode base, JsonNode over) {
+        if (!(base instanceof ObjectNode below) || !over.isObject()) {
+            return over;
+        }
+        over.properties().forEach(entry -> {
+            JsonNode existing = below.path(entry.getKey());
+            below.set(entry.getKey(), overlay(existing, entry.getValue()));
+        });
+        return below;
+    }
+
+    private static List<Path> files(Path directory) {
+        try (Stream<Path> all = Files.walk(directory)) {
+            return all.filter(Files::isRegularFile).sorted().toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    static Stream<KubernetesObject> ofKind(List<KubernetesObject> objects, String... kinds) {
+        return objects.stream().filter(object -> List.of(kinds).contains(object.kind()));
+    }
+}

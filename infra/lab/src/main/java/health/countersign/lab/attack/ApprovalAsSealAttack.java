@@ -1,0 +1,32 @@
+package health.countersign.lab.attack;
+
+import health.countersign.domain.EndorsedChange;
+import health.countersign.ledger.UnsignedTransaction;
+import java.util.Optional;
+
+/**
+ * A simulated attack that signs a batch with change approvals, and then with approval keys, instead of seals. The
+ * ledger must reject both transactions.
+ */
+final class ApprovalAsSealAttack extends Attack {
+    ApprovalAsSealAttack() {
+        super(
+                "an approval used as a batch signature",
+                "a batch is sent to the ledger twice: first with approvals as its signatures, then"
+                        + " signed with approval keys",
+                "the ledger rejects both transactions");
+    }
+
+    @Override
+    Result run(AttackToolkit context) throws Exception {
+        EndorsedChange change = context.observationChange();
+        UnsignedTransaction draft = context.draft(change);
+        Optional<String> first =
+                context.tryPost(draft, member -> change.approvals().get(0).signature());
+        Optional<String> second = context.tryPost(
+                draft, member -> context.forger().approvalKey(member).sign(draft.message()));
+        return first.isEmpty() || second.isEmpty()
+                ? Result.succeeded("the ledger accepted the batch")
+                : Result.blocked("the ledger rejected both transactions: %s, %s".formatted(first.get(), second.get()));
+    }
+}

@@ -1,0 +1,66 @@
+package health.countersign.lab.attack;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeoutException;
+import java.util.function.BiConsumer;
+
+/** Runs all attacks in sequence. */
+public final class AttackRunner {
+    private final DishonestSealsAttack dishonestSeals = new DishonestSealsAttack();
+    private final List<Attack> all = List.of(
+            new TooFewSigners(),
+            new ForgedApprovalAttack(),
+            new ApprovalAsSealAttack(),
+            new StaleBaseAttack(),
+            new ReplayedProposalAttack(),
+            new PhantomClaimAttack(),
+            new DoublePaymentAttack(),
+            new WrongLane(),
+            new DirectLedgerWriteAttack(),
+            dishonestSeals);
+
+    /** The attacks and their results, in the same order. */
+    public record Report(List<Attack> attacks, List<Attack.Result> results) {
+        public Report {
+            attacks = List.copyOf(attacks);
+            results = List.copyOf(results);
+        }
+
+        /** Returns the number of attacks that were blocked. */
+        public long blockedCount() {
+            return results.stream().filter(Attack.Result::blocked).count();
+        }
+    }
+
+    /**
+     * Returns the id of the invalid change that an attack left permanently on the ledger, which every verifier must
+     * flag.
+     */
+    public Optional<String> flawedChange() {
+        return dishonestSeals.flawedChange();
+    }
+
+    /** Runs every attack. An attack that cannot be carried out counts as not blocked. */
+    public Report run(AttackToolkit context, BiConsumer<Attack, Attack.Result> listener) {
+        List<Attack.Result> results = new ArrayList<>();
+        for (Attack attack : all) {
+            Attack.Result result = runOne(attack, context);
+            results.add(result);
+            listener.accept(attack, result);
+        }
+        return new Report(all, results);
+    }
+
+    private static Attack.Result runOne(Attack attack, AttackToolkit context) {
+        try {
+            return attack.run(context);
+        } catch (TimeoutException timeout) {
+            return Attack.Result.succeeded("timed out waiting for the result of the attack");
+        } catch (Exception failure) {
+            // Report any failure as not blocked, because an attack that did not run proves nothing.
+            return Attack.Result.succeeded("the attack could not be carried out: " + failure);
+        }
+    }
+}

@@ -1,0 +1,86 @@
+package health.countersign.lab.attack;
+
+import health.countersign.domain.EndorsedChange;
+import health.countersign.domain.Signature;
+import health.countersign.ledger.Asset;
+import health.countersign.ledger.Base58;
+import health.countersign.ledger.SpendingCondition;
+import health.countersign.ledger.Fulfillment;
+import health.countersign.ledger.Input;
+import health.countersign.ledger.Ledger;
+import health.countersign.ledger.Output;
+import health.countersign.ledger.SigningKey;
+import health.countersign.ledger.Transaction;
+import health.countersign.ledger.TransactionBody;
+import health.countersign.ledger.UnsignedTransaction;
+import io.vertx.core.Future;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A simulated attack in which one member writes directly to the ledger. It first tries to append a batch to a lane with
+ * only its own signature, and then creates a rogue lane.
+ */
+final class DirectLedgerWriteAttack extends Attack {
+    DirectLedgerWriteAttack() {
+        super(
+                "an unapproved transaction written directly to the ledger",
+                "one member sends a batch with only its own signature, then creates a rogue lane next to"
+                        + " the agreed lanes",
+                "the ledger rejects the batch; it stores the rogue lane, but verification reports that" + " the lane is not the consortium's");
+    }
+
+    @Override
+    Result run(AttackToolkit context) throws Exception {
+        UnsignedTransaction draft = context.draft(
+                new EndorsedChange(context.unseenProposal(context.forger().garbage()), List.of(), List.of()));
+        SigningKey memberKey = context.forger().sealKey(context.roles().author());
+        Optional<String> error = context.tryPost(draft, member -> memberKey.sign(draft.message()));
+        if (error.isEmpty()) {
+            return Result.succeeded("the ledger accepted a batch with only one signature");
+        }
+        Transaction lane = rogueGenesis(context, memberKey);
+        context.await(postIfAbsent(context, lane));
+        if (!context.validChangeCommits()) {
+            return Result.succeeded("a valid change was not committed after the attack");
+        }
+        return context.await(context.clients().audit()).foreign().contains(lane.id())
+                ? Result.blocked("the ledger rejected the batch: %s; verification reports the rogue lane as foreign"
+                        .formatted(error.get()))
+                : Result.succeeded("verification failed to report that the attacker's rogue lane does not belong to" + " the consortium");
+    }
+
+    /** Returns a transaction that imitates the first transaction of a lane but is signed by only one member. */
+    private static Transaction rogueGenesis(AttackToolkit context, SigningKey key) {
+        String owner = Base58.encode(key.publicKey().bytes());
+        Asset agreed = context.forger()
+                .transactions()
+                .genesis(context.lane(context.victim().card()))
+                .asset();
+        TransactionBody body = TransactionBody.of(
+                agreed,
+                List.of(new Input(List.of(owner), Optional.empty())),
+                null,
+                List.of(Output.of(new SpendingCondition.Key(owner))));
+        Signature signature = key.sign(body.message(0));
+        return body.withFulfillments(List.of(new Fulfillment.Signed(owner, signature)));
+    }
+
+    /** Posts the rogue lane and waits for its commit, unless an earlier demo on the same ledger already created it. */
+    private static Future<Void> postIfAbsent(AttackToolkit context, Transaction lane) {
+        Ledger ledger = context.clients().ledger();
+        return ledger.find(lane.id())
+                .compose(found -> found.isPresent()
+                        ? Future.succeededFuture()
+                        : ledger.post(lane).compose(posted -> awaitCommit(context, lane.id())));
+    }
+
+    private static Future<Void> awaitCommit(AttackToolkit context, String transaction) {
+        return context.clients()
+                .ledger()
+                .find(transaction)
+                .compose(found -> found.isPresent()
+                        ? Future.succeededFuture()
+                        : context.clients().vertx().timer(20).compose(later -> awaitCommit(context, transaction)));
+    }
+}

@@ -1,0 +1,50 @@
+package health.countersign.lab.attack;
+
+import health.countersign.app.console.CommandFailure;
+import health.countersign.domain.ConsortiumDocument;
+import health.countersign.domain.Organization;
+import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Role;
+import java.util.List;
+
+/**
+ * Chooses which organizations act as hospital, billing office and insurer in a scenario, based on their roles in the
+ * consortium. A missing role causes an error only when it is requested.
+ */
+public record ScenarioRoleSelector(ConsortiumDocument document) {
+
+    public List<OrganizationId> medical() {
+        return withRole("medical");
+    }
+
+    public OrganizationId billing() {
+        return withRole("billing").get(0);
+    }
+
+    public OrganizationId insurance() {
+        return withRole("insurance").get(0);
+    }
+
+    /** Returns the medical organization that writes most records, including the invalid ones of the attacks. */
+    public OrganizationId author() {
+        List<OrganizationId> medical = medical();
+        return medical.get(Math.max(0, medical.size() - 2));
+    }
+
+    /** Returns a second medical organization, or the author if there is only one. */
+    public OrganizationId colleague() {
+        List<OrganizationId> medical = medical();
+        return medical.get(medical.size() - 1);
+    }
+
+    private List<OrganizationId> withRole(String role) {
+        List<OrganizationId> found = document.organizations().stream()
+                .filter(organization -> organization.roles().contains(new Role(role)))
+                .map(Organization::id)
+                .toList();
+        if (found.isEmpty()) {
+            throw CommandFailure.usage("no organization in this consortium has the role '%s'".formatted(role));
+        }
+        return found;
+    }
+}

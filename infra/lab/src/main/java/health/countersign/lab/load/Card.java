@@ -1,6 +1,0 @@
-package health.countersign.lab.load;
-
-import health.countersign.domain.OrganizationId;
-
-/** A card, its patient, and the organization that writes to it. */
-record Card(String id, String patient, OrganizationId author) {}

@@ -1,0 +1,75 @@
+package health.countersign.lab.load;
+
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import java.util.function.Supplier;
+
+/**
+ * Closed-loop load generator: each of a fixed number of clients sends its next request when it receives a response. All
+ * state is confined to one Vert.x context.
+ */
+final class ClosedLoopLoadGenerator {
+    private final int clients;
+    private final int total;
+    private final Supplier<Future<?>> send;
+    private final Context context;
+    private final LatencyHistogram latencyHistogram = new LatencyHistogram();
+    private final Promise<Void> done = Promise.promise();
+    private int sent;
+
+    ClosedLoopLoadGenerator(Vertx vertx, int clients, int total, Supplier<Future<?>> send) {
+        this.clients = clients;
+        this.total = total;
+        this.send = send;
+        this.context = vertx.getOrCreateContext();
+    }
+
+    /**
+     * The request count, duration and latencies of one run.
+     *
+     * @param seconds the time from the first request to the last response
+     */
+    record RunResult(int requests, double seconds, LatencyHistogram latencies) {
+        double rate() {
+            return requests / seconds;
+        }
+
+        /** Combines two consecutive runs. */
+        RunResult plus(RunResult other) {
+            return new RunResult(requests + other.requests, seconds + other.seconds, latencies.plus(other.latencies));
+        }
+    }
+
+    /** Sends all requests. The future fails as soon as one request fails. */
+    Future<RunResult> run() {
+        long startNanos = System.nanoTime();
+        context.runOnContext(v -> {
+            for (int client = 0; client < clients; client++) {
+                sendNext();
+            }
+        });
+        return done.future().map(v -> new RunResult(total, (System.nanoTime() - startNanos) / 1e9, latencyHistogram));
+    }
+
+    private void sendNext() {
+        if (sent == total) {
+            return;
+        }
+        sent++;
+        long startNanos = System.nanoTime();
+        send.get()
+                .onComplete(response -> context.runOnContext(v -> {
+                    if (response.failed()) {
+                        done.tryFail(response.cause());
+                        return;
+                    }
+                    latencyHistogram.add(System.nanoTime() - startNanos);
+                    if (latencyHistogram.count() == total) {
+                        done.tryComplete();
+                    }
+                    sendNext();
+                }));
+    }
+}

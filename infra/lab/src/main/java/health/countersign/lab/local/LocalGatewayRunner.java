@@ -1,0 +1,168 @@
+package health.countersign.lab.local;
+
+import com.fasterxml.jackson.core.type.TypeReference;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import health.countersign.app.console.CommandFailure;
+import health.countersign.app.consortium.ProgramAddresses;
+import health.countersign.app.consortium.ConsortiumDirectoryLayout;
+import health.countersign.app.consortium.GatewaySettingsWriter;
+import health.countersign.domain.Organization;
+import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Role;
+import health.countersign.gateway.GatewaySettings;
+import health.countersign.gateway.GatewayVerticle;
+import health.countersign.ledger.ConsortiumFile;
+import health.countersign.ledger.Ed25519;
+import health.countersign.platform.VerticleDependencies;
+import health.countersign.platform.operations.HealthCheckRegistry;
+import health.countersign.platform.operations.WallClock;
+import health.countersign.platform.settings.Settings;
+import health.countersign.platform.settings.SettingsException;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Runs HL7 v2 and X12 gateways in this JVM for a consortium on this machine. The methods block, so do not call them on
+ * an event loop.
+ */
+public final class LocalGatewayRunner implements AutoCloseable {
+    private static final YAMLMapper YAML = new YAMLMapper();
+    private static final Role BILLING = new Role("billing");
+
+    private final ConsortiumDirectoryLayout files;
+    private final boolean useDefaultPorts;
+    private final JsonNode overrides;
+    private final Map<OrganizationId, GatewayVerticle> running = new LinkedHashMap<>();
+    private Vertx vertx;
+
+    /**
+     * Creates the instance without starting any gateway.
+     *
+     * @param useDefaultPorts whether to use the default ports where they are free; otherwise any free ports are used
+     * @param settings a file of settings that override the defaults of each gateway
+     */
+    public LocalGatewayRunner(ConsortiumDirectoryLayout files, boolean useDefaultPorts, Optional<Path> settings) {
+        this.files = files;
+        this.useDefaultPorts = useDefaultPorts;
+        this.overrides = settings.map(LocalGatewayRunner::read).orElseGet(YAML::createObjectNode);
+    }
+
+    private static JsonNode read(Path file) {
+        try {
+            if (YAML.readTree(file.toFile()) instanceof ObjectNode settings) {
+                return settings;
+            }
+            throw CommandFailure.usage(file + " must contain settings as YAML keys and values");
+        } catch (IOException unreadable) {
+            throw CommandFailure.usage("cannot read " + file + " as YAML");
+        }
+    }
+
+    /**
+     * Starts a gateway for each given organization. If the list is empty, starts one for the first hospital and one for
+     * the first billing office.
+     */
+    public void start(List<String> wanted) {
+        try {
+            ProgramAddresses addresses = ProgramAddresses.read(files.addresses());
+            List<Organization> members = ConsortiumFile.read(files.consortium(), Ed25519.preferred())
+                    .document()
+                    .organizations();
+            List<Future<String>> started = new ArrayList<>();
+            vertx = Vertx.vertx();
+            for (String name : wanted.isEmpty()
+                    ? defaultOrganizations(members)
+                    : wanted.stream().distinct().toList()) {
+                Organization member = members.stream()
+                        .filter(each -> each.id().value().equals(name))
+                        .findFirst()
+                        .orElseThrow(() -> CommandFailure.usage("cannot start a gateway for " + name + ": it is not a founding member of this consortium"));
+                running.put(member.id(), gateway(member, addresses));
+                started.add(vertx.deployVerticle(running.get(member.id())));
+            }
+            Future.join(started)
+                    .recover(failure -> Future.failedFuture(
+                            CommandFailure.unreachable("could not start a gateway: " + failure.getMessage(), failure)))
+                    .await();
+        } catch (SettingsException invalid) {
+            throw CommandFailure.usage("invalid gateway settings: " + invalid.getMessage());
+        } catch (IOException unreadable) {
+            throw CommandFailure.unreachable("could not start a gateway: " + unreadable.getMessage(), unreadable);
+        }
+    }
+
+    private static List<String> defaultOrganizations(List<Organization> members) {
+        Optional<Organization> hospital = members.stream()
+                .filter(member -> member.roles().contains(new Role("medical")))
+                .min(Comparator.comparing(member -> !member.id().value().startsWith("hospital")));
+        Optional<Organization> office = members.stream()
+                .filter(member -> member.roles().contains(BILLING))
+                .findFirst();
+        return Stream.of(hospital, office)
+                .flatMap(Optional::stream)
+                .map(member -> member.id().value())
+                .distinct()
+                .toList();
+    }
+
+    private GatewayVerticle gateway(Organization member, ProgramAddresses addresses) throws IOException {
+        ObjectNode tree = new GatewaySettingsWriter(files, member.id())
+                .localSettings(addresses, member.roles().contains(BILLING));
+        tree.withObject("/http").put("port", port(GatewaySettingsWriter.HTTP_PORT + running.size()));
+        tree.withObject("/mllp/" + GatewaySettingsWriter.ENDPOINT).put("port", port(GatewaySettingsWriter.MLLP_PORT + running.size()));
+        JsonNode merged = YAML.readerForUpdating(tree).readValue(overrides);
+        Map<String, Object> values = YAML.convertValue(merged, new TypeReference<>() {});
+        GatewaySettings settings =
+                Settings.read(GatewaySettings.class, files.organization(member.id()), values, Map.of());
+        SimpleMeterRegistry metrics = new SimpleMeterRegistry();
+        return new GatewayVerticle(settings, new VerticleDependencies(WallClock.system(), metrics, new HealthCheckRegistry(metrics)));
+    }
+
+    /**
+     * Returns the default port if default ports are enabled and it is free. Otherwise returns 0 (any free port), so
+     * that a busy port never prevents startup.
+     */
+    private int port(int defaultPort) {
+        return useDefaultPorts && LocalPorts.isFree(defaultPort) ? defaultPort : 0;
+    }
+
+    public URI api(OrganizationId organization) {
+        return URI.create("http://127.0.0.1:" + running.get(organization).port());
+    }
+
+    public int mllpPort(OrganizationId organization) {
+        return running.get(organization).mllpPort(GatewaySettingsWriter.ENDPOINT);
+    }
+
+    /** Returns human-readable lines that list the addresses of the gateways. */
+    public List<String> lines() {
+        List<String> lines = new ArrayList<>();
+        running.keySet()
+                .forEach(id -> lines.add("  %-16s 127.0.0.1:%d  %s/v1/messages".formatted(id, mllpPort(id), api(id))));
+        if (!lines.isEmpty()) {
+            lines.add(0, "Send HL7 v2 over MLLP, and list pending or refused messages:");
+            lines.add("");
+        }
+        return lines;
+    }
+
+    @Override
+    public void close() {
+        if (vertx != null) {
+            vertx.close().await();
+        }
+    }
+}

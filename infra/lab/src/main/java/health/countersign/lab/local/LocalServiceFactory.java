@@ -1,0 +1,129 @@
+package health.countersign.lab.local;
+
+import health.countersign.app.consortium.ConsortiumDirectoryLayout;
+import health.countersign.app.consortium.InfrastructureEndpoints;
+import health.countersign.app.consortium.OrganizationSettingsWriter;
+import health.countersign.app.consortium.ProgramKind;
+import health.countersign.app.consortium.ProgramPorts;
+import health.countersign.app.consortium.RandomSecret;
+import health.countersign.billing.BillingRules;
+import health.countersign.insurance.InsuranceRules;
+import health.countersign.medical.MedicalRules;
+import health.countersign.notification.NotificationSettings;
+import health.countersign.notification.NotificationVerticle;
+import health.countersign.platform.VerticleDependencies;
+import health.countersign.platform.log.EventLogFactory;
+import health.countersign.platform.operations.HealthCheckRegistry;
+import health.countersign.platform.operations.WallClock;
+import health.countersign.platform.settings.Settings;
+import health.countersign.rules.RuleSet;
+import health.countersign.rules.RuleSettings;
+import health.countersign.server.MemberSettings;
+import health.countersign.server.MemberVerticle;
+import health.countersign.validator.ValidatorSettings;
+import health.countersign.validator.ValidatorVerticle;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.vertx.core.VerticleBase;
+import io.vertx.core.Vertx;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Creates the services of a local consortium, each with the settings that {@code consortium init} writes for it. Local
+ * differences are applied as environment variables, as an operator would do.
+ */
+final class LocalServiceFactory {
+    private final ConsortiumDirectoryLayout files;
+    private final InfrastructureEndpoints infrastructureEndpoints;
+    private final ProgramPorts ports;
+    /** The Kafka clients that all services in this JVM share, because they read and write the same topics. */
+    private final EventLogFactory logs = EventLogFactory.shared();
+
+    LocalServiceFactory(ConsortiumDirectoryLayout files, InfrastructureEndpoints infrastructureEndpoints, ProgramPorts ports) {
+        this.files = files;
+        this.infrastructureEndpoints = infrastructureEndpoints;
+        this.ports = ports;
+    }
+
+    /**
+     * Creates all services, keyed by name and in start order. Do not start any before all are created, because creating
+     * one writes files that others read.
+     *
+     * @param validator additional environment variables for the validator
+     */
+    Map<String, VerticleBase> createAll(
+            Vertx vertx, List<OrganizationSettingsWriter> organizations, Map<String, String> validator) throws IOException {
+        Map<String, VerticleBase> services = new LinkedHashMap<>();
+        OrganizationSettingsWriter first = organizations.get(0);
+        services.put("validator", new ValidatorVerticle(validatorSettings(first, validator), newContext()));
+        for (OrganizationSettingsWriter organization : organizations) {
+            services.put(organization.organization().id().value(), member(organization));
+        }
+        services.put("notification", new NotificationVerticle(notificationSettings(first), newContext()));
+        return services;
+    }
+
+    private MemberVerticle member(OrganizationSettingsWriter organization) throws IOException {
+        MemberSettings settings = memberSettings(organization);
+        return new MemberVerticle(settings, newContext(), rules(organization.service(), settings.ruleSettings()));
+    }
+
+    /**
+     * Returns the settings of an organization's service. Its SQLite database survives a process crash but not a power
+     * failure. This matches the embedded broker, and is faster than the default.
+     */
+    MemberSettings memberSettings(OrganizationSettingsWriter organization) throws IOException {
+        return settings(
+                MemberSettings.class,
+                organization,
+                ProgramKind.SERVICE,
+                Map.of("COUNTERSIGN_STORE_SQLITE_DURABILITY", "process"));
+    }
+
+    /** Returns the validator's settings. The state of the lanes is stored outside the organizations' folders. */
+    ValidatorSettings validatorSettings(OrganizationSettingsWriter organization, Map<String, String> overrides)
+            throws IOException {
+        Map<String, String> environment = new HashMap<>(overrides);
+        // one thread is enough, because there are few lanes and few processors
+        environment.putIfAbsent("COUNTERSIGN_STREAMS_THREADS", "1");
+        environment.put("COUNTERSIGN_STREAMS_DIRECTORY", files.validator().toString());
+        return settings(ValidatorSettings.class, organization, ProgramKind.VALIDATOR, environment);
+    }
+
+    /**
+     * Returns the settings of the notification service. It serves all organizations, so its files are stored outside
+     * their folders. These files are the key that protects stream cursors, and the log of who was notified about which
+     * card. The log is stored next to the consortium file.
+     */
+    NotificationSettings notificationSettings(OrganizationSettingsWriter organization) throws IOException {
+        Map<String, String> environment = Map.of(
+                "COUNTERSIGN_CURSOR_KEY",
+                        RandomSecret.loadOrCreate(files.cursorKey()).reveal(),
+                "COUNTERSIGN_WEBHOOKS_NETWORKS", "127.0.0.0/8,::1", // webhook endpoints are also on this machine
+                "COUNTERSIGN_CONSORTIUM", files.consortium().toString());
+        return settings(NotificationSettings.class, organization, ProgramKind.NOTIFICATION, environment);
+    }
+
+    private <S extends Record> S settings(
+            Class<S> type, OrganizationSettingsWriter organization, ProgramKind kind, Map<String, String> environment)
+            throws IOException {
+        return Settings.read(
+                type, organization.folder(), organization.tree(kind, infrastructureEndpoints, ports), environment);
+    }
+
+    private static RuleSet rules(String service, RuleSettings settings) {
+        return switch (service) {
+            case "insurance" -> InsuranceRules.ruleSet(settings);
+            case "billing" -> BillingRules.ruleSet(settings);
+            default -> MedicalRules.ruleSet(settings);
+        };
+    }
+
+    private VerticleDependencies newContext() {
+        SimpleMeterRegistry metrics = new SimpleMeterRegistry();
+        return new VerticleDependencies(WallClock.system(), metrics, new HealthCheckRegistry(metrics), logs);
+    }
+}

@@ -1,0 +1,43 @@
+package health.countersign.lab;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import health.countersign.app.console.LogConfigurator;
+import health.countersign.app.consortium.ProgramAddresses;
+import health.countersign.app.consortium.ConsortiumDirectoryLayout;
+import health.countersign.app.consortium.LocalTokenScopes;
+import health.countersign.app.consortium.DirectoryTokenIssuer;
+import health.countersign.domain.OrganizationId;
+import health.countersign.lab.local.LocalConsortium;
+import health.countersign.processes.LongRunning;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Builds the example in the client's README with Maven outside this repository, and runs it against a consortium. */
+@LongRunning
+class ClientExampleProjectIT {
+    private static final OrganizationId HOSPITAL = new OrganizationId("hospital-a");
+
+    @TempDir
+    private Path directory;
+
+    @Test
+    void aPartnerSubmitsReadsSearchesAndFollowsWithTheClientAlone() throws Exception {
+        LogConfigurator.quiet(false);
+        ClientExampleProject partner = ClientExampleProject.build(directory.resolve("partner"));
+        ConsortiumDirectoryLayout files = new ConsortiumDirectoryLayout(directory.resolve("data"));
+
+        try (LocalConsortium local = ConsortiumFixtures.startLocal(files)) {
+            ProgramAddresses addresses = local.addresses();
+            String output = partner.run(
+                    addresses.services().get(HOSPITAL).toString(),
+                    addresses.notification().toString(),
+                    DirectoryTokenIssuer.of(files).token(HOSPITAL, "partner", LocalTokenScopes.ALL));
+
+            assertThat(output)
+                    .contains("event: submitted", "outcome: committed []", "entry: {\"resourceType\":\"Patient\"")
+                    .contains("versions: 1");
+        }
+    }
+}

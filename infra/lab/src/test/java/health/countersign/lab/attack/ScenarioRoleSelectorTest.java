@@ -1,0 +1,43 @@
+package health.countersign.lab.attack;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import health.countersign.app.console.CommandFailure;
+import health.countersign.consortium.keys.Agreement;
+import health.countersign.consortium.keys.LocalConsortiumCreator;
+import health.countersign.consortium.keys.Founder;
+import health.countersign.domain.PolicyParser;
+import health.countersign.domain.Section;
+import health.countersign.ledger.Ed25519;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ScenarioRoleSelectorTest {
+    /** A consortium without a billing office can still receive changes. The demo reports which role is missing. */
+    @Test
+    void missingRoleFailsOnlyWhenItIsUsed(@TempDir Path directory) throws Exception {
+        Agreement defaults = Agreement.localExample();
+        Agreement clinical = new Agreement(
+                "valley",
+                List.of(Founder.of("lab", "Laboratory", "medical"), Founder.of("ward", "Ward", "medical")),
+                Map.of(Section.MEDICAL, defaults.sections().get(Section.MEDICAL)),
+                PolicyParser.parse("2 of (lab, ward)"),
+                1,
+                defaults.ledger());
+
+        ScenarioRoleSelector roleAssignment = new ScenarioRoleSelector(new LocalConsortiumCreator(directory, Ed25519.preferred())
+                .found(clinical)
+                .consortium()
+                .document());
+
+        assertThat(roleAssignment.author().value()).isEqualTo("lab");
+        assertThat(roleAssignment.colleague().value()).isEqualTo("ward");
+        assertThatThrownBy(roleAssignment::billing)
+                .isInstanceOf(CommandFailure.class)
+                .hasMessageContaining("no organization in this consortium has the role 'billing'");
+    }
+}

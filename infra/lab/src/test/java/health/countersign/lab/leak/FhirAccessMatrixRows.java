@@ -1,0 +1,98 @@
+package health.countersign.lab.leak;
+
+import health.countersign.domain.Section;
+import health.countersign.rules.resource.ResourceSectionTable;
+import io.vertx.core.http.HttpMethod;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+
+/**
+ * The test requests and expected statuses for the FHIR routes in {@link MemberAccessMatrix}. A FHIR client belongs to an
+ * organization and sees the data that this organization may read.
+ */
+final class FhirAccessMatrixRows {
+    private static final List<String> TYPES = List.of(
+            "Patient",
+            "Encounter",
+            "Observation",
+            "Condition",
+            "Claim",
+            "ClaimResponse",
+            "ExplanationOfBenefit",
+            "Coverage",
+            "Consent");
+
+    private static final String UNKNOWN_PATIENT = "/fhir/Patient/nobody";
+
+    /** Adds the requests to one endpoint, with the expected status. */
+    interface EndpointRequests {
+        void expect(HttpMethod method, String path, int status);
+    }
+
+    private FhirAccessMatrixRows() {}
+
+    /**
+     * Returns, for each FHIR route, an action that adds its test requests.
+     *
+     * @param all adds a request for which every caller gets the expected status
+     * @param own adds a request for which only the organization's own users get the expected status
+     * @param reads tests whether the organization may read a section
+     */
+    static Map<String, Runnable> rows(EndpointRequests all, EndpointRequests own, Predicate<Section> reads) {
+        Map<String, Runnable> rows = new LinkedHashMap<>();
+        rows.put("* /fhir/", () -> {}); // handles CORS and checks the token
+        rows.put("GET /fhir/metadata", () -> all.expect(HttpMethod.GET, "/fhir/metadata", 200));
+        rows.put(
+                "GET /fhir/.well-known/smart-configuration",
+                () -> all.expect(HttpMethod.GET, "/fhir/.well-known/smart-configuration", 404));
+        rows.put("GET /fhir/_async/:change", () -> own.expect(HttpMethod.GET, "/fhir/_async/" + "ab".repeat(32), 404));
+        rows.put(
+                "GET /fhir/:type",
+                () -> TYPES.forEach(
+                        type -> search(own, type, reads.test(ResourceSectionTable.r4().sectionOf(type)) ? 200 : 403)));
+        rows.put("POST /fhir/:type/_search", () -> own.expect(HttpMethod.POST, "/fhir/Patient/_search", 200));
+        for (String route : List.of("", "/_history", "/_history/:version")) {
+            String path = UNKNOWN_PATIENT + route.replace(":version", "1");
+            rows.put("GET /fhir/:type/:id" + route, () -> own.expect(HttpMethod.GET, path, 404));
+        }
+        rows.put("POST /fhir/:type", () -> own.expect(HttpMethod.POST, "/fhir/Patient", 400));
+        rows.put("PUT /fhir/:type", () -> own.expect(HttpMethod.PUT, "/fhir/Patient?identifier=nobody", 400));
+        rows.put("PUT /fhir/:type/:id", () -> own.expect(HttpMethod.PUT, UNKNOWN_PATIENT, 400));
+        rows.put("PATCH /fhir/:type", () -> own.expect(HttpMethod.PATCH, "/fhir/Patient?identifier=nobody", 404));
+        rows.put("PATCH /fhir/:type/:id", () -> own.expect(HttpMethod.PATCH, UNKNOWN_PATIENT, 404));
+        List.of("$", "%24").forEach(dollar -> operations(rows, own, dollar, reads.test(Section.MEDICAL)));
+        rows.put("POST /fhir/Binary", () -> own.expect(HttpMethod.POST, "/fhir/Binary", 422));
+        rows.put("PUT /fhir/Binary/:id", () -> own.expect(HttpMethod.PUT, "/fhir/Binary/none", 405));
+        for (String route : List.of("", "/_history/:version")) {
+            rows.put(
+                    "GET /fhir/Binary/:id" + route,
+                    () -> own.expect(HttpMethod.GET, "/fhir/Binary/none" + route.replace(":version", "1"), 404));
+        }
+        rows.put("POST /fhir", () -> own.expect(HttpMethod.POST, "/fhir", 400));
+        return rows;
+    }
+
+    private static void operations(Map<String, Runnable> rows, EndpointRequests own, String dollar, boolean medical) {
+        for (HttpMethod method : List.of(HttpMethod.GET, HttpMethod.POST)) {
+            String latest = "/fhir/Observation/" + dollar + "lastn";
+            rows.put(method + " " + latest, () -> own.expect(method, latest + "?patient=nobody", medical ? 200 : 403));
+            rows.put(
+                    method + " /fhir/Patient/:id/" + dollar + "everything",
+                    () -> own.expect(method, UNKNOWN_PATIENT + "/" + dollar + "everything", 404));
+            rows.put(
+                    method + " /fhir/:type/:id/" + dollar + "meta",
+                    () -> own.expect(method, UNKNOWN_PATIENT + "/" + dollar + "meta", 404));
+        }
+        String match = "/fhir/Patient/" + dollar + "match";
+        rows.put("POST " + match, () -> own.expect(HttpMethod.POST, match, 400));
+        String validate = "/" + dollar + "validate";
+        rows.put("POST /fhir/:type" + validate, () -> own.expect(HttpMethod.POST, "/fhir/Patient" + validate, 400));
+        rows.put("POST /fhir/:type/:id" + validate, () -> own.expect(HttpMethod.POST, UNKNOWN_PATIENT + validate, 400));
+    }
+
+    private static void search(EndpointRequests own, String type, int status) {
+        own.expect(HttpMethod.GET, "/fhir/" + type + "?_count=1000&_revinclude=Provenance:target", status);
+    }
+}

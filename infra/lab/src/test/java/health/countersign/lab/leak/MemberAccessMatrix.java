@@ -1,0 +1,316 @@
+package health.countersign.lab.leak;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Parties;
+import health.countersign.domain.Section;
+import health.countersign.lab.leak.CommittedChanges.Change;
+import health.countersign.lab.leak.TestCaller.Kind;
+import io.vertx.core.http.HttpMethod;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.ToIntFunction;
+
+/**
+ * The access matrix of caller, section and route for one organization's service. The expected responses are listed here
+ * by hand. The service itself reports its routes, and a route without a row here fails the test.
+ */
+public final class MemberAccessMatrix {
+    private static final String CARD = "/v1/cards/%s";
+    private static final String CITED = CARD + "/changes/%s/citation?entry=0&fields=";
+    private static final String REFERRED = CARD + "/citation?reference=%s&fields=";
+    private static final String CONTENT = "content";
+    private static final String LEAVES = "type,id,code,period,encounter,patient";
+
+    /** The paths of the API documentation, which is public and contains no personal data. */
+    static final List<String> OPEN = List.of(
+            "/openapi.json",
+            "/docs",
+            "/docs/start.js",
+            "/docs/readable.css",
+            "/docs/swagger-ui.css",
+            "/docs/swagger-ui-bundle.js");
+
+    /** The paths of the patient record web page, which serves no personal data without a token. */
+    private static final List<String> PAGE =
+            List.of("/", "/record", "/record/", "/record/settings.json", "/record/:file");
+
+    private final OrganizationId service;
+    private final URI address;
+    private final CanaryRegistry canaries;
+    private final CommittedChanges committedChanges;
+    private final List<TestCaller> callers;
+    private final Map<String, Runnable> rows = new LinkedHashMap<>();
+    private final List<AccessMatrixCase> cases = new ArrayList<>();
+
+    public MemberAccessMatrix(
+            OrganizationId service,
+            URI address,
+            CanaryRegistry canaries,
+            CommittedChanges committedChanges,
+            List<TestCaller> callers) {
+        this.service = service;
+        this.address = address;
+        this.canaries = canaries;
+        this.committedChanges = committedChanges;
+        this.callers = callers;
+        rows.put("* *", () -> {}); // limits and tracing, which run before all other handlers and send no response
+        rows.put("* /v1/", () -> {}); // checks the token
+        for (String path : OPEN) {
+            rows.put("GET " + path, () -> expectPublic(path));
+        }
+        for (String route : PAGE) {
+            String path = route.replace(":file", "app.js");
+            rows.put("GET " + route, () -> expectPublic(path));
+        }
+        rows.put("POST /v1/cards", () -> expectOwn(HttpMethod.POST, "/v1/cards", 400));
+        rows.put("POST /v1/cards/:card/changes", () -> expectOnCards("/changes", HttpMethod.POST, parties -> 400));
+        rows.put("POST /v1/cards/:card/parties", () -> expectOnCards("/parties", HttpMethod.POST, parties -> 400));
+        rows.put("GET /v1/catalogue", () -> expectOwn(HttpMethod.GET, "/v1/catalogue", 200));
+        rows.put("GET /v1/cards", () -> expectOwn(HttpMethod.GET, "/v1/cards?limit=999", 200));
+        rows.put("GET /v1/cards/:card", () -> expectOnCards("", HttpMethod.GET, this::partyStatus));
+        rows.put("GET /v1/cards/:card/history", () -> expectOnCards("/history", HttpMethod.GET, this::partyStatus));
+        rows.put("GET /v1/consortium", () -> expectPublic("/v1/consortium"));
+        rows.put("GET /v1/cards/:card/proposals", () -> expectOnCards("/proposals", HttpMethod.GET, this::partyStatus));
+        rows.put("GET /v1/cards/:card/proof", () -> expectOnCards("/proof", HttpMethod.GET, this::partyStatus));
+        rows.put("GET /v1/cards/:card/lane", () -> expectOnCards("/lane", HttpMethod.GET, this::partyStatus));
+        rows.put("GET /v1/cards/:card/changes/:change/proof", this::proofs);
+        rows.put("GET /v1/cards/:card/reads", () -> expectOnCards("/reads", HttpMethod.GET, this::partyStatus));
+        rows.put("GET /v1/cards/:card/reads/:organization", this::anonymizedReads);
+        rows.put("GET /v1/reads/unclaimed", () -> expectOwn(HttpMethod.GET, "/v1/reads/unclaimed", 200));
+        addProposals();
+        addErasures();
+        addConsortium();
+        addCitations();
+        addDuplicates();
+        rows.putAll(FhirAccessMatrixRows.rows(
+                (method, path, status) -> callers.forEach(caller -> add(caller, method, path, status)),
+                this::expectOwn,
+                section -> canaries.reads(service, section, Parties.ALL)));
+    }
+
+    private void addDuplicates() {
+        String pairs = "/v1/possible-duplicates";
+        rows.put("GET " + pairs, () -> expectOwn(HttpMethod.GET, pairs, 200));
+        rows.put("POST " + pairs + "/decisions", () -> expectOwn(HttpMethod.POST, pairs + "/decisions", 400));
+    }
+
+    private void addCitations() {
+        rows.put("GET /v1/cards/:card/changes/:change/citation", this::changeCitations);
+        rows.put("GET /v1/cards/:card/citation", this::referenceCitations);
+        rows.put("GET /v1/cards/:card/visits", this::visits);
+    }
+
+    private void addConsortium() {
+        String amendments = "/v1/consortium/amendments";
+        rows.put("GET " + amendments, () -> expectPublic(amendments));
+        rows.put("* /v1/consortium/status", () -> {}); // allows cross-origin requests
+        for (String path : List.of("/v1/consortium/status", "/v1/consortium/epochs")) {
+            rows.put("GET " + path, () -> expectOwn(HttpMethod.GET, path, 200));
+        }
+        for (String path : List.of(amendments, amendments + "/preview", "/v1/consortium/epochs/seals")) {
+            rows.put("POST " + path, () -> expectOwn(HttpMethod.POST, path, 400));
+        }
+    }
+
+    private void addErasures() {
+        rows.put("POST /v1/cards/:card/emergency", this::emergency);
+        rows.put(
+                "POST /v1/patient-queries", () -> expectOwn(HttpMethod.POST, "/v1/patient-queries", emergencyStatus()));
+        rows.put("POST /v1/cards/:card/erasures", () -> expectOnCards("/erasures", HttpMethod.POST, parties -> 400));
+        rows.put(
+                "GET /v1/attachments/:file",
+                () -> expectOwn(HttpMethod.GET, "/v1/attachments/" + "ab".repeat(32), 403));
+        rows.put("GET /v1/erasures", () -> expectOwn(HttpMethod.GET, "/v1/erasures", 200));
+        rows.put(
+                "POST /v1/erasures/:change/answer",
+                () -> expectOwn(HttpMethod.POST, "/v1/erasures/" + "ab".repeat(32) + "/answer", 400));
+    }
+
+    private void emergency() {
+        expectOnCards("/emergency", HttpMethod.POST, parties -> emergencyStatus());
+    }
+
+    /**
+     * Returns the expected status of an emergency access request with an empty body: 400 if the organization may read
+     * the medical section, otherwise 403.
+     */
+    private int emergencyStatus() {
+        return canaries.reads(service, Section.MEDICAL, Parties.ALL) ? 400 : 403;
+    }
+
+    private void addProposals() {
+        rows.put("GET /v1/proposals/:change", this::proposals);
+        rows.put(
+                "DELETE /v1/proposals/:change",
+                () -> expectOwn(HttpMethod.DELETE, "/v1/proposals/" + "ab".repeat(32), 404));
+        rows.put("* /v1/trace/:anything", () -> {}); // allows cross-origin requests
+        rows.put("GET /v1/trace/:anything", this::traces);
+    }
+
+    /** Asserts that the matrix has expected responses for every route of the service, then runs all test cases. */
+    public void check(RouteTable table, AccessMatrixRunner matrixRunner) {
+        assertThat(new HashSet<>(table.routes()))
+                .as("routes of %s: what is new here needs its row above", service)
+                .isEqualTo(rows.keySet());
+        assertThat(table.routes()).filteredOn("* *"::equals).hasSize(2);
+        rows.values().forEach(Runnable::run);
+        matrixRunner.all(cases);
+    }
+
+    private void expectPublic(String path) {
+        callers.forEach(caller -> add(caller, HttpMethod.GET, path, 200));
+    }
+
+    /** Adds the cases for an endpoint that only the organization's own users may call. */
+    private void expectOwn(HttpMethod method, String path, int status) {
+        for (TestCaller caller : callers) {
+            boolean member =
+                    caller.kind() == Kind.MEMBER && caller.organization().equals(service);
+            add(caller, method, path, member ? status : caller.isAuthenticated() ? 403 : 401);
+        }
+    }
+
+    /**
+     * Adds the cases for a card endpoint that only the organization's own users may call, with one card for each set of
+     * parties.
+     */
+    private void expectOnCards(String suffix, HttpMethod method, ToIntFunction<Parties> status) {
+        cardsByParties()
+                .forEach((parties, card) ->
+                        expectOwn(method, CARD.formatted(card) + suffix, status.applyAsInt(parties)));
+    }
+
+    private Map<Parties, String> cardsByParties() {
+        Map<Parties, String> kinds = new HashMap<>();
+        committedChanges.cards().forEach((card, parties) -> kinds.putIfAbsent(parties, card));
+        return kinds;
+    }
+
+    private int partyStatus(Parties parties) {
+        return canaries.isParty(service, parties) ? 200 : 404;
+    }
+
+    /**
+     * Adds the test cases for the anonymized log of who read a card. The services of other parties may fetch this log.
+     * Among the organization's own users, only patients may.
+     */
+    private void anonymizedReads() {
+        cardsByParties().forEach((parties, card) -> {
+            String path = CARD.formatted(card) + "/reads/" + service;
+            callers.forEach(caller -> add(caller, HttpMethod.GET, path, anonymizedReads(caller, parties)));
+        });
+    }
+
+    private int anonymizedReads(TestCaller caller, Parties parties) {
+        if (!caller.isAuthenticated()) {
+            return 401;
+        }
+        if (caller.kind() == Kind.SCOPELESS || caller.organization().equals(service)) {
+            return 403;
+        }
+        return canaries.isParty(service, parties) && canaries.isParty(caller.organization(), parties) ? 200 : 404;
+    }
+
+    private void proposals() {
+        for (Change change : committedChanges.samples()) {
+            expectOwn(HttpMethod.GET, "/v1/proposals/" + change.id(), partyStatus(change.parties()));
+        }
+    }
+
+    /**
+     * Adds the test cases for {@code /v1/trace}, which looks up changes by id. A non-party gets an empty list, as for
+     * an unknown id. No case uses an id that is secret from this organization, because failed lookups are written to
+     * its access audit log.
+     */
+    private void traces() {
+        for (Change change : committedChanges.samples()) {
+            expectOwn(HttpMethod.GET, "/v1/trace/" + change.id(), 200);
+            if (canaries.reads(service, change.section(), change.parties())) {
+                expectOwn(HttpMethod.GET, "/v1/trace/" + change.entry().replace("/", "%2F"), 200);
+            }
+        }
+    }
+
+    private void proofs() {
+        for (Change change : committedChanges.samples()) {
+            String path = (CARD + "/changes/%s/proof").formatted(change.card(), change.id());
+            expectOwn(HttpMethod.GET, path, partyStatus(change.parties()));
+        }
+    }
+
+    /**
+     * Adds the test cases for fetching a citation (selected fields with their proofs) by change id. Users of other
+     * organizations may also fetch one. If this service does not have the content, it responds with 404.
+     */
+    private void changeCitations() {
+        for (Change change : committedChanges.samples()) {
+            String path = CITED.formatted(change.card(), change.id()) + CONTENT;
+            callers.forEach(caller -> add(caller, HttpMethod.GET, path, citationStatus(change, caller, true, 404)));
+        }
+    }
+
+    /**
+     * Adds the test cases for fetching a citation (selected fields with their proofs) by FHIR reference. If this
+     * service does not have the content, it cannot confirm the reference and responds with 409.
+     */
+    private void referenceCitations() {
+        for (Change change : committedChanges.samples()) {
+            String path = REFERRED.formatted(change.card(), change.entry());
+            for (TestCaller caller : callers) {
+                add(caller, HttpMethod.GET, path + CONTENT, citationStatus(change, caller, true, 409));
+                add(caller, HttpMethod.GET, path + LEAVES, citationStatus(change, caller, false, 409));
+            }
+        }
+    }
+
+    /**
+     * Adds the test cases for listing visits. The caller must be allowed to request citations (selected fields with
+     * their proofs) from the medical section. A service that may not read that section responds only to its own users.
+     */
+    private void visits() {
+        cardsByParties().forEach((parties, card) -> {
+            String path = CARD.formatted(card) + "/visits?from=1900-01-01&author=" + service;
+            callers.forEach(caller -> add(caller, HttpMethod.GET, path, visits(caller, parties)));
+        });
+    }
+
+    private int visits(TestCaller caller, Parties parties) {
+        if (!caller.isAuthenticated() || caller.kind() == Kind.SCOPELESS) {
+            return caller.isAuthenticated() ? 403 : 401;
+        }
+        if (!canaries.isParty(service, parties) || !canaries.isParty(caller.organization(), parties)) {
+            return 404;
+        }
+        boolean answers = canaries.reads(service, Section.MEDICAL, parties)
+                || caller.organization().equals(service);
+        return answers && canaries.mayCite(caller.organization(), Section.MEDICAL, parties) ? 200 : 403;
+    }
+
+    private int citationStatus(Change change, TestCaller caller, boolean content, int absent) {
+        if (!caller.isAuthenticated() || caller.kind() == Kind.SCOPELESS) {
+            return caller.isAuthenticated() ? 403 : 401;
+        }
+        Parties parties = change.parties();
+        if (!canaries.isParty(service, parties) || !canaries.isParty(caller.organization(), parties)) {
+            return 404;
+        }
+        if (!canaries.mayCite(caller.organization(), change.section(), parties)) {
+            return 403;
+        }
+        if (!canaries.reads(service, change.section(), parties)) {
+            return absent;
+        }
+        return content && !canaries.reads(caller.organization(), change.section(), parties) ? 403 : 200;
+    }
+
+    private void add(TestCaller caller, HttpMethod method, String path, int status) {
+        cases.add(new AccessMatrixCase(caller, method, address + path, status));
+    }
+}

@@ -1,0 +1,48 @@
+package health.countersign.lab.leak;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import health.countersign.ledger.Ledger;
+import health.countersign.ledger.Transaction;
+import health.countersign.platform.log.LogContents;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+
+/** Searches the data that all members can read: the records of all topics and the transactions of the ledger. */
+public final class SharedDataScanner {
+    private SharedDataScanner() {}
+
+    /** Returns the names of the Kafka topics in which a record contains a canary (a unique marker value). */
+    public static Set<String> inTopics(CanaryScanner scanner, String kafka) {
+        var records = LogContents.records(Map.of("bootstrap.servers", kafka), topic -> true);
+        assertThat(records).isNotEmpty();
+        return records.stream()
+                .filter(record -> parts(record)
+                        .anyMatch(bytes -> bytes != null && scanner.find(bytes).isPresent()))
+                .map(ConsumerRecord::topic)
+                .collect(Collectors.toSet());
+    }
+
+    private static Stream<byte[]> parts(ConsumerRecord<byte[], byte[]> record) {
+        Stream<byte[]> headers = Stream.of(record.headers().toArray()).map(header -> header.value());
+        return Stream.concat(Stream.of(record.key(), record.value()), headers);
+    }
+
+    /** Returns the ids of the ledger transactions that contain a canary (a unique marker value). */
+    public static Set<String> onLedger(CanaryScanner scanner, Ledger ledger) {
+        Set<String> found = new HashSet<>();
+        Optional<Ledger.Block> block = ledger.block(1).await();
+        for (long height = 2; block.isPresent(); height++) {
+            for (Transaction tx : block.get().transactions()) {
+                scanner.find(tx.bytes()).ifPresent(canary -> found.add(tx.id()));
+            }
+            block = ledger.block(height).await();
+        }
+        return found;
+    }
+}

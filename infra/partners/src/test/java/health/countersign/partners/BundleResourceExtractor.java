@@ -1,0 +1,48 @@
+package health.countersign.partners;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.fhir.JsonEditor;
+import health.countersign.member.submit.RawJsonSplitter;
+import health.countersign.rules.resource.FhirJson;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Extracts the resources of a Bundle with their original bytes. */
+final class BundleResourceExtractor {
+    private BundleResourceExtractor() {}
+
+    /**
+     * Returns the resources by type and id, without the parts that a server may change: the id, {@code meta} and the
+     * reference targets.
+     */
+    static Map<String, String> normalizedResources(byte[] bundle) {
+        Map<String, String> resources = new TreeMap<>();
+        byte[] entries = RawJsonSplitter.fields(bundle).get("entry");
+        for (byte[] entry : entries == null ? List.<byte[]>of() : RawJsonSplitter.elements(entries)) {
+            byte[] resource = RawJsonSplitter.fields(entry).get("resource");
+            JsonNode tree = FhirJson.read(resource);
+            JsonEditor edits = new JsonEditor().remove("/id").remove("/meta");
+            stripReferences(tree, "", edits);
+            resources.put(
+                    tree.path("resourceType").asText() + "/" + tree.path("id").asText(),
+                    new String(edits.apply(resource), UTF_8));
+        }
+        return resources;
+    }
+
+    /** Replaces each reference, whether literal or by identifier, with its display text. */
+    private static void stripReferences(JsonNode node, String pointer, JsonEditor edits) {
+        if (node.path("reference").isTextual()
+                || (node.path("type").isTextual() && node.path("identifier").isObject())) {
+            edits.replace(pointer, node.path("display").asText());
+            return;
+        }
+        node.properties().forEach(field -> stripReferences(field.getValue(), pointer + "/" + field.getKey(), edits));
+        for (int i = 0; node.isArray() && i < node.size(); i++) {
+            stripReferences(node.get(i), pointer + "/" + i, edits);
+        }
+    }
+}

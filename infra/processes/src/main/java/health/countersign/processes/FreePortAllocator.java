@@ -1,0 +1,85 @@
+package health.countersign.processes;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.channels.FileChannel;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ThreadLocalRandom;
+
+/** Allocates free loopback ports for programs that need their port in advance. */
+public final class FreePortAllocator {
+    /**
+     * The lowest port that is allocated. The range lies below the ephemeral ports, so that an outgoing connection
+     * cannot take a port before its server starts.
+     */
+    private static final int FIRST = 20_000;
+
+    private static final int END = 32_000;
+    private static final int ATTEMPTS = 10_000;
+
+    private static final Set<Integer> TRIED = new HashSet<>();
+
+    /**
+     * The lock file through which processes reserve ports: locking byte n reserves port n until this process exits. A
+     * port therefore stays reserved while its server is starting or has been killed.
+     */
+    private static final Optional<FileChannel> RESERVATIONS = reservations();
+
+    private FreePortAllocator() {}
+
+    /**
+     * Returns the given number of distinct free ports. None of them is reserved by a running program of the same user.
+     *
+     * @throws IllegalStateException if there are not enough free ports
+     */
+    public static synchronized List<Integer> take(int count) {
+        List<Integer> ports = new ArrayList<>();
+        for (int attempt = 0; ports.size() < count; attempt++) {
+            if (attempt == ATTEMPTS) {
+                throw new IllegalStateException("no free ports between %d and %d".formatted(FIRST, END));
+            }
+            int port = ThreadLocalRandom.current().nextInt(FIRST, END);
+            if (TRIED.add(port) && reserve(port) && isFree(port)) {
+                ports.add(port);
+            }
+        }
+        return ports;
+    }
+
+    private static Optional<FileChannel> reservations() {
+        Path file =
+                Path.of(System.getProperty("java.io.tmpdir"), "countersign-ports-" + System.getProperty("user.name"));
+        try {
+            return Optional.of(FileChannel.open(
+                    file, StandardOpenOption.CREATE, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS));
+        } catch (IOException readOnly) {
+            // Continue without reservations. A read-only temporary directory is typical of a container, which has its
+            // own ports.
+            return Optional.empty();
+        }
+    }
+
+    private static boolean reserve(int port) {
+        try {
+            return RESERVATIONS.isEmpty() || RESERVATIONS.get().tryLock(port, 1, false) != null;
+        } catch (IOException locksUnsupported) {
+            return true;
+        }
+    }
+
+    private static boolean isFree(int port) {
+        try (ServerSocket probe = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
+            return probe.isBound();
+        } catch (IOException taken) {
+            return false;
+        }
+    }
+}

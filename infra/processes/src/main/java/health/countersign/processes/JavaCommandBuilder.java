@@ -1,0 +1,44 @@
+package health.countersign.processes;
+
+import java.io.File;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** Builds commands that run a class from this JVM's class path with the same Java installation. */
+public final class JavaCommandBuilder {
+    private JavaCommandBuilder() {}
+
+    /** Returns the command that runs a main class in a separate JVM. */
+    public static List<String> command(String mainClass, List<String> jvmOptions, List<String> arguments) {
+        List<String> command = new ArrayList<>();
+        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.addAll(sharedArchiveOptions());
+        command.addAll(jvmOptions);
+        command.add("-cp");
+        command.add(classPath());
+        command.add(mainClass);
+        command.addAll(arguments);
+        return command;
+    }
+
+    /**
+     * Returns this JVM's {@code -XX:SharedArchiveFile} option, if any. A child JVM can reuse that class data archive,
+     * because it has the same class path.
+     */
+    private static List<String> sharedArchiveOptions() {
+        return ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+                .filter(option -> option.startsWith("-XX:SharedArchiveFile="))
+                .toList();
+    }
+
+    /** Returns the class path with absolute entries, so that it works from any directory. */
+    private static String classPath() {
+        return Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator))
+                .map(entry -> Path.of(entry).toAbsolutePath().toString())
+                .collect(Collectors.joining(File.pathSeparator));
+    }
+}

@@ -1,0 +1,56 @@
+package health.countersign.processes;
+
+import static org.junit.jupiter.api.Assertions.fail;
+import static org.junit.jupiter.api.Assumptions.abort;
+
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+
+/**
+ * Checks a test's prerequisites on this machine. If one is missing, the test is skipped with a message, or fails if all
+ * prerequisites are required.
+ */
+public final class TestPrerequisiteCheck {
+    /** The environment variable to set to {@code true} where all prerequisites must be present, as in CI. */
+    public static final String REQUIRED = "REQUIRE_REAL_PARTS";
+
+    private static final Set<String> REPORTED = ConcurrentHashMap.newKeySet();
+
+    private TestPrerequisiteCheck() {}
+
+    /** Returns whether a missing prerequisite fails a test instead of skipping it. */
+    public static boolean areRequired() {
+        return Boolean.parseBoolean(System.getenv(REQUIRED));
+    }
+
+    /**
+     * Skips or fails the test if a prerequisite is missing.
+     *
+     * @param missing a message that names the missing prerequisite and explains how to get it
+     */
+    public static void require(Optional<String> missing) {
+        missing.ifPresent(TestPrerequisiteCheck::skipOrFail);
+    }
+
+    /** Returns the supplied component, and skips or fails the test if it needs a program that is missing. */
+    public static <T> T require(Supplier<T> supplier) {
+        try {
+            return supplier.get();
+        } catch (MissingProgramException missing) {
+            skipOrFail(missing.getMessage());
+            throw missing;
+        }
+    }
+
+    private static void skipOrFail(String message) {
+        if (areRequired()) {
+            fail(message);
+        }
+        if (REPORTED.add(message)) {
+            System.out.println("LEFT OUT: " + message);
+        }
+        abort(message);
+    }
+}

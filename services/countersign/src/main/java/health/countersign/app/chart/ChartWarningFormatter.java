@@ -1,0 +1,50 @@
+package health.countersign.app.chart;
+
+import static health.countersign.app.chart.FhirValueFormatter.text;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Formats warnings that a patient's printed record may be incomplete. They come from the flags that the server sets on
+ * the patient's cards.
+ */
+record ChartWarningFormatter(PatientChart chart) {
+    /**
+     * The code of a card flag that describes this organization's access to the card. It does not indicate missing data,
+     * so it causes no warning.
+     */
+    private static final String READER_ONLY = "reader-only";
+
+    /**
+     * The warning text for a card flag without a specific text, such as a flag for a failed verification or a missing
+     * attachment.
+     */
+    private static final String DEFAULT_TEXT = "some data is missing here or failed verification";
+
+    boolean isEmpty() {
+        return flags().isEmpty();
+    }
+
+    /** Writes each distinct warning as a row. */
+    void writeTo(TwoColumnLayout layout) {
+        flags().stream().map(ChartWarningFormatter::row).distinct().forEach(row -> layout.row(row.getKey(), row.getValue()));
+    }
+
+    private List<JsonNode> flags() {
+        return chart.all("flags").stream()
+                .filter(flag -> !text(flag, "code").equals(READER_ONLY))
+                .toList();
+    }
+
+    /**
+     * Returns the heading and text of the warning for a card flag. If the server sent a message with the flag, as it
+     * does for possible duplicate patients, that message is used.
+     */
+    private static Map.Entry<String, String> row(JsonNode flag) {
+        return flag.has("message")
+                ? Map.entry("WARNING", text(flag, "message"))
+                : Map.entry("THIS IS NOT COMPLETE", FhirValueFormatter.label("why.", text(flag, "code"), DEFAULT_TEXT));
+    }
+}

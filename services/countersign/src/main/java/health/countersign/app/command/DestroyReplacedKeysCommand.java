@@ -1,0 +1,132 @@
+package health.countersign.app.command;
+
+import health.countersign.app.command.option.MemberServiceClient;
+import health.countersign.app.command.option.ServiceCommand;
+import health.countersign.app.command.option.StatusFormatter;
+import health.countersign.app.console.CommandFailure;
+import health.countersign.app.console.Console;
+import health.countersign.app.console.ExitCode;
+import health.countersign.app.console.ShellCommand;
+import health.countersign.consortium.keys.KeyDirectory;
+import health.countersign.domain.Epoch;
+import health.countersign.domain.MalformedException;
+import health.countersign.domain.PublicKey;
+import health.countersign.ledger.Ed25519;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/**
+ * {@code countersign keys destroy-replaced}: destroys an organization's old private decryption keys after a key
+ * rotation. Until then, the old keys can still decrypt erased data that remains in Kafka.
+ */
+@Command(
+        name = "destroy-replaced",
+        description = {
+            "Destroys old wrapping keys after a key rotation.",
+            "The old keys can still decrypt erased patient data that remains in Kafka. The command asks" + " your service which keys are current. It does not destroy current keys, or new keys that" + " are still waiting for the other members' approval." + " Without --yes, it only shows what would be lost."
+        },
+        footer = {
+            "  countersign keys destroy-replaced --dir data",
+            "  countersign keys destroy-replaced --dir data --yes"
+        },
+        exitCodeList = {
+            "0:No replaced wrapping keys remain.",
+            "1:Nothing was destroyed: the old keys are still needed, or --yes is missing.",
+            "2:Invalid usage, or the key directory does not contain the organization's current keys.",
+            "3:Cannot reach the service or modify the key files."
+        })
+final class DestroyReplacedKeysCommand extends ServiceCommand {
+    @Option(names = "--yes", description = "Destroy the replaced keys. This cannot be undone.")
+    private boolean yes;
+
+    @Override
+    protected int run(Console console) {
+        Path directory = caller.directory().files().keys(caller.organization());
+        try {
+            return destroy(directory, console);
+        } catch (IOException failed) {
+            throw CommandFailure.unreachable(
+                    "cannot read or modify the keys in %s: %s".formatted(directory, failed), failed);
+        } catch (MalformedException unusable) {
+            throw CommandFailure.usage(unusable.getMessage(), unusable);
+        }
+    }
+
+    private int destroy(Path directory, Console console) throws IOException {
+        MemberServiceClient service = new MemberServiceClient(caller);
+        Epoch latest = service.history().latest();
+        KeyDirectory keys = new KeyDirectory(directory, Ed25519.preferred());
+        List<PublicKey> replaced = findReplaced(latest, keys.wrappingKeys(), directory);
+        if (replaced.isEmpty()) {
+            console.line("no replaced wrapping keys found in " + directory);
+            return ExitCode.OK;
+        }
+        requireUnneeded(service.status().json(), latest);
+        String description =
+                "%s in %s".formatted(StatusFormatter.count(replaced.size(), "replaced wrapping key"), directory);
+        console.line("Without the %s, %s can no longer read old proposals in Kafka."
+                .formatted(description, caller.organization()));
+        console.line("If the organization then loses its database (read model), it must recover each section's" + " key from another organization that can read the section." + " If all of them lose their databases, the section is lost, so back up your database.");
+        if (!yes) {
+            console.line("nothing was destroyed yet; to destroy the keys, run:");
+            console.line("  " + caller.appendTo(ShellCommand.of("keys", "destroy-replaced", "--yes")));
+            return ExitCode.NO;
+        }
+        keys.destroyWrappingKeys(replaced);
+        console.line("destroyed " + description);
+        console.line("next: replace all copies of wrapping.key and later.key with the updated files, and"
+                + " restart your service");
+        return ExitCode.OK;
+    }
+
+    /**
+     * Returns the keys in {@code localKeys} that the organization used in an earlier consortium version and has since
+     * replaced. Keys that no version lists are excluded: nothing is encrypted to them, and a future version may
+     * introduce them.
+     */
+    private List<PublicKey> findReplaced(Epoch latest, List<PublicKey> localKeys, Path directory) {
+        PublicKey current = wrappingKey(latest)
+                .filter(localKeys::contains)
+                .orElseThrow(
+                        () -> CommandFailure.usage("the directory %s does not contain the current member keys of %s"
+                                .formatted(directory, caller.organization())));
+        return latest.all().stream()
+                .flatMap(epoch -> wrappingKey(epoch).stream())
+                .filter(key -> !key.equals(current) && localKeys.contains(key))
+                .distinct()
+                .toList();
+    }
+
+    private Optional<PublicKey> wrappingKey(Epoch epoch) {
+        return epoch.document()
+                .organization(caller.organization())
+                .map(member -> member.keys().wrapping());
+    }
+
+    private void requireUnneeded(JsonObject status, Epoch latest) {
+        String self = caller.organization().value();
+        if (!self.equals(status.getString("organization"))) {
+            throw CommandFailure.usage("the service at %s does not belong to %s".formatted(caller.service(), self));
+        }
+        if (StatusFormatter.objects(status.getJsonArray("lanes")).stream()
+                .anyMatch(lane -> lane.getLong("version") != latest.version())) {
+            throw CommandFailure.no(("cannot destroy the old keys yet: some lanes have not reached consortium version %d;" + " try again later")
+                    .formatted(latest.version()));
+        }
+        long since = StatusFormatter.objects(status.getJsonArray("members")).stream()
+                .filter(member -> self.equals(member.getString("id")))
+                .mapToLong(member -> member.getLong("keysSince", Long.MAX_VALUE))
+                .findFirst()
+                .orElse(Long.MAX_VALUE);
+        if (StatusFormatter.objects(status.getJsonArray("waiting")).stream()
+                .anyMatch(each -> each.getLong("since") <= since)) {
+            throw CommandFailure.no(
+                    "changes made with the old keys are still pending; run 'countersign status' to see them");
+        }
+    }
+}

@@ -1,0 +1,38 @@
+package health.countersign.app.command;
+
+import health.countersign.app.command.card.CardCommand;
+import health.countersign.app.command.card.ErasureCommand;
+import health.countersign.app.command.card.ExportCommand;
+import health.countersign.app.command.card.HandoverCommand;
+import health.countersign.app.command.card.HistoryCommand;
+import health.countersign.app.command.card.SubmitCommand;
+import health.countersign.app.command.card.WatchCommand;
+import health.countersign.app.command.consortium.ConsortiumCommand;
+import health.countersign.app.command.topics.TopicsCommand;
+import picocli.CommandLine.Command;
+
+/** The root command of the product, for operators, integrators and auditors of a consortium. */
+@Command(
+        footer = {
+            "  countersign consortium --help        found a consortium",
+            "  countersign run medical --settings organizations/hospital-a/medical.yaml",
+            "  countersign COMMAND --help           show what a command does"
+        },
+        subcommands = {
+            ConsortiumCommand.class,
+            TopicsCommand.class,
+            RunCommand.class,
+            SubmitCommand.class,
+            CardCommand.class,
+            HistoryCommand.class,
+            HandoverCommand.class,
+            ErasureCommand.class,
+            WatchCommand.class,
+            StatusCommand.class,
+            VerifyCommand.class,
+            ExportCommand.class,
+            AuditLogCommand.class,
+            KeysCommand.class,
+            TokenCommand.class,
+        })
+public final class ProductRootCommand extends RootCommand {}

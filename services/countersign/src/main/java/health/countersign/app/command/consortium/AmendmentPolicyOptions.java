@@ -1,0 +1,102 @@
+package health.countersign.app.command.consortium;
+
+import health.countersign.app.command.option.ArgumentCheck;
+import health.countersign.app.console.CommandFailure;
+import health.countersign.consortium.amendment.AmendmentBuilder;
+import health.countersign.domain.OrganizationId;
+import health.countersign.domain.PolicyParser;
+import health.countersign.domain.Role;
+import health.countersign.domain.Section;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import picocli.CommandLine.Option;
+
+/**
+ * The options of {@code consortium amend} that change the consortium's policies. They set who may write, read and
+ * approve each section, who must sign batches, and which members share new cards.
+ */
+final class AmendmentPolicyOptions {
+    @Option(
+            names = "--policy",
+            paramLabel = "SECTION=POLICY",
+            description = "Endorsement policy of a section: who must approve its changes. May be repeated.")
+    private Map<String, String> policies = new TreeMap<>();
+
+    @Option(
+            names = "--writers",
+            paramLabel = "SECTION=ROLES",
+            description = "Comma-separated roles that may write the section.")
+    private Map<String, String> writers = new TreeMap<>();
+
+    @Option(
+            names = "--readers",
+            paramLabel = "SECTION=ROLES",
+            description = "Comma-separated roles that may read the section.")
+    private Map<String, String> readers = new TreeMap<>();
+
+    @Option(
+            names = "--seal",
+            paramLabel = "POLICY",
+            description = "Batch signature policy: who must sign a batch. By default, the policy is unchanged." + " However, a policy that requires a majority of all members is adjusted to the new" + " membership; above 32 members, it requires a majority of a five-member committee.")
+    private String seal;
+
+    @Option(
+            names = "--partners",
+            paramLabel = "ID=IDS",
+            description = "Comma-separated partners of a member: the organizations that become parties of the" + " cards that it creates. May be repeated.")
+    private Map<String, String> partners = new TreeMap<>();
+
+    @Option(
+            names = "--usual-partners",
+            description = "Assign default partners (organizations that share a member's new cards) to every" + " member that could not otherwise create a card.")
+    private boolean usualPartners;
+
+    @Option(names = "--no-partners", description = "Make every member a party to every new card.")
+    private boolean noPartners;
+
+    void addTo(AmendmentBuilder builder) {
+        addPartners(builder);
+        Set<String> named = new TreeSet<>();
+        Stream.of(policies, writers, readers).forEach(option -> named.addAll(option.keySet()));
+        ArgumentCheck.requireOneOf(
+                "SECTION", named, Stream.of(Section.values()).map(Section::wire).toList());
+        for (String section : named) {
+            builder.terms(
+                    Section.of(section),
+                    Optional.ofNullable(writers.get(section)).map(AmendmentPolicyOptions::roles),
+                    Optional.ofNullable(readers.get(section)).map(AmendmentPolicyOptions::roles),
+                    Optional.ofNullable(policies.get(section)).map(PolicyParser::parse));
+        }
+        if (seal != null) {
+            builder.seal(PolicyParser.parse(seal));
+        }
+    }
+
+    private void addPartners(AmendmentBuilder builder) {
+        if (noPartners && (usualPartners || !partners.isEmpty())) {
+            throw CommandFailure.usage("--no-partners cannot be used with --partners or --usual-partners");
+        }
+        if (noPartners) {
+            builder.clearPartners();
+        }
+        if (usualPartners) {
+            builder.useDefaultPartners();
+        }
+        partners.forEach((member, others) -> builder.partners(
+                new OrganizationId(member),
+                splitList(others).map(OrganizationId::new).toList()));
+    }
+
+    private static Set<Role> roles(String list) {
+        return splitList(list).map(Role::new).collect(Collectors.toSet());
+    }
+
+    private static Stream<String> splitList(String list) {
+        return Stream.of(list.split(",", -1)).map(String::strip).filter(word -> !word.isEmpty());
+    }
+}

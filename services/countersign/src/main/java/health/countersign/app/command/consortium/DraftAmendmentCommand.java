@@ -1,0 +1,179 @@
+package health.countersign.app.command.consortium;
+
+import health.countersign.app.command.option.CallerOptions;
+import health.countersign.app.command.option.MemberServiceClient;
+import health.countersign.app.console.CommandFailure;
+import health.countersign.app.console.Console;
+import health.countersign.app.console.ExitCode;
+import health.countersign.app.console.ShellCommand;
+import health.countersign.app.consortium.ConsortiumDirectoryLayout;
+import health.countersign.app.consortium.MemberContactResolver;
+import health.countersign.consortium.amendment.AmendmentBuilder;
+import health.countersign.consortium.amendment.AmendmentFile;
+import health.countersign.consortium.amendment.AmendmentFormatter;
+import health.countersign.consortium.amendment.ConsortiumHistory;
+import health.countersign.consortium.amendment.SignedMemberContacts;
+import health.countersign.consortium.founding.MemberFile;
+import health.countersign.consortium.keys.KeyDirectory;
+import health.countersign.consortium.keys.KeyRing;
+import health.countersign.consortium.keys.OrganizationKeys;
+import health.countersign.domain.Amendment;
+import health.countersign.domain.Amendment.Contact;
+import health.countersign.domain.Epoch;
+import health.countersign.domain.OrganizationId;
+import health.countersign.ledger.Ed25519;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/**
+ * {@code countersign consortium amend}: drafts an amendment (a change to the consortium's members, keys or policies)
+ * for the members to sign.
+ */
+@Command(
+        name = "amend",
+        description = {
+            "Drafts an amendment to the members, keys or terms, and shows its effect.",
+            "Nothing changes until enough members have signed with 'consortium agree'. Without options," + " the command drafts the consortium's first amendment. That amendment changes no members," + " keys or terms; signing it confirms that all members have upgraded their software."
+        },
+        footer = {
+            "  countersign consortium amend --dir data",
+            "  countersign consortium amend --dir data --add hospice.member.json",
+            "  countersign consortium amend --dir data --new-keys --offline /media/stick",
+            "  countersign consortium amend --dir data --policy 'medical=all(role:medical)'",
+            "  countersign consortium amend --dir data --partners ward=lab,desk,insurer"
+        },
+        exitCodeList = {
+            "0:The amendment was drafted.",
+            "1:The service rejected the request or returned amendments that failed verification.",
+            "2:Invalid usage, or the requested amendment is invalid.",
+            "3:Cannot reach the service or write files."
+        })
+final class DraftAmendmentCommand extends ConsortiumFileCommand {
+    @Mixin
+    private CallerOptions caller;
+
+    @Option(
+            names = "--add",
+            paramLabel = "FILE",
+            description = "Member file of an organization to add. May be repeated.")
+    private List<Path> added = new ArrayList<>();
+
+    @Option(
+            names = "--remove",
+            paramLabel = "ID",
+            description = "Member to remove from the consortium. May be repeated.")
+    private List<String> removed = new ArrayList<>();
+
+    @Mixin
+    private AmendmentPolicyOptions terms;
+
+    @Option(
+            names = "--chain",
+            paramLabel = "FILE",
+            description = "Tendermint genesis.json that lists the ledger's validators from this amendment onward.")
+    private Path chain;
+
+    @Mixin
+    private NewKeysOptions newKeys;
+
+    @Mixin
+    private RecoveryKeyDirectoryOption offline;
+
+    @Option(
+            names = "--from",
+            paramLabel = "URL",
+            description = "Another member's service from which to fetch the earlier amendments, if your own"
+                    + " service is not running.")
+    private URI from;
+
+    @Option(names = "--out", paramLabel = "FILE", description = "File to write. Default: amendment.json in --dir.")
+    private Path out;
+
+    @Override
+    int execute(Console console) throws IOException {
+        MemberServiceClient service = new MemberServiceClient(caller);
+        ConsortiumHistory history = from == null ? service.history() : service.history(service.founded(), from);
+        Path file = out == null ? files().amendment() : out;
+        AmendmentFile.requireOverwritable(file, Ed25519.preferred());
+        Amendment amendment = draft(history);
+        AmendmentFile draft = new AmendmentFile(history, amendment, contactBundle(history, amendment));
+        draft.write(file, Ed25519.preferred());
+        new AmendmentFormatter(draft).changes().forEach(console::line);
+        if (from == null) {
+            service.describeStrandedCards(amendment).forEach(console::line);
+        }
+        console.line("Fingerprint of this amendment: " + draft.fingerprint());
+        if (newKeys.isRequested()) {
+            console.line(("the new keys are in %s and %s; back them up, and copy the keys from the first"
+                            + " directory to every replica of your service")
+                    .formatted(files().keys(caller.organization()), offline.directory(files(), caller.organization())));
+        }
+        console.line(
+                added.isEmpty()
+                        ? "next: sign the amendment, which also publishes it to the other members:"
+                        : ("next: send %s to the joining organization, which must run 'consortium"
+                                        + " join'. Then sign the file that it returns:")
+                                .formatted(file));
+        console.line("  "
+                + offline.appendTo(caller.appendTo(ShellCommand.of("consortium", "agree", file)))
+                        .and("--fingerprint", draft.fingerprint()));
+        return ExitCode.OK;
+    }
+
+    /** Builds the amendment. New keys are generated last, after all other input has been validated. */
+    private Amendment draft(ConsortiumHistory history) throws IOException {
+        AmendmentBuilder builder = new AmendmentBuilder(history.latest());
+        removed.forEach(id -> builder.remove(new OrganizationId(id)));
+        added.forEach(file -> builder.add(MemberFile.read(file, Ed25519.preferred())));
+        terms.addTo(builder);
+        if (chain != null) {
+            builder.chain(LedgerChainOption.read(chain));
+        }
+        Amendment amendment = builder.build();
+        if (newKeys.isRequested()) {
+            newKeys.addTo(builder, history, files(), caller.organization(), offline);
+            return builder.build();
+        }
+        if (changesNothing(history.latest(), amendment)) {
+            throw CommandFailure.usage(
+                    "the amendment would change nothing; specify what to change, such as --add, --remove" + " or --policy (see --help)");
+        }
+        return amendment;
+    }
+
+    private static boolean changesNothing(Epoch before, Amendment amendment) {
+        return amendment.forms().equals(before.features()) && amendment.equals(new AmendmentBuilder(before).build());
+    }
+
+    private Optional<SignedMemberContacts> contactBundle(ConsortiumHistory history, Amendment amendment) throws IOException {
+        if (added.isEmpty()) {
+            return Optional.empty();
+        }
+        OrganizationId self = caller.organization();
+        MemberContactResolver contacts = new MemberContactResolver(files(), self, history);
+        List<Contact> all = new ArrayList<>();
+        for (OrganizationId member : history.latest().members()) {
+            all.add(contacts.of(member));
+        }
+        KeyRing ring = new KeyDirectory(files().keys(self), Ed25519.preferred()).ring();
+        OrganizationKeys keys = history.latest()
+                .document()
+                .organization(self)
+                .flatMap(member -> ring.of(member.keys()))
+                .orElseThrow(() -> CommandFailure.usage(
+                        "only a member can add another member, but %s does not contain your current member keys"
+                                .formatted(files().keys(self))));
+        return Optional.of(SignedMemberContacts.sign(amendment, self, all, keys.approval()));
+    }
+
+    private ConsortiumDirectoryLayout files() {
+        return caller.directory().files();
+    }
+}

@@ -1,0 +1,65 @@
+package health.countersign.app.command.consortium;
+
+import health.countersign.app.console.Console;
+import health.countersign.app.console.ExitCode;
+import health.countersign.app.consortium.ConsortiumDirectoryLayout;
+import health.countersign.app.consortium.ConsortiumSettingsWriter;
+import health.countersign.app.consortium.ProgramPorts;
+import health.countersign.consortium.founding.FounderDirectory;
+import health.countersign.consortium.founding.FoundingFile;
+import health.countersign.consortium.founding.MemberFile;
+import health.countersign.ledger.Ed25519;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/**
+ * {@code countersign consortium finish}: writes a new consortium's files from its founding file, the agreement that all
+ * founding organizations have signed.
+ */
+@Command(
+        name = "finish",
+        description = {
+            "Creates a consortium from a founding file that all founders have signed.",
+            "Writes consortium.json and genesis.json to DIR, which requires no key. If DIR contains your"
+                    + " keys, the command also writes the settings of your programs, overwriting any existing"
+                    + " settings."
+        },
+        footer = "  countersign consortium finish data founding.json --kafka k1:9092,k2:9092",
+        exitCodeList = {"0:Success.", "2:Invalid usage, or some founders have not signed.", "3:Cannot write files."})
+final class FinishFoundingCommand extends ConsortiumFileCommand {
+    @Parameters(
+            index = "0",
+            paramLabel = "DIR",
+            description = "Directory that 'consortium prepare' created, or a new one.")
+    private Path directory;
+
+    @Parameters(
+            index = "1..*",
+            paramLabel = "FILE",
+            description = "Copies of the founding file, in addition to the copy in DIR.")
+    private List<Path> copies = List.of();
+
+    @Mixin
+    private GeneratedSettingsOptions settings;
+
+    @Override
+    int execute(Console console) throws IOException {
+        ProgramPorts ports = settings.ports();
+        FounderDirectory founderDirectory = new FounderDirectory(directory, Ed25519.preferred());
+        FoundingFile signed = founderDirectory.finish(copies);
+        Optional<MemberFile> own = founderDirectory.findOwnMember();
+        if (own.isPresent()) {
+            ConsortiumSettingsWriter folder = ConsortiumSettingsWriter.ofFounder(
+                    new ConsortiumDirectoryLayout(directory), signed, own.get().organization());
+            settings.write(console, directory, folder, ports.servicesAt(signed.services()));
+        }
+        console.line("founded " + signed.draft().document().version().id());
+        console.line(settings.nextStep(directory));
+        return ExitCode.OK;
+    }
+}

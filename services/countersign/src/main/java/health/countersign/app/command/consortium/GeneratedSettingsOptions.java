@@ -1,0 +1,63 @@
+package health.countersign.app.command.consortium;
+
+import health.countersign.app.console.Console;
+import health.countersign.app.console.ShellCommand;
+import health.countersign.app.consortium.ConsortiumSettingsWriter;
+import health.countersign.app.consortium.OrganizationSettingsWriter;
+import health.countersign.app.consortium.PostgresProvisioning;
+import health.countersign.app.consortium.ProgramKind;
+import health.countersign.app.consortium.ProgramPorts;
+import java.io.IOException;
+import java.nio.file.Path;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Options for the settings files that are generated for the programs in a consortium's directory. */
+final class GeneratedSettingsOptions {
+    @Option(
+            names = "--port",
+            paramLabel = "PORT",
+            description = "Port of the first organization's service in DIR. The other services use the ports" + " that follow. Each notification service uses its organization's port plus 100, and" + " management ports add 1000. With more than 100 organizations, these offsets are 500" + " and 2000 (default: " + ProgramPorts.DEFAULT_PORT + ").")
+    private int port = ProgramPorts.DEFAULT_PORT;
+
+    @Option(
+            names = "--postgres",
+            paramLabel = "URL",
+            description = "Store each organization's copy of the records in its own database on this PostgreSQL" + " server (jdbc:postgresql://HOST:PORT). Run DIR/postgres.sql to create the roles and" + " databases. Default: store the records in files.")
+    private String postgres;
+
+    @Mixin
+    private InfrastructureOptions backbone;
+
+    ProgramPorts ports() {
+        return ProgramPorts.from(port);
+    }
+
+    /** Returns the ports for a directory that holds the given number of organizations. */
+    ProgramPorts ports(int organizations) {
+        return ProgramPorts.from(port, organizations);
+    }
+
+    /** Writes the settings files and prints the command that runs each program. */
+    void write(Console console, Path directory, ConsortiumSettingsWriter folder, ProgramPorts ports) throws IOException {
+        if (postgres == null) {
+            folder.writeDistributed(backbone.endpoints(), ports);
+        } else {
+            folder.writeDistributed(backbone.endpoints().onPostgres(postgres), ports);
+            PostgresProvisioning.writeScript(folder, directory.resolve("postgres.sql"));
+        }
+        for (OrganizationSettingsWriter organization : folder.organizations()) {
+            console.line("%s (%s)".formatted(organization.organization().name(), organization.service()));
+            for (ProgramKind kind : ProgramKind.values()) {
+                console.line("  countersign run %-12s --settings %s"
+                        .formatted(organization.program(kind), organization.settings(kind)));
+            }
+        }
+        console.line("");
+    }
+
+    String nextStep(Path directory) {
+        return "next: start Kafka and the ledger, then: "
+                + backbone.appendTo(ShellCommand.of("consortium", "open", directory));
+    }
+}

@@ -1,0 +1,37 @@
+package health.countersign.app.command.consortium;
+
+import health.countersign.app.console.CommandFailure;
+import health.countersign.domain.LedgerChain;
+import health.countersign.ledger.tendermint.TendermintRpcClient;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import picocli.CommandLine.Option;
+
+/**
+ * The {@code --chain} option: a Tendermint genesis file that identifies the ledger's blockchain and the nodes that sign
+ * its blocks.
+ */
+final class LedgerChainOption {
+    @Option(
+            names = "--chain",
+            paramLabel = "FILE",
+            description = "The ledger's Tendermint genesis.json. All members sign the chain ID and the ledger" + " nodes that it lists. Packs must then prove that these nodes committed each" + " transaction. Default: none, as on the embedded ledger.")
+    private Path chain;
+
+    Optional<LedgerChain> read() {
+        return Optional.ofNullable(chain).map(LedgerChainOption::read);
+    }
+
+    static LedgerChain read(Path genesis) {
+        try {
+            return TendermintRpcClient.chain(Files.readAllBytes(genesis));
+        } catch (IOException unreadable) {
+            throw CommandFailure.usage(
+                    "cannot read the Tendermint genesis file: " + FileErrorFormatter.describe(unreadable), unreadable);
+        } catch (RuntimeException invalid) {
+            throw CommandFailure.usage(genesis + " is not a valid Tendermint genesis.json file", invalid);
+        }
+    }
+}

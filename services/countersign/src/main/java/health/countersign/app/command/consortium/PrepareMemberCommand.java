@@ -1,0 +1,93 @@
+package health.countersign.app.command.consortium;
+
+import health.countersign.app.console.Console;
+import health.countersign.app.console.ExitCode;
+import health.countersign.app.consortium.ConsortiumDirectoryLayout;
+import health.countersign.app.consortium.ConsortiumSettingsWriter;
+import health.countersign.consortium.founding.FounderDirectory;
+import health.countersign.consortium.founding.MemberFile;
+import health.countersign.consortium.keys.Founder;
+import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Role;
+import health.countersign.ledger.Ed25519;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/**
+ * {@code countersign consortium prepare}: creates an organization's keys and its member file (its details and public
+ * keys). This is the first step in founding or joining a consortium.
+ */
+@Command(
+        name = "prepare",
+        description = {
+            "Creates your organization's keys and a member file to send to the other founders.",
+            "The member file contains no private keys. To correct the name, roles or address, run the"
+                    + " command again; the keys do not change."
+        },
+        footer = {
+            "  countersign consortium prepare data --id ward --name 'North Ward' \\",
+            "      --role medical --url https://records.ward.example"
+        },
+        exitCodeList = {
+            "0:Success.",
+            "2:Invalid usage, or DIR already contains different keys.",
+            "3:Cannot write files."
+        })
+final class PrepareMemberCommand extends ConsortiumFileCommand {
+    @Parameters(paramLabel = "DIR", description = "Directory for your keys, and later your settings and data.")
+    private Path directory;
+
+    @Option(names = "--id", required = true, paramLabel = "ID", description = "Permanent id of your organization.")
+    private String id;
+
+    @Option(names = "--name", required = true, paramLabel = "NAME", description = "Display name of your organization.")
+    private String name;
+
+    @Option(
+            names = "--role",
+            required = true,
+            paramLabel = "ROLE",
+            split = ",",
+            description = "Role of your organization: medical, billing or insurance.")
+    private List<String> roles;
+
+    @Option(
+            names = "--url",
+            required = true,
+            paramLabel = "URL",
+            description = "URL at which other members reach your organization's service.")
+    private String url;
+
+    @Option(
+            names = "--offline",
+            paramLabel = "DIR",
+            description = "Directory for the recovery key. Default: offline/ID in DIR.")
+    private Path offline;
+
+    @Override
+    int execute(Console console) throws IOException {
+        Founder founder = new Founder(
+                new OrganizationId(id), name, roles.stream().map(Role::new).collect(Collectors.toSet()));
+        ConsortiumDirectoryLayout files = new ConsortiumDirectoryLayout(directory);
+        Path recovery = offline == null ? files.offline().resolve(id) : offline;
+        Path file = new FounderDirectory(directory, Ed25519.preferred())
+                .prepare(
+                        founder,
+                        MemberFile.parseAddress(url),
+                        recovery,
+                        () -> ConsortiumSettingsWriter.tokenKeys(files, founder.id()));
+        if (Files.exists(recovery)) {
+            console.line("the recovery key is in %s; move it to offline storage".formatted(recovery));
+        }
+        console.line(
+                "next: send %s to the founder who runs 'consortium draft', or to a member who runs 'consortium amend'"
+                        .formatted(file));
+        return ExitCode.OK;
+    }
+}

@@ -1,0 +1,184 @@
+package health.countersign.app.command.consortium;
+
+import health.countersign.app.client.Blocking;
+import health.countersign.app.command.option.CallerOptions;
+import health.countersign.app.command.option.MemberServiceClient;
+import health.countersign.app.command.option.StatusFormatter;
+import health.countersign.app.console.CommandFailure;
+import health.countersign.app.console.Console;
+import health.countersign.app.console.ExitCode;
+import health.countersign.app.console.ShellCommand;
+import health.countersign.client.Response;
+import health.countersign.consortium.amendment.AmendmentFile;
+import health.countersign.consortium.amendment.AmendmentFormatter;
+import health.countersign.consortium.amendment.ConsortiumHistory;
+import health.countersign.consortium.amendment.EpochDraftValidator;
+import health.countersign.consortium.amendment.RecoveryKeySigner;
+import health.countersign.domain.BatchDraftId;
+import health.countersign.domain.Digest;
+import health.countersign.domain.Signature;
+import health.countersign.ledger.Ed25519;
+import health.countersign.ledger.UnsignedTransaction;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/**
+ * {@code countersign consortium unlock}: signs the transactions that start a new epoch with the organization's offline
+ * recovery key. It is needed when too many seal keys are lost to sign them normally.
+ */
+@Command(
+        name = "unlock",
+        description = {
+            "Signs an amendment's batches with your recovery key when too many seal keys are lost.",
+            "Several members must run this command at the same time: as many as are required to sign a" + " batch. The command signs the amendment's batch on lane 0 and waits until the amendment" + " takes effect there. It then signs on the other lanes. It signs no other batches."
+        },
+        footer = {
+            "  countersign consortium unlock --dir data --offline /media/stick \\",
+            "      --fingerprint 5f70bf18a086…"
+        },
+        exitCodeList = {
+            "0:The amendment is in effect on all lanes.",
+            "1:Nothing was signed: --fingerprint is missing or matches no agreed amendment.",
+            "2:Invalid usage, or the recovery key is missing.",
+            "3:Cannot reach the service.",
+            "4:Some lanes are still waiting for signatures from other members."
+        })
+final class RecoverySealCommand extends ConsortiumFileCommand {
+    private static final String EPOCHS = "/v1/consortium/epochs";
+    private static final long POLL_INTERVAL_MILLIS = 500;
+
+    @Mixin
+    private CallerOptions caller;
+
+    @Option(
+            names = "--fingerprint",
+            paramLabel = "HASH",
+            description = "Fingerprint of the amendment. Without this option, nothing is signed.")
+    private String fingerprint;
+
+    @Mixin
+    private RecoveryKeyDirectoryOption offline;
+
+    @Option(
+            names = "--wait",
+            paramLabel = "SECONDS",
+            description = "Maximum time to wait for other members to sign (default: ${DEFAULT-VALUE}).")
+    private int seconds = 600;
+
+    private final Set<Digest> sealed = new HashSet<>();
+
+    @Override
+    int execute(Console console) throws IOException {
+        MemberServiceClient service = new MemberServiceClient(caller);
+        ConsortiumHistory history = service.history();
+        List<AmendmentFile> agreed = agreedAmendments(service, history);
+        if (fingerprint == null) {
+            show(console, agreed);
+            return ExitCode.NO;
+        }
+        AmendmentFile chosen = agreed.stream()
+                .filter(file -> file.fingerprint().equalsIgnoreCase(fingerprint))
+                .findFirst()
+                .orElseThrow(() -> CommandFailure.no("not signed: no agreed amendment has this fingerprint;" + " run the command without --fingerprint to list the amendments"));
+        RecoveryKeySigner keys = offline.keys(caller.directory().files(), caller.organization());
+        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
+        while (!sealReadyLanes(console, service, keys, chosen)) {
+            if (System.nanoTime() - deadline > 0) {
+                console.line("some lanes are still waiting for signatures from other members;"
+                        + " run this command again at the same time as they do");
+                return ExitCode.NOT_YET;
+            }
+            Blocking.run(vertx -> vertx.timer(POLL_INTERVAL_MILLIS));
+        }
+        console.line("all lanes are at version " + chosen.amendment().version());
+        return ExitCode.OK;
+    }
+
+    /**
+     * Returns the amendments (new versions of the consortium agreement) that the members have agreed on. These are
+     * already in effect on lane 0, or have enough signatures to take effect next.
+     */
+    private List<AmendmentFile> agreedAmendments(MemberServiceClient service, ConsortiumHistory history) {
+        return Stream.concat(
+                        history.latest().amendments().stream()
+                                .map(each ->
+                                        new AmendmentFile(history.until(each.version() - 1), each, Optional.empty())),
+                        service.pending(history, service.status()).stream()
+                                .filter(file -> file.status(Ed25519.preferred()).isComplete()))
+                .toList();
+    }
+
+    private void show(Console console, List<AmendmentFile> agreed) {
+        long slowest = fetchLanes().stream()
+                .mapToLong(lane -> lane.getLong("version"))
+                .min()
+                .orElse(1);
+        List<AmendmentFile> waiting = agreed.stream()
+                .filter(file -> file.amendment().version() > slowest)
+                .toList();
+        for (AmendmentFile file : waiting) {
+            new AmendmentFormatter(file).changes().forEach(console::line);
+            console.line("not signed yet. To sign this amendment, run:");
+            console.line("  "
+                    + offline.appendTo(caller.appendTo(ShellCommand.of("consortium", "unlock")))
+                            .and("--fingerprint", file.fingerprint()));
+        }
+        if (waiting.isEmpty()) {
+            console.line("no agreed amendment is waiting for batch signatures");
+        }
+    }
+
+    /**
+     * Signs each lane's transaction that starts the new epoch, if that transaction is ready. Returns true once the new
+     * consortium version is in effect on all lanes.
+     */
+    private boolean sealReadyLanes(Console console, MemberServiceClient service, RecoveryKeySigner keys, AmendmentFile file) {
+        List<JsonObject> lanes = fetchLanes();
+        ConsortiumHistory history = service.history();
+        boolean decided = history.contains(file.amendment());
+        if (!decided && history.latest().version() >= file.amendment().version()) {
+            throw CommandFailure.no("not signed: a different amendment has already taken effect on lane 0");
+        }
+        int count = Math.min(lanes.size(), decided ? file.before().document().lanes() : 1);
+        for (int lane = 0; lane < count; lane++) {
+            int laneIndex = lane;
+            Optional.ofNullable(lanes.get(lane).getString("draft"))
+                    .flatMap(text -> EpochDraftValidator.parse(file, laneIndex, text, Ed25519.preferred()))
+                    .filter(draft -> !sealed.contains(draft.position().message()))
+                    .ifPresent(draft -> seal(console, draft, keys.seal(file.before(), draft)));
+        }
+        return lanes.stream()
+                .allMatch(lane -> lane.getLong("version") >= file.amendment().version());
+    }
+
+    private void seal(Console console, UnsignedTransaction draft, Signature signature) {
+        BatchDraftId position = draft.position();
+        Buffer body = new JsonObject()
+                .put("lane", position.lane())
+                .put("message", position.message().hex())
+                .put("signature", signature.base64())
+                .toBuffer();
+        Response reply = caller.send(api -> api.post(EPOCHS + "/seals", body, Optional.empty()));
+        if (reply.isSuccess()
+                || !(reply.problem().retryable() || reply.problem().code().equals("draft-outdated"))) {
+            CallerOptions.requireSuccess(reply);
+            sealed.add(position.message());
+            console.line("signed lane " + position.lane());
+        }
+    }
+
+    private List<JsonObject> fetchLanes() {
+        return StatusFormatter.objects(
+                caller.call(api -> api.get(EPOCHS)).json().getJsonArray("lanes"));
+    }
+}

@@ -1,0 +1,45 @@
+package health.countersign.app.command.topics;
+
+import health.countersign.app.client.Blocking;
+import health.countersign.app.console.CommandFailure;
+import health.countersign.app.console.ExitCode;
+import health.countersign.domain.ConsortiumDocument;
+import health.countersign.platform.log.TopicPlan;
+import health.countersign.platform.log.Topics;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import org.apache.kafka.common.KafkaException;
+
+/**
+ * Creates a consortium's Kafka topics and ACLs. This code is kept out of the command class, because all command classes
+ * are loaded on every run. The verify command must work without the Kafka libraries.
+ */
+final class TopicProvisioner {
+    private TopicProvisioner() {}
+
+    /** Creates the missing topics and returns the names of all topics. */
+    static List<String> create(OperatorSettings settings, ConsortiumDocument document) {
+        run(vertx -> Topics.create(vertx, settings.kafka(), document.lanes()));
+        return TopicPlan.of(settings.kafka(), document.lanes()).stream()
+                .map(topic -> topic.topic().wire())
+                .toList();
+    }
+
+    /** Updates the ACLs with {@link AclUpdater#update} and returns its notes for the operator. */
+    static List<String> updateAcls(OperatorSettings settings, MembershipTracker membership, Set<String> restored) {
+        return run(vertx -> new AclUpdater(vertx, settings, membership).update(restored));
+    }
+
+    private static <T> T run(Function<Vertx, Future<T>> work) {
+        try {
+            return Blocking.run(work);
+        } catch (IllegalStateException mismatch) {
+            throw new CommandFailure(ExitCode.NO, mismatch.getMessage(), mismatch);
+        } catch (KafkaException unreachable) {
+            throw CommandFailure.unreachable("Kafka request failed: " + unreachable.getMessage(), unreachable);
+        }
+    }
+}

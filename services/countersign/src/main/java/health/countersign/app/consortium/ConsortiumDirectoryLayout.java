@@ -1,0 +1,130 @@
+package health.countersign.app.consortium;
+
+import health.countersign.domain.OrganizationId;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The layout of the directory that holds a consortium on one machine. */
+public record ConsortiumDirectoryLayout(Path directory) {
+    public ConsortiumDirectoryLayout {
+        directory = directory.toAbsolutePath().normalize();
+    }
+
+    /**
+     * Returns the path of {@code consortium.json}, which contains the signed consortium agreement and the lane ids. An
+     * auditor needs only this file and the ledger to verify all lanes.
+     */
+    public Path consortium() {
+        return directory.resolve("consortium.json");
+    }
+
+    /** Returns the path of the file with each lane's first (genesis) transaction. */
+    public Path genesis() {
+        return directory.resolve("genesis.json");
+    }
+
+    /**
+     * Returns the path of the most recent amendment to the consortium agreement that was drafted or signed in this
+     * directory.
+     */
+    public Path amendment() {
+        return directory.resolve("amendment.json");
+    }
+
+    /** Returns the folder with an organization's own files. */
+    public Path organization(OrganizationId organization) {
+        return organizations().resolve(organization.value());
+    }
+
+    /** Returns the directory that contains one folder per organization. */
+    public Path organizations() {
+        return directory.resolve("organizations");
+    }
+
+    /** Returns the directory that holds the organizations' recovery keys until they are taken offline. */
+    public Path offline() {
+        return directory.resolve("offline");
+    }
+
+    /** Returns the paths that exist only if a consortium was founded in this directory. */
+    List<Path> foundingPaths() {
+        return Stream.concat(
+                        Stream.of(organizations(), offline(), genesis(), addresses()),
+                        Stream.of("broker.yaml", "ledger.yaml", "postgres.sql").map(directory::resolve))
+                .toList();
+    }
+
+    /** Finds a copy of {@code consortium.json} in any organization's folder. */
+    Optional<Path> copyOfConsortium() throws IOException {
+        if (Files.notExists(organizations())) {
+            return Optional.empty();
+        }
+        try (Stream<Path> folders = Files.list(organizations())) {
+            return folders.map(folder -> folder.resolve("consortium.json"))
+                    .filter(Files::exists)
+                    .sorted()
+                    .findFirst();
+        }
+    }
+
+    /** Returns the directory with an organization's private keys. */
+    public Path keys(OrganizationId organization) {
+        return organization(organization).resolve("keys");
+    }
+
+    /**
+     * Returns the directory of an organization's read model, the local database that it builds from Kafka and the
+     * ledger.
+     */
+    public Path view(OrganizationId organization) {
+        return organization(organization).resolve("view");
+    }
+
+    public Path kafka() {
+        return directory.resolve("kafka");
+    }
+
+    public Path ledger() {
+        return directory.resolve("ledger");
+    }
+
+    public Path validator() {
+        return directory.resolve("validator");
+    }
+
+    /**
+     * Returns the path of the key that protects subscribers' cursors (positions for resuming an event stream) against
+     * tampering.
+     */
+    public Path cursorKey() {
+        return directory.resolve("notification").resolve("cursor.key");
+    }
+
+    /** Returns the path of the local token issuer's private key. */
+    public Path issuerKey() {
+        return directory.resolve("issuer").resolve("issuer.key");
+    }
+
+    /** Returns the path of the local token issuer's public key, in the JWKS format that services read. */
+    public Path issuerKeys() {
+        return directory.resolve("issuer").resolve("jwks.json");
+    }
+
+    /** Returns the path of the secret key for sign-in links, with which users of this machine log in. */
+    public Path signInKey() {
+        return directory.resolve("issuer").resolve("sign-in.key");
+    }
+
+    /** Returns the path of the file with the programs' addresses as of the last start. */
+    public Path addresses() {
+        return directory.resolve("addresses.json");
+    }
+
+    public Path log() {
+        return directory.resolve("logs").resolve("countersign.log");
+    }
+}

@@ -1,0 +1,217 @@
+package health.countersign.app.consortium;
+
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import health.countersign.consortium.amendment.AmendmentFile;
+import health.countersign.consortium.founding.FoundingFile;
+import health.countersign.consortium.founding.MemberFile;
+import health.countersign.consortium.keys.Agreement;
+import health.countersign.domain.Consortium;
+import health.countersign.domain.ConsortiumDocument;
+import health.countersign.domain.LedgerChain;
+import health.countersign.domain.Organization;
+import health.countersign.domain.OrganizationId;
+import health.countersign.ledger.Ed25519;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Writes the settings files for all programs in a consortium's directory. */
+public final class ConsortiumSettingsWriter {
+    private static final YAMLMapper YAML = new YAMLMapper();
+
+    private final ConsortiumDirectoryLayout files;
+    private final Consortium consortium;
+
+    /** The version of the consortium document whose members appear in the settings. */
+    private final ConsortiumDocument document;
+
+    /** The organizations whose keys are in this directory. */
+    private final List<Organization> localMembers;
+
+    private ConsortiumSettingsWriter(
+            ConsortiumDirectoryLayout files, Consortium consortium, ConsortiumDocument document, List<Organization> localMembers)
+            throws IOException {
+        this.files = files;
+        this.consortium = consortium;
+        this.document = document;
+        this.localMembers = localMembers;
+        DirectoryTokenIssuer.publish(files);
+    }
+
+    /** Opens the directory, and creates the consortium and the token issuer if they do not exist yet. */
+    public static ConsortiumSettingsWriter openOrCreate(ConsortiumDirectoryLayout files, Agreement agreement) throws IOException {
+        return openOrCreate(files, agreement, Optional.empty());
+    }
+
+    /**
+     * Opens the directory, and creates the consortium and the token issuer if they do not exist yet. If a Tendermint
+     * chain is given, all members sign it as the consortium's ledger.
+     */
+    public static ConsortiumSettingsWriter openOrCreate(ConsortiumDirectoryLayout files, Agreement agreement, Optional<LedgerChain> chain)
+            throws IOException {
+        ConsortiumInitializer initializer = new ConsortiumInitializer(files, Ed25519.preferred());
+        Consortium founded = initializer.loadOrCreate(agreement);
+        Consortium consortium = chain.isPresent() ? initializer.onChain(founded, chain.get()) : founded;
+        return new ConsortiumSettingsWriter(
+                files, consortium, consortium.document(), consortium.document().organizations());
+    }
+
+    /** Returns the number of organizations that {@link #openOrCreate} will find or create in the directory. */
+    public static int size(ConsortiumDirectoryLayout files, Agreement agreement) throws IOException {
+        if (Files.notExists(files.consortium()) || !Files.isDirectory(files.organizations())) {
+            return agreement.founders().size();
+        }
+        try (Stream<Path> folders = Files.list(files.organizations())) {
+            return (int) folders.filter(Files::isDirectory).count();
+        }
+    }
+
+    /**
+     * Opens the directory of one founding organization. Call this after all founders have signed the consortium
+     * agreement.
+     */
+    public static ConsortiumSettingsWriter ofFounder(ConsortiumDirectoryLayout files, FoundingFile signed, Organization own)
+            throws IOException {
+        ServiceTokenSettings.storeMemberKeys(
+                files,
+                own.id(),
+                signed.members().stream().map(MemberFile::contact).toList());
+        Consortium founded = signed.draft().result().consortium();
+        return new ConsortiumSettingsWriter(files, founded, founded.document(), List.of(own));
+    }
+
+    /** Opens the directory of an organization that joins through the given amendment. */
+    public static ConsortiumSettingsWriter ofNewcomer(ConsortiumDirectoryLayout files, AmendmentFile joined, Organization own)
+            throws IOException {
+        ServiceTokenSettings.storeMemberKeys(files, own.id(), joined.contacts());
+        return new ConsortiumSettingsWriter(
+                files, joined.history().founded(), joined.amendment().document(), List.of(own));
+    }
+
+    /**
+     * Returns the public keys that verify the access tokens of an organization's service. The service uses these tokens
+     * to call other services. Generates a key if there is none.
+     */
+    public static Object tokenKeys(ConsortiumDirectoryLayout files, OrganizationId organization) throws IOException {
+        return ServiceTokenSettings.local(files, organization).keySet();
+    }
+
+    public Consortium consortium() {
+        return consortium;
+    }
+
+    /**
+     * Returns the folders of the organizations in this directory, in the order in which the consortium agreement lists
+     * them.
+     */
+    public List<OrganizationSettingsWriter> organizations() {
+        ServiceTokenSettings serviceTokens = new ServiceTokenSettings(files, document);
+        return IntStream.range(0, localMembers.size())
+                .mapToObj(i -> new OrganizationSettingsWriter(
+                        files, document, localMembers.get(i), i, serviceTokens, Optional.empty()))
+                .toList();
+    }
+
+    /**
+     * Writes the settings of all programs, including the embedded broker and ledger node. Users of all organizations
+     * share the first organization's notification service.
+     */
+    public void write(InfrastructureEndpoints endpoints, ProgramPorts ports) throws IOException {
+        writeEmbedded(endpoints, ports);
+        for (OrganizationSettingsWriter organization : organizations()) {
+            organization.write(endpoints, ports);
+        }
+        writeAddresses(endpoints, ports);
+    }
+
+    /** Writes the programs' addresses to a file, for commands that run on this machine. */
+    public ProgramAddresses writeAddresses(InfrastructureEndpoints endpoints, ProgramPorts ports) throws IOException {
+        ProgramAddresses addresses = addresses(endpoints, ports, TokenAudiences.COMMON);
+        addresses.write(files.addresses());
+        return addresses;
+    }
+
+    /**
+     * Writes the settings of all programs for a distributed setup. Each organization runs on its own machines and has
+     * its own notification service.
+     */
+    public void writeDistributed(InfrastructureEndpoints endpoints, ProgramPorts ports) throws IOException {
+        writeEmbedded(endpoints, ports);
+        for (OrganizationSettingsWriter each : organizations()) {
+            each.write(
+                    endpoints,
+                    ports,
+                    TokenAudiences.of(files, each.organization().id().value()));
+        }
+        addresses(endpoints, ports, localMembers.get(0).id().value()).write(files.addresses());
+    }
+
+    /**
+     * Writes the settings of an embedded broker and ledger node, for users who have no Kafka cluster or ledger network
+     * yet.
+     */
+    private void writeEmbedded(InfrastructureEndpoints endpoints, ProgramPorts ports) throws IOException {
+        if (!endpoints.isPlain()) {
+            return;
+        }
+        InfrastructureEndpoints.LedgerAddress ledger = endpoints.ledger().get(0);
+        int kafka = URI.create("kafka://" + endpoints.brokers().get(0)).getPort();
+        YAML.writeValue(
+                broker().toFile(),
+                Map.of(
+                        "directory",
+                        "kafka",
+                        "port",
+                        kafka,
+                        "management",
+                        Map.of("port", ports.sharedManagement().applyAsInt(0))));
+        YAML.writeValue(
+                ledger().toFile(),
+                Map.of(
+                        "directory",
+                        "ledger",
+                        "port",
+                        ledger.api().getPort(),
+                        "events-port",
+                        ledger.stream().getPort(),
+                        "management",
+                        Map.of("port", ports.sharedManagement().applyAsInt(1))));
+    }
+
+    /** Returns the path of the embedded broker's settings file. */
+    public Path broker() {
+        return files.directory().resolve("broker.yaml");
+    }
+
+    /** Returns the path of the embedded ledger node's settings file. */
+    public Path ledger() {
+        return files.directory().resolve("ledger.yaml");
+    }
+
+    private ProgramAddresses addresses(InfrastructureEndpoints endpoints, ProgramPorts ports, String notification)
+            throws IOException {
+        Map<OrganizationId, URI> services = new TreeMap<>();
+        for (int i = 0; i < localMembers.size(); i++) {
+            services.put(localMembers.get(i).id(), http(ports.api(ProgramKind.SERVICE, i)));
+        }
+        InfrastructureEndpoints.LedgerAddress ledger = endpoints.ledger().get(0);
+        return new ProgramAddresses(
+                String.join(",", endpoints.brokers()),
+                ledger.api(),
+                ledger.stream(),
+                http(ports.api(ProgramKind.NOTIFICATION, 0)),
+                services,
+                TokenAudiences.of(files, notification));
+    }
+
+    private static URI http(int port) {
+        return URI.create("http://127.0.0.1:" + port);
+    }
+}

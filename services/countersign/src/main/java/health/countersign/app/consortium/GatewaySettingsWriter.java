@@ -1,0 +1,126 @@
+package health.countersign.app.consortium;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.dataformat.yaml.YAMLGenerator;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import health.countersign.app.console.CommandFailure;
+import health.countersign.domain.OrganizationId;
+import health.countersign.platform.auth.LocalTokenIssuer;
+import health.countersign.platform.operations.WallClock;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.ZoneId;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Creates the files of an organization's HL7 v2 and X12 gateway: its settings, the key that encrypts its stored
+ * messages, and a key for signing access tokens.
+ */
+public record GatewaySettingsWriter(ConsortiumDirectoryLayout files, OrganizationId organization) {
+    /** The registered port for HL7. */
+    public static final int MLLP_PORT = 2575;
+
+    public static final int HTTP_PORT = 8575;
+
+    /** The name of the single MLLP endpoint in the generated settings. */
+    public static final String ENDPOINT = "hl7v2";
+
+    private static final int MANAGEMENT_PORT = 9575;
+    private static final YAMLMapper YAML = YAMLMapper.builder()
+            .disable(YAMLGenerator.Feature.WRITE_DOC_START_MARKER)
+            .enable(YAMLGenerator.Feature.MINIMIZE_QUOTES)
+            .build();
+
+    public Path settings() {
+        return folder().resolve("gateway.yaml");
+    }
+
+    /**
+     * Writes the gateway's settings unless they exist, and configures the organization's service to accept the
+     * gateway's tokens.
+     *
+     * @param address the address of that service; defaults to its port on this machine
+     * @return the path of the service's settings file
+     */
+    public Path add(Optional<URI> address) throws IOException {
+        Path file = Stream.of("medical.yaml", "billing.yaml", "insurance.yaml")
+                .map(folder()::resolve)
+                .filter(Files::exists)
+                .findFirst()
+                .orElseThrow(() -> CommandFailure.usage("no service settings file found in " + folder()));
+        ObjectNode service = (ObjectNode) YAML.readTree(file.toFile());
+        ObjectNode issuers = service.withObject("/auth/issuers");
+        String issuer = organization + "-gateway";
+        String keySet = "jwks-" + issuer + ".json";
+        URI serviceUrl = address.orElse(
+                URI.create("http://127.0.0.1:" + service.at("/http/port").asInt()));
+        ObjectNode gateway = tree(
+                serviceUrl,
+                file.endsWith("billing.yaml"),
+                service.at("/auth/audience").asText(),
+                issuer,
+                "gateway/tokens.key");
+        LocalTokenIssuer.loadOrCreate(folder().resolve("gateway/tokens.key"), issuer, WallClock.system())
+                .publish(folder().resolve(keySet));
+        issuers.properties().stream()
+                .filter(entry -> !entry.getKey().matches(".*-(service|gateway)"))
+                .forEach(userIssuer ->
+                        gateway.withObject("/auth/issuers").set(userIssuer.getKey(), userIssuer.getValue()));
+        if (Files.notExists(settings())) {
+            YAML.writeValue(settings().toFile(), gateway);
+        }
+        if (!issuers.has(issuer)) {
+            issuers.putObject(issuer)
+                    .put("issuer", issuer)
+                    .put("jwks", keySet)
+                    .put("organization", organization.value());
+            YAML.writeValue(file.toFile(), service);
+        }
+        return file;
+    }
+
+    /**
+     * Returns the settings for a gateway of a consortium that runs on this machine. The gateway uses the local token
+     * issuer.
+     */
+    public ObjectNode localSettings(ProgramAddresses addresses, boolean billing) throws IOException {
+        ObjectNode gateway = tree(
+                addresses.services().get(organization),
+                billing,
+                addresses.audiences().service(organization),
+                DirectoryTokenIssuer.ISSUER,
+                files.issuerKey().toString());
+        gateway.withObject("/auth/issuers/local")
+                .put("issuer", DirectoryTokenIssuer.ISSUER)
+                .put("jwks", files.issuerKeys().toString());
+        return gateway;
+    }
+
+    private ObjectNode tree(URI service, boolean billing, String audience, String issuer, String key)
+            throws IOException {
+        RandomSecret.loadOrCreate(folder().resolve("gateway/journal.key"));
+        ObjectNode tree = YAML.createObjectNode()
+                .put("organization", organization.value())
+                .put("service", service.toString());
+        tree.putObject("management").put("port", MANAGEMENT_PORT);
+        tree.putObject("http").put("port", HTTP_PORT);
+        tree.putObject("journal").put("directory", "gateway").put("key-file", "gateway/journal.key");
+        tree.withObject("/mllp/" + ENDPOINT)
+                .put("port", MLLP_PORT)
+                .put("role", billing ? "billing" : "medical")
+                .put("time-zone", ZoneId.systemDefault().getId());
+        ObjectNode outbound = tree.putObject("auth")
+                .put("audience", audience)
+                .putObject("outbound")
+                .put("audience", audience);
+        outbound.putObject("local").put("issuer", issuer).put("key", key);
+        return tree;
+    }
+
+    private Path folder() {
+        return files.organization(organization);
+    }
+}

@@ -1,0 +1,210 @@
+package health.countersign.app.consortium;
+
+import com.fasterxml.jackson.databind.ObjectWriter;
+import com.fasterxml.jackson.dataformat.yaml.YAMLGenerator;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import health.countersign.app.consortium.ServiceTokenSettings.KeySets;
+import health.countersign.domain.ConsortiumDocument;
+import health.countersign.domain.Organization;
+import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Role;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Writes the settings files in one organization's folder. The folder is self-contained, so the organization's programs
+ * can run with it on any machine. Paths in the settings are relative to the folder.
+ *
+ * @param index the zero-based position of the organization among those on this machine
+ */
+public record OrganizationSettingsWriter(
+        ConsortiumDirectoryLayout files,
+        ConsortiumDocument document,
+        Organization organization,
+        int index,
+        ServiceTokenSettings serviceTokens,
+        Optional<URI> login) {
+    private static final ObjectWriter YAML = YAMLMapper.builder()
+            .disable(YAMLGenerator.Feature.WRITE_DOC_START_MARKER)
+            .enable(YAMLGenerator.Feature.MINIMIZE_QUOTES)
+            .build()
+            .writer();
+
+    /** Returns a copy whose programs send users to the given address to sign in. */
+    public OrganizationSettingsWriter withLogin(URI address) {
+        return new OrganizationSettingsWriter(files, document, organization, index, serviceTokens, Optional.of(address));
+    }
+
+    /**
+     * Returns the program name of the organization's own service: {@code medical}, {@code billing} or {@code
+     * insurance}.
+     */
+    public String service() {
+        return List.of("insurance", "billing").stream()
+                .filter(role -> organization().roles().contains(new Role(role)))
+                .findFirst()
+                .orElse("medical");
+    }
+
+    /** Returns the name that {@code countersign run} uses for a program of the given kind. */
+    public String program(ProgramKind kind) {
+        return switch (kind) {
+            case SERVICE -> service();
+            case NOTIFICATION -> "notification";
+            case VALIDATOR -> "validator";
+        };
+    }
+
+    /** Returns the path of a program's settings file. */
+    public Path settings(ProgramKind kind) {
+        return folder().resolve(program(kind) + ".yaml");
+    }
+
+    public Path folder() {
+        return files.organization(id());
+    }
+
+    private OrganizationId id() {
+        return organization().id();
+    }
+
+    /**
+     * Writes the settings of all of the organization's programs and the files that they refer to, overwriting earlier
+     * ones. The notification service accepts users of all organizations.
+     */
+    public void write(InfrastructureEndpoints endpoints, ProgramPorts ports) throws IOException {
+        write(endpoints, ports, TokenAudiences.ofOneMachine(files));
+    }
+
+    /** Writes the settings of all of the organization's programs with the given token audiences. */
+    void write(InfrastructureEndpoints endpoints, ProgramPorts ports, TokenAudiences audiences) throws IOException {
+        for (ProgramKind kind : ProgramKind.values()) {
+            YAML.writeValue(settings(kind).toFile(), tree(kind, endpoints, ports, audiences, KeySets.COPIED));
+        }
+    }
+
+    /**
+     * Returns a program's settings in memory instead of writing a settings file. The program must run on this machine,
+     * because it reads the other organizations' token keys from their folders. Files that the settings refer to are
+     * still written.
+     */
+    public Map<String, Object> tree(ProgramKind kind, InfrastructureEndpoints endpoints, ProgramPorts ports)
+            throws IOException {
+        return tree(kind, endpoints, ports, TokenAudiences.ofOneMachine(files), KeySets.SHARED);
+    }
+
+    private Map<String, Object> tree(
+            ProgramKind kind,
+            InfrastructureEndpoints endpoints,
+            ProgramPorts ports,
+            TokenAudiences audiences,
+            KeySets keySets)
+            throws IOException {
+        Map<String, Object> tree = new LinkedHashMap<>();
+        tree.put("management", Map.of("port", ports.management(kind, index)));
+        tree.put("consortium", copyIntoFolder(files.consortium(), "consortium.json"));
+        Map<String, Object> kafka = new LinkedHashMap<>();
+        kafka.put("bootstrap-servers", endpoints.brokers());
+        kafka.put("client", endpoints.kafkaClient().apply(id(), kind));
+        tree.put("kafka", kafka);
+        switch (kind) {
+            case SERVICE -> service(tree, endpoints);
+            case NOTIFICATION -> addNotificationSettings(tree, ports);
+            case VALIDATOR -> addValidatorSettings(tree, endpoints);
+        }
+        if (kind != ProgramKind.VALIDATOR) {
+            tree.put("http", Map.of("port", ports.api(kind, index)));
+            tree.put(
+                    "auth",
+                    kind == ProgramKind.SERVICE ? serviceAuth(ports, audiences, keySets) : streamAuth(audiences));
+        }
+        return tree;
+    }
+
+    private void service(Map<String, Object> tree, InfrastructureEndpoints endpoints) throws IOException {
+        Files.createDirectories(files.view(id()));
+        tree.put("organization", id().value());
+        tree.put("keys", "keys");
+        tree.put("store", endpoints.store().apply(id()));
+        tree.put("ledger", ledger(endpoints));
+    }
+
+    private void addNotificationSettings(Map<String, Object> tree, ProgramPorts ports) throws IOException {
+        Path catalog = FindingCatalogFile.write(folder().resolve("catalogue.json"));
+        Path cursorKey = folder().resolve("cursor.key");
+        RandomSecret.loadOrCreate(cursorKey);
+        tree.put("catalogue", catalog.getFileName().toString());
+        tree.put("cursor-key-file", cursorKey.getFileName().toString());
+        tree.put("webhooks", Map.of("organization", id().value()));
+        Map<String, Object> services = new LinkedHashMap<>();
+        for (int n = 0; n < document.organizations().size(); n++) {
+            OrganizationId each = document.organizations().get(n).id();
+            services.put(each.value(), ports.service(each, n).toString());
+        }
+        tree.put("services", services);
+    }
+
+    private void addValidatorSettings(Map<String, Object> tree, InfrastructureEndpoints endpoints) {
+        tree.put("streams", Map.of("directory", "validator"));
+        tree.put("ledger", ledger(endpoints));
+        tree.put("pace", Map.of("min-interval", endpoints.minBatchInterval().toMillis() + "ms"));
+    }
+
+    private Map<String, Object> serviceAuth(ProgramPorts ports, TokenAudiences audiences, KeySets keySets)
+            throws IOException {
+        Map<String, Object> issuers = new LinkedHashMap<>(userIssuers());
+        issuers.putAll(serviceTokens.issuers(id(), keySets));
+        Map<String, Object> auth = new LinkedHashMap<>();
+        auth.put("audience", audiences.service(id()));
+        auth.put("issuers", issuers);
+        auth.put("outbound", serviceTokens.outbound(id(), ports, audiences));
+        return auth;
+    }
+
+    private Map<String, Object> streamAuth(TokenAudiences audiences) throws IOException {
+        return Map.of("audience", audiences.notification(), "issuers", userIssuers());
+    }
+
+    /** Returns the settings for the issuer of user tokens. */
+    private Map<String, Object> userIssuers() throws IOException {
+        String keys = copyIntoFolder(files.issuerKeys(), "jwks.json");
+        Map<String, Object> issuer = new LinkedHashMap<>(Map.of("issuer", DirectoryTokenIssuer.ISSUER, "jwks", keys));
+        login.ifPresent(address -> issuer.put(
+                "smart",
+                Map.of(
+                        "authorization-endpoint", address.resolve("/authorize").toString(),
+                        "token-endpoint", address.resolve("/token").toString(),
+                        "end-session-endpoint", address.resolve("/logout").toString(),
+                        "page-client", "countersign-records")));
+        return Map.of("local", issuer);
+    }
+
+    /**
+     * Returns the ledger settings with the node list rotated by the organization's index. Each organization thus
+     * prefers a different node, as if it ran its own, and uses the others as fallbacks.
+     */
+    private Map<String, Object> ledger(InfrastructureEndpoints endpoints) {
+        List<InfrastructureEndpoints.LedgerAddress> nodes = new ArrayList<>(endpoints.ledger());
+        Collections.rotate(nodes, -index);
+        Map<String, Object> ledger = new LinkedHashMap<>();
+        ledger.put("apis", nodes.stream().map(node -> node.api().toString()).toList());
+        ledger.put(
+                "streams", nodes.stream().map(node -> node.stream().toString()).toList());
+        return ledger;
+    }
+
+    /** Copies a file into the folder and returns its name there. */
+    private String copyIntoFolder(Path file, String name) throws IOException {
+        Files.copy(file, folder().resolve(name), StandardCopyOption.REPLACE_EXISTING);
+        return name;
+    }
+}

@@ -1,0 +1,59 @@
+package health.countersign.app.consortium;
+
+import health.countersign.domain.OrganizationId;
+import java.io.IOException;
+import java.nio.file.Files;
+
+/**
+ * The audience ({@code aud}) values that programs require in access tokens. Normally each organization's programs
+ * require that organization's id, so a token cannot be replayed at another organization. A consortium that was created
+ * with one common audience keeps it.
+ *
+ * @param separate whether each organization has its own audience
+ * @param notification the audience of the notification service that users of this machine connect to
+ */
+public record TokenAudiences(boolean separate, String notification) {
+    /** The token audience ({@code aud}) of any service that all organizations share. */
+    static final String COMMON = "countersign";
+
+    /**
+     * Returns the configuration in which all programs accept the same token audience. Consortiums created by the first
+     * release use it.
+     */
+    static TokenAudiences common() {
+        return new TokenAudiences(false, COMMON);
+    }
+
+    /**
+     * Returns the audiences for programs on one machine, where the users of all organizations share one notification
+     * service.
+     */
+    static TokenAudiences ofOneMachine() {
+        return new TokenAudiences(true, COMMON);
+    }
+
+    /**
+     * Returns the token audiences for a consortium's programs. Each organization gets its own, unless an earlier start
+     * recorded one common audience.
+     *
+     * @param notification the audience of the notification service, used if each organization has its own audience
+     * @throws IOException if the address file from an earlier start is damaged
+     */
+    static TokenAudiences of(ConsortiumDirectoryLayout files, String notification) throws IOException {
+        boolean keepsCommon = Files.exists(files.addresses())
+                && !ProgramAddresses.read(files.addresses()).audiences().separate();
+        return keepsCommon ? common() : new TokenAudiences(true, notification);
+    }
+
+    /**
+     * Returns the audiences for programs on one machine, or the common audience if the consortium was created with one.
+     */
+    static TokenAudiences ofOneMachine(ConsortiumDirectoryLayout files) throws IOException {
+        return of(files, COMMON);
+    }
+
+    /** Returns the audience of an organization's own service. */
+    public String service(OrganizationId organization) {
+        return separate ? organization.value() : COMMON;
+    }
+}

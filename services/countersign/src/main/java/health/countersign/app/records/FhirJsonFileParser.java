@@ -1,0 +1,260 @@
+package health.countersign.app.records;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.domain.MalformedException;
+import health.countersign.fhir.StructureValidator;
+import health.countersign.rules.resource.FhirJson;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * Extracts the resources from the text of one file. The file may hold bundles of any type or single resources, also one
+ * per line or in a JSON array.
+ */
+final class FhirJsonFileParser {
+    private static final JsonFactory JSON = JsonFactory.builder()
+            .streamReadConstraints(StreamReadConstraints.builder()
+                    .maxStringLength(Integer.MAX_VALUE)
+                    .build())
+            .build();
+    private static final byte[] EMPTY_OBJECT = {'{', '}'};
+
+    private final String file;
+    private final byte[] text;
+    private final LineCounter lines;
+    private final List<SourceEntry> entries;
+    private final List<ReadFailure> failures;
+    private final ReasonCounts mistakes;
+    private int position;
+
+    /**
+     * Creates a parser that adds its results to the given collections.
+     *
+     * @param entries receives every resource
+     * @param failures receives the parts that cannot be read
+     * @param mistakes receives values that do not conform to FHIR R4
+     */
+    FhirJsonFileParser(String file, byte[] text, List<SourceEntry> entries, List<ReadFailure> failures, ReasonCounts mistakes) {
+        this.file = file;
+        this.text = text;
+        this.lines = new LineCounter(text);
+        this.entries = entries;
+        this.failures = failures;
+        this.mistakes = mistakes;
+    }
+
+    void parse() {
+        int begin = end(0, true);
+        if (begin == text.length) {
+            failures.add(ReadFailure.ofFile(file, "the file is empty"));
+        } else if (isNdjson(begin)) {
+            for (int from = begin; from < text.length; from = end(end(from, false), true)) {
+                parseDocuments(from, end(from, false));
+            }
+        } else {
+            parseDocuments(0, text.length);
+        }
+    }
+
+    /**
+     * Scans forward from {@code from} and returns the offset where the scan stops. If {@code space} is true, it skips
+     * whitespace. Otherwise it skips to the end of the line.
+     */
+    private int end(int from, boolean space) {
+        int end = from;
+        while (end < text.length && (space ? text[end] >= 0 && text[end] <= ' ' : !isLineEnd(text[end]))) {
+            end++;
+        }
+        return end;
+    }
+
+    private static boolean isLineEnd(byte each) {
+        return each == '\n' || each == '\r';
+    }
+
+    /**
+     * Returns whether the file is NDJSON, with one JSON document per line. A multi-line file qualifies if its first
+     * line is a complete document. It also qualifies if it has an NDJSON extension and is not one single document.
+     */
+    private boolean isNdjson(int begin) {
+        int end = end(begin, false);
+        String name = file.toLowerCase(Locale.ROOT).replaceFirst("\\.gz$", "");
+        boolean hasNdjsonName = name.endsWith(".ndjson") || name.endsWith(".jsonl");
+        return end(end, true) < text.length
+                && (isComplete(begin, end) || (hasNdjsonName && !isComplete(begin, text.length)));
+    }
+
+    /** Returns whether the given range of the text is exactly one JSON object or array. */
+    private boolean isComplete(int from, int to) {
+        try (JsonParser parser = JSON.createParser(text, from, to - from)) {
+            return parser.nextToken() != null
+                    && parser.skipChildren() != null
+                    && parser.currentToken().isStructEnd()
+                    && parser.nextToken() == null;
+        } catch (IOException incomplete) {
+            return false;
+        }
+    }
+
+    /** Parses the documents between two offsets, up to the first syntax error. */
+    private void parseDocuments(int from, int to) {
+        try (JsonParser parser = JSON.createParser(text, from, to - from)) {
+            for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
+                if (token == JsonToken.START_ARRAY || token == JsonToken.END_ARRAY) {
+                    continue; // an array of resources is treated like one resource per line
+                }
+                int begin = from + (int) parser.currentTokenLocation().getByteOffset();
+                parser.skipChildren();
+                parser.finishToken();
+                document(begin, from + (int) parser.currentLocation().getByteOffset());
+            }
+        } catch (JsonProcessingException invalid) {
+            add(JsonSyntaxError.of(text, from, invalid));
+        } catch (IOException unexpected) {
+            throw new java.io.UncheckedIOException(unexpected);
+        }
+    }
+
+    private void document(int from, int to) throws IOException {
+        Outline outline = Outline.of(text, from, to);
+        if (outline.isBundle()) {
+            parseBundle(outline);
+        } else if (outline.type().isEmpty()) {
+            add(new JsonSyntaxError(from, "not a FHIR resource: resourceType is missing"));
+            position++;
+        } else {
+            addResource("", true, from, to);
+        }
+    }
+
+    /**
+     * Parses the entries of a bundle. The entries of a history bundle are reversed, because it lists the latest version
+     * first.
+     */
+    private void parseBundle(Outline outline) throws IOException {
+        int before = entries.size();
+        if (outline.entriesTo() == 0) {
+            return;
+        }
+        int offset = outline.entriesFrom();
+        try (JsonParser parser = JSON.createParser(text, offset, outline.entriesTo() - offset)) {
+            parser.nextToken();
+            while (parser.nextToken() != JsonToken.END_ARRAY) {
+                int begin = offset + (int) parser.currentTokenLocation().getByteOffset();
+                if (parser.currentToken() == JsonToken.START_OBJECT) {
+                    parseEntry(parser, offset);
+                } else {
+                    parser.skipChildren();
+                    add(new JsonSyntaxError(begin, "invalid Bundle entry: expected a JSON object"));
+                    position++;
+                }
+            }
+        }
+        if (outline.bundleType().equals("history")) {
+            Collections.reverse(entries.subList(before, entries.size()));
+        }
+    }
+
+    private void parseEntry(JsonParser parser, int offset) throws IOException {
+        String fullUrl = "";
+        int from = 0;
+        int to = 0;
+        while (parser.nextToken() == JsonToken.FIELD_NAME) {
+            String field = parser.currentName();
+            JsonToken value = parser.nextToken();
+            if (field.equals("fullUrl")) {
+                fullUrl = parser.getValueAsString("");
+            }
+            int begin = offset + (int) parser.currentTokenLocation().getByteOffset();
+            parser.skipChildren();
+            if (field.equals("resource") && value == JsonToken.START_OBJECT) {
+                from = begin;
+                to = offset + (int) parser.currentLocation().getByteOffset();
+            }
+        }
+        Outline outline = to == 0 ? Outline.NONE : Outline.of(text, from, to);
+        if (outline.isBundle()) {
+            parseBundle(outline);
+        } else {
+            addResource(fullUrl, false, from, to);
+        }
+    }
+
+    private void addResource(String fullUrl, boolean standalone, int from, int to) {
+        byte[] body = to == 0 ? EMPTY_OBJECT : Arrays.copyOfRange(text, from, to);
+        try {
+            JsonNode resource = FhirJson.read(body);
+            SourceEntry entry = SourceEntry.of(file, position, fullUrl, standalone, resource, body);
+            entries.add(entry);
+            StructureValidator.r4().check(resource).stream()
+                    .map(finding -> finding.expression().replaceAll("\\[\\d+]", "") + ": " + finding.message())
+                    .distinct()
+                    .forEach(mistake -> mistakes.add(mistake, entry.location()));
+        } catch (MalformedException malformed) {
+            add(JsonSyntaxError.find(text, from, to)
+                    .orElseGet(() -> new JsonSyntaxError(from, malformed.getMessage())));
+        }
+        position++;
+    }
+
+    private void add(JsonSyntaxError error) {
+        failures.add(lines.failure(file, error.offset(), error.cause()));
+    }
+
+    /**
+     * The fields of a JSON object that determine whether it is a bundle and where its entries are.
+     *
+     * @param type its {@code resourceType}, or {@code ""}
+     * @param bundleType the {@code type} of a bundle
+     * @param entriesFrom the offset at which its array of entries starts
+     * @param entriesTo the offset at which that array ends, or 0 if there is none
+     */
+    private record Outline(String type, String bundleType, int entriesFrom, int entriesTo) {
+        private static final Outline NONE = new Outline("", "", 0, 0);
+
+        private static Outline of(byte[] text, int from, int to) throws IOException {
+            Outline outline = NONE;
+            try (JsonParser parser = JSON.createParser(text, from, to - from)) {
+                if (parser.nextToken() != JsonToken.START_OBJECT) {
+                    return NONE;
+                }
+                while (parser.nextToken() == JsonToken.FIELD_NAME) {
+                    String field = parser.currentName();
+                    JsonToken value = parser.nextToken();
+                    int begin = from + (int) parser.currentTokenLocation().getByteOffset();
+                    if (value == JsonToken.VALUE_STRING) {
+                        outline = outline.with(field, parser.getText());
+                    } else if (parser.skipChildren().currentToken() == JsonToken.END_ARRAY && field.equals("entry")) {
+                        int end = from + (int) parser.currentLocation().getByteOffset();
+                        outline = new Outline(outline.type, outline.bundleType, begin, end);
+                    }
+                }
+            }
+            return outline;
+        }
+
+        private Outline with(String field, String value) {
+            return switch (field) {
+                case "resourceType" -> new Outline(value, bundleType, entriesFrom, entriesTo);
+                case "type" -> new Outline(type, value, entriesFrom, entriesTo);
+                default -> this;
+            };
+        }
+
+        /**
+         * Returns whether the JSON object is a FHIR Bundle. An object without a {@code resourceType} also qualifies if
+         * it has an {@code entry} array. Other types never do, although a List has entries too.
+         */
+        boolean isBundle() {
+            return type.equals("Bundle") || (type.isEmpty() && entriesTo > 0);
+        }
+    }
+}

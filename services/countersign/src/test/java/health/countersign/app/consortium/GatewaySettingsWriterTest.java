@@ -1,0 +1,69 @@
+package health.countersign.app.consortium;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import health.countersign.consortium.keys.Agreement;
+import health.countersign.domain.OrganizationId;
+import health.countersign.gateway.GatewaySettings;
+import health.countersign.gateway.hl7v2.EndpointSettings;
+import health.countersign.platform.auth.Authenticator;
+import health.countersign.platform.auth.Caller;
+import health.countersign.platform.auth.LocalTokenIssuer;
+import health.countersign.platform.auth.OutboundSettings;
+import health.countersign.platform.operations.WallClock;
+import health.countersign.platform.settings.Settings;
+import health.countersign.server.MemberSettings;
+import io.vertx.core.Vertx;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class GatewaySettingsWriterTest {
+    @TempDir
+    private Path directory;
+
+    @Test
+    void serviceAcceptsGatewayTokensAndExistingSettingsAreKept() throws Exception {
+        ConsortiumDirectoryLayout files = new ConsortiumDirectoryLayout(directory);
+        InfrastructureEndpoints.LedgerAddress ledger =
+                new InfrastructureEndpoints.LedgerAddress(URI.create("http://node:9984"), URI.create("ws://node:9985"));
+        ConsortiumSettingsWriter.openOrCreate(files, Agreement.localExample())
+                .write(
+                        InfrastructureEndpoints.plain(List.of("k:9092"), List.of(ledger)),
+                        ProgramPorts.from(ProgramPorts.DEFAULT_PORT));
+        GatewaySettingsWriter folder = new GatewaySettingsWriter(files, new OrganizationId("billing-office"));
+
+        folder.add(Optional.empty());
+        Path file = folder.add(Optional.of(URI.create("http://elsewhere")));
+
+        GatewaySettings gateway = Settings.read(GatewaySettings.class, Optional.of(folder.settings()), Map.of());
+        MemberSettings service = Settings.read(MemberSettings.class, Optional.of(file), Map.of());
+        OutboundSettings.Local tokens =
+                gateway.auth().outbound().orElseThrow().local().orElseThrow();
+        String token = LocalTokenIssuer.loadOrCreate(tokens.key(), tokens.issuer(), WallClock.system())
+                .issue(
+                        gateway.auth().outbound().orElseThrow().audience().orElseThrow(),
+                        gateway.organization(),
+                        "gateway",
+                        Set.of());
+        Vertx vertx = Vertx.vertx();
+        try {
+            Caller caller = Authenticator.open(vertx, service.auth(), WallClock.system())
+                    .compose(open -> open.authenticate(token))
+                    .await();
+            assertThat(caller.organization()).isEqualTo(service.organization());
+        } finally {
+            vertx.close().await();
+        }
+        assertThat(gateway.service())
+                .hasHost("127.0.0.1")
+                .hasPort(service.http().port());
+        assertThat(gateway.auth().issuers()).containsOnlyKeys("local");
+        assertThat(gateway.mllp().get(GatewaySettingsWriter.ENDPOINT).role()).isEqualTo(EndpointSettings.Role.BILLING);
+    }
+}

@@ -1,0 +1,88 @@
+package health.countersign.gateway.hl7v2;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.fhir.identity.PatientUpdatePolicy;
+import health.countersign.gateway.delivery.DeliveryResult;
+import health.countersign.gateway.delivery.FhirServer;
+import health.countersign.gateway.hl7v2.map.PatientUpdate;
+import health.countersign.gateway.journal.MessageState;
+import io.vertx.core.Future;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Links the cards of two merged patients. Each Patient links to the other, and both links are sent together. */
+record PatientMergeWriter(FhirServer fhir, PatientUpdate surviving, PatientUpdate former, String organization) {
+
+    /**
+     * Delivers the patient merge. A refused merge does not block subsequent messages, because each patient can still be
+     * found by their own identifier.
+     */
+    Future<DeliveryResult> run() {
+        PatientDataWriter survivor = new PatientDataWriter(fhir, surviving, organization);
+        return new PatientDataWriter(fhir, former, organization)
+                .find()
+                .compose(old -> survivor.find()
+                        .compose(target -> target.conflict()
+                                .or(old::conflict)
+                                .map(reason -> Future.succeededFuture(DeliveryResult.refused(reason)))
+                                .orElseGet(() -> merge(survivor, target.patient(), old.patient()))))
+                .map(DeliveryResult::nonBlocking);
+    }
+
+    /**
+     * Merges the two patients. If the patient being replaced (MRG) is not stored, only their identifier is recorded on
+     * the surviving patient.
+     */
+    private Future<DeliveryResult> merge(
+            PatientDataWriter survivor, Optional<ObjectNode> target, Optional<ObjectNode> old) {
+        if (old.isEmpty() || old.map(PatientMergeWriter::id).equals(target.map(PatientMergeWriter::id))) {
+            return survivor.run();
+        }
+        if (target.isPresent()) {
+            return join(target.get(), old.get());
+        }
+        return survivor.run()
+                .compose(created -> created.state() != MessageState.DELIVERED
+                        ? Future.succeededFuture(created)
+                        : created.then(() -> survivor.find()
+                                .compose(match -> match.patient()
+                                        .map(patient -> join(patient, old.get()))
+                                        .orElseGet(() -> Future.succeededFuture(DeliveryResult.waiting(
+                                                "The merge is waiting, because the surviving patient" + " (PID) was just created and cannot be found yet."))))));
+    }
+
+    private Future<DeliveryResult> join(ObjectNode target, ObjectNode old) {
+        if (!PatientUpdatePolicy.isCorrection(target, surviving.patient().create())) {
+            return Future.succeededFuture(DeliveryResult.refused(
+                    "patient-not-updated: The merge would replace the surviving patient's real name with a placeholder."
+                            + " Check whether PID and MRG are swapped, and resend the message."));
+        }
+        UpdateBundleBuilder next = new UpdateBundleBuilder(id(target), List.of());
+        next.add(withLinkTo(surviving.patient().applyTo(target), former, id(old)));
+        next.add(withLinkTo(former.patient().applyTo(old), surviving, id(target)));
+        return fhir.write(next.bundle("batch"));
+    }
+
+    /**
+     * Adds a literal reference ({@code Patient/id}) to the Patient.link that names the other patient, because an
+     * identifier alone does not link cards.
+     */
+    private static ObjectNode withLinkTo(ObjectNode patient, PatientUpdate other, String id) {
+        JsonNode identifier = other.lookupIdentifiers().get(0);
+        patient.path("link")
+                .valueStream()
+                .map(link -> link.path("other"))
+                .filter(target -> Stream.of("system", "value")
+                        .allMatch(part -> identifier
+                                .get(part)
+                                .equals(target.path("identifier").get(part))))
+                .forEach(target -> ((ObjectNode) target).put("reference", "Patient/" + id));
+        return patient;
+    }
+
+    private static String id(JsonNode patient) {
+        return patient.path("id").asText();
+    }
+}

@@ -1,0 +1,159 @@
+package health.countersign.gateway.hl7v2.map;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.gateway.hl7v2.wire.Hl7Error;
+import health.countersign.gateway.hl7v2.wire.Hl7Message;
+import health.countersign.gateway.hl7v2.wire.InvalidMessageException;
+import health.countersign.gateway.hl7v2.wire.Segment;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeSet;
+
+/**
+ * The FHIR updates that an HL7 v2 message translates to. They depend only on the message and the endpoint's settings.
+ *
+ * @param warnings the values that were omitted
+ * @param newRegistration whether EVN-4 declares that a patient whose data was erased is registering again
+ */
+public record Hl7ToFhirTranslation(List<PatientUpdate> subjects, List<Hl7Error> warnings, boolean newRegistration) {
+    private static final Map<String, List<String>> EVENTS = Map.of(
+            "ADT", List.of("A01", "A02", "A03", "A04", "A08", "A11", "A13", "A31", "A37", "A40"),
+            "ORU", List.of("R01"),
+            "ORM", List.of("O01"),
+            "OML", List.of("O21"),
+            "SIU", List.of("S12", "S13", "S14", "S15"),
+            "MDM", List.of("T02"),
+            "DFT", List.of("P03"));
+
+    /** The events whose purpose is to change a patient's demographics. */
+    private static final List<String> UPDATE_EVENTS = List.of("A08", "A31");
+
+    public Hl7ToFhirTranslation {
+        subjects = List.copyOf(subjects);
+        warnings = List.copyOf(warnings);
+    }
+
+    /**
+     * Translates an HL7 v2 message into FHIR updates.
+     *
+     * @throws InvalidMessageException if its type is not supported, or it lacks data that the FHIR resources require
+     */
+    public static Hl7ToFhirTranslation of(Hl7Message message, SenderDefaults defaults) {
+        requireHeader(message);
+        requireSupportedType(message, defaults);
+        MappingContext context =
+                new MappingContext(message, new DataTypeMapper(defaults, message.header()), new HashMap<>());
+        SegmentGroup all = new SegmentGroup(message.segments());
+        all.required("PID");
+        List<PatientUpdate> subjects =
+                switch (message.event()) {
+                    case "A40" ->
+                        all.split("PID").stream()
+                                .map(group -> PidMapper.merged(context, group))
+                                .toList();
+                    case "A37" -> PidMapper.unlinked(context, all);
+                    default ->
+                        patients(message, all).stream()
+                                .map(group -> subject(context, group))
+                                .toList();
+                };
+        // EVN-4 is the event reason. Its table is user-defined, and NEWREG is a code that Countersign defines.
+        boolean newRegistration = message.first("EVN")
+                .filter(event -> event.text(4).equals("NEWREG"))
+                .isPresent();
+        return new Hl7ToFhirTranslation(subjects, context.types().warnings(), newRegistration);
+    }
+
+    /**
+     * Splits a message by patient. Only ORU may have several patients. With a single patient, segments before the PID
+     * also belong to that patient.
+     */
+    private static List<SegmentGroup> patients(Hl7Message message, SegmentGroup all) {
+        List<Segment> patients = all.all("PID");
+        if (patients.size() == 1) {
+            return List.of(all);
+        }
+        if (!message.code().equals("ORU") || all.before("PID").first("OBX").isPresent()) {
+            throw new InvalidMessageException(
+                    Hl7Error.Code.SEGMENT,
+                    "PID^2",
+                    "Cannot determine which patient (PID segment) the message is about.");
+        }
+        return all.split("PID");
+    }
+
+    private static PatientUpdate subject(MappingContext context, SegmentGroup group) {
+        String code = context.message().code();
+        Optional<ResourceUpdate> visit =
+                code.equals("ADT") ? Pv1Mapper.updated(context, group) : Pv1Mapper.referenced(context, group);
+        List<ResourceUpdate> entries = new ArrayList<>(visit.stream().toList());
+        Optional<ObjectNode> encounter = visit.map(ResourceUpdate::reference);
+        entries.addAll(
+                switch (code) {
+                    case "ADT" -> Pv1Mapper.relatedEntries(context, group, visit);
+                    case "ORU" -> OruMapper.of(context, encounter).reports(group);
+                    case "ORM", "OML" -> OrderMapper.of(context, group, encounter);
+                    case "SIU" -> List.of(SiuMapper.of(context, group));
+                    case "MDM" -> List.of(MdmMapper.of(context, group, encounter));
+                    default -> DftMapper.of(context, group, encounter);
+                });
+        PatientUpdate.Role role =
+                switch (code) {
+                    case "ADT" ->
+                        UPDATE_EVENTS.contains(context.message().event())
+                                ? PatientUpdate.Role.CORRECTS
+                                : PatientUpdate.Role.REGISTERS;
+                    case "DFT" -> PatientUpdate.Role.NEEDS;
+                    default -> PatientUpdate.Role.MENTIONS;
+                };
+        return new PatientUpdate(PidMapper.of(context, group.required("PID")), role, entries);
+    }
+
+    private static void requireHeader(Hl7Message message) {
+        message.unreadable().ifPresent(error -> {
+            throw new InvalidMessageException(error.code(), error.location(), error.text());
+        });
+        if (message.controlId().isEmpty()) {
+            throw new InvalidMessageException(
+                    Hl7Error.Code.MISSING, "MSH^1^10", "The message control ID (MSH-10) is missing.");
+        }
+        if (message.code().isEmpty()) {
+            throw new InvalidMessageException(Hl7Error.Code.MISSING, "MSH^1^9", "The message type (MSH-9) is missing.");
+        }
+        if (!message.header().text(12).matches("(2\\..*)?")) {
+            throw new InvalidMessageException(
+                    Hl7Error.Code.VERSION, "MSH^1^12", "Only HL7 versions 2.x are supported.");
+        }
+        if (message.first("DSC").filter(more -> !more.text(1).isEmpty()).isPresent()) {
+            throw new InvalidMessageException(
+                    Hl7Error.Code.INTERNAL,
+                    "DSC^1^1",
+                    "Fragmented messages (DSC) are not supported. Send the message in one piece.");
+        }
+    }
+
+    private static void requireSupportedType(Hl7Message message, SenderDefaults defaults) {
+        List<String> events = EVENTS.get(message.code());
+        if (events == null) {
+            throw new InvalidMessageException(
+                    Hl7Error.Code.MESSAGE_TYPE,
+                    "MSH^1^9",
+                    "Unsupported message type. Use one of " + String.join(", ", new TreeSet<>(EVENTS.keySet())) + ".");
+        }
+        if (!events.contains(message.event()) && !(message.event().isEmpty() && events.size() == 1)) {
+            throw new InvalidMessageException(
+                    Hl7Error.Code.EVENT, "MSH^1^9", "Unsupported event. Use one of " + String.join(", ", events) + ".");
+        }
+        if (message.code().equals("DFT") != defaults.bills()) {
+            throw new InvalidMessageException(
+                    Hl7Error.Code.MESSAGE_TYPE,
+                    "MSH^1^9",
+                    defaults.bills()
+                            ? "A billing endpoint accepts only DFT. Send this message to a hospital's endpoint."
+                            : "A hospital cannot submit charges. Send DFT to the billing office's endpoint.");
+        }
+    }
+}

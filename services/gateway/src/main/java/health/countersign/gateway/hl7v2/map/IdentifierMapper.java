@@ -1,0 +1,149 @@
+package health.countersign.gateway.hl7v2.map;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.fhir.identity.PlaceholderDetector;
+import health.countersign.gateway.hl7v2.wire.Hl7Error;
+import health.countersign.gateway.hl7v2.wire.InvalidMessageException;
+import health.countersign.gateway.hl7v2.wire.Segment;
+import health.countersign.gateway.hl7v2.wire.Value;
+import java.net.URLEncoder;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+/** Converts HL7 v2 identifiers and their assigning authorities to FHIR identifiers. */
+record IdentifierMapper(SenderDefaults defaults, Segment header) {
+    private static final Pattern OID = Pattern.compile("[0-2](\\.(0|[1-9]\\d*+)){2,40}");
+    private static final String TYPES = CodeMappingTables.HL7 + "v2-0203";
+
+    /**
+     * The identifier types (HL7 table 0203) that an organization assigns to a single patient. Other types, such as a
+     * family number, may be shared by several patients.
+     */
+    private static final Set<String> OWN_TYPES = Set.of("", "MR", "PI", "PT", "PN", "MRN", "MRT");
+
+    /** Returns the system URI of an assigning authority, from its name, universal id and universal id type. */
+    Optional<String> system(String name, String universal, String type) {
+        if (OID.matcher(universal).matches()) {
+            return Optional.of("urn:oid:" + universal);
+        }
+        if (universal.matches("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}")) {
+            return Optional.of("urn:uuid:" + universal.toLowerCase(Locale.ROOT));
+        }
+        if (type.equalsIgnoreCase("URI") && universal.matches("\\w+:\\S+")) {
+            return Optional.of(universal);
+        }
+        return defaults.system(name)
+                .or(() -> defaults.system(universal))
+                .or(() -> Optional.of("urn:oid:" + name)
+                        .filter(oid -> OID.matcher(name).matches()))
+                .or(() -> Optional.of(name).filter(address -> address.matches("(urn:|https?://)\\S+")));
+    }
+
+    Optional<String> system(Value authority) {
+        return system(authority.text(1), authority.text(2), authority.text(3));
+    }
+
+    /** Converts a CX value. The result is empty if the value has no id. */
+    ObjectNode fromCx(Value number, String defaultType) {
+        return identifier(
+                number.text(5).isEmpty() ? defaultType : number.text(5), system(number.part(4)), number.text(1));
+    }
+
+    /** Converts an EI value. The result is empty if the value has no id. */
+    ObjectNode fromEi(Value number, String type) {
+        return identifier(type, system(number.text(2), number.text(3), number.text(4)), number.text(1));
+    }
+
+    /**
+     * Returns a patient's identifiers, each with a system. Medical record numbers and similar ids come first, and
+     * placeholders such as 000000000 last.
+     */
+    List<ObjectNode> ofPatient(Segment segment, int... fields) {
+        return IntStream.of(fields)
+                .mapToObj(field -> segment.values(field).stream()
+                        .filter(number -> !number.text(1).isEmpty())
+                        .toList())
+                .filter(numbers -> !numbers.isEmpty())
+                .findFirst()
+                .orElseThrow(() -> new InvalidMessageException(
+                        Hl7Error.Code.MISSING, segment.location(fields[0]), "The patient identifier is missing."))
+                .stream()
+                .map(number -> identifier(number.text(5), Optional.of(patientSystem(number)), number.text(1)))
+                .distinct()
+                .sorted(Comparator.comparing(IdentifierMapper::isPlaceholder)
+                        .thenComparing(identifier -> !isOwn(identifier)))
+                .toList();
+    }
+
+    /**
+     * Returns the FHIR system of a patient identifier. A medical record number without an assigning authority belongs
+     * to the sending facility (MSH-4). An unknown authority gets a generated URI that is specific to this organization.
+     */
+    private String patientSystem(Value number) {
+        boolean own = OWN_TYPES.contains(number.text(5));
+        Value authority = number.part(4).isEmpty() && own ? header.first(4) : number.part(4);
+        String name = authority.text(1).isEmpty() ? authority.text(2) : authority.text(1);
+        return system(authority)
+                .orElseGet(() -> FhirJsonBuilder.joined(
+                        "/",
+                        "https://countersign.health/hl7v2",
+                        defaults.organization(),
+                        URLEncoder.encode(name, UTF_8),
+                        own ? "" : URLEncoder.encode(number.text(5), UTF_8)));
+    }
+
+    static boolean isPlaceholder(JsonNode identifier) {
+        return PlaceholderDetector.isIdentifier(
+                identifier.path("system").asText(), identifier.path("value").asText());
+    }
+
+    static boolean isOwn(JsonNode identifier) {
+        return OWN_TYPES.contains(type(identifier));
+    }
+
+    /**
+     * Returns whether two identifiers are the same. Their values must be equal. If both have a system, the systems must
+     * be equal too; otherwise their types must not differ.
+     */
+    static boolean same(JsonNode one, JsonNode other) {
+        if (!one.path("value").asText().equals(other.path("value").asText())) {
+            return false;
+        }
+        if (one.has("system") && other.has("system")) {
+            return one.get("system").equals(other.get("system"));
+        }
+        return type(one).isEmpty() || type(other).isEmpty() || type(one).equals(type(other));
+    }
+
+    /** Adds the identifiers that the resource does not have yet. */
+    static void add(ObjectNode resource, List<ObjectNode> numbers) {
+        numbers.stream()
+                .filter(number ->
+                        resource.path("identifier").valueStream().noneMatch(existing -> same(existing, number)))
+                .forEach(number -> resource.withArrayProperty("identifier").add(number.deepCopy()));
+    }
+
+    private static String type(JsonNode identifier) {
+        return identifier.at("/type/coding/0/code").asText();
+    }
+
+    private static ObjectNode identifier(String type, Optional<String> system, String value) {
+        return value.isEmpty()
+                ? FhirJsonBuilder.object()
+                : FhirJsonBuilder.object(
+                        "type",
+                        type.isEmpty() ? "" : FhirJsonBuilder.concept(TYPES, DataTypeMapper.token(type)),
+                        "system",
+                        system,
+                        "value",
+                        value);
+    }
+}

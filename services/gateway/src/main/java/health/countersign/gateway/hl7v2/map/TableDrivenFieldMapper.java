@@ -1,0 +1,66 @@
+package health.countersign.gateway.hl7v2.map;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.gateway.hl7v2.wire.Value;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Applies the field mappings in {@code fields.txt}. */
+final class TableDrivenFieldMapper {
+    private static final Pattern FIELD = Pattern.compile("(\\w{3})-(\\d+)(?:\\.(\\d+))?");
+    private static final Map<String, List<List<String>>> ROWS =
+            MappingTableReader.read("fields.txt").stream().collect(Collectors.groupingBy(row -> row.get(0)));
+
+    private TableDrivenFieldMapper() {}
+
+    /**
+     * Adds edits to a resource update by applying the {@code fields.txt} mappings for its resource type to the
+     * segments.
+     */
+    static ResourceUpdate fill(ResourceUpdate entry, SegmentGroup group, DataTypeMapper types) {
+        for (List<String> row : ROWS.get(entry.type())) {
+            String[] type = (row.get(2) + ":").split(":", -1);
+            List<List<Value>> alternatives = Stream.of(row.get(1).split("\\|", -1))
+                    .map(field -> values(field, group))
+                    .toList();
+            List<JsonNode> read = alternatives.stream()
+                    .map(values -> values.stream()
+                            .filter(value -> !value.isEmpty())
+                            .map(value -> types.read(type[0], type[1], value))
+                            .filter(node -> !FhirJsonBuilder.isEmpty(node))
+                            .toList())
+                    .filter(nodes -> !nodes.isEmpty())
+                    .findFirst()
+                    .orElse(List.of());
+            if (!read.isEmpty() || alternatives.get(0).stream().anyMatch(Value::isNull)) {
+                entry.edit(edit(row.get(3), item -> DataTypeMapper.fills(type[0], type[1], item), read));
+            }
+        }
+        return entry;
+    }
+
+    private static Consumer<ObjectNode> edit(String element, Predicate<JsonNode> part, List<JsonNode> read) {
+        return element.endsWith("[]")
+                ? resource -> FhirJsonBuilder.replace(resource, element.replace("[]", ""), part, read)
+                : resource -> FhirJsonBuilder.set(
+                        resource, element, FhirJsonBuilder.node(read.stream().findFirst()));
+    }
+
+    private static List<Value> values(String field, SegmentGroup group) {
+        Matcher name = FIELD.matcher(field);
+        if (!name.matches()) {
+            throw new IllegalArgumentException("fields.txt contains an invalid field reference: " + field);
+        }
+        return group.first(name.group(1)).stream()
+                .flatMap(segment -> segment.all(Integer.parseInt(name.group(2))).stream())
+                .map(value -> name.group(3) == null ? value : value.part(Integer.parseInt(name.group(3))))
+                .toList();
+    }
+}

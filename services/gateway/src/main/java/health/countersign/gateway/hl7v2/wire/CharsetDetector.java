@@ -1,0 +1,76 @@
+package health.countersign.gateway.hl7v2.wire;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Determines the character set of a message: the one that MSH-18 names, otherwise UTF-8 if the bytes are valid UTF-8,
+ * otherwise the default.
+ */
+final class CharsetDetector {
+    /**
+     * The Java character set for each name in HL7 table 0211 that Java does not know. 8859/1 maps to Windows-1252,
+     * because senders that declare it often send those characters too.
+     */
+    private static final Map<String, String> NAMES = Map.of(
+            "8859/1", "windows-1252",
+            "ISO IR100", "windows-1252",
+            "ISO IR87", "ISO-2022-JP",
+            "GB 18030-2000", "GB18030",
+            "KS X 1001", "EUC-KR",
+            "BIG-5", "Big5",
+            "CNS 11643-1992", "x-EUC-TW");
+
+    /** The MSH-18 values for which the character set is detected from the message's bytes. */
+    private static final Set<String> AUTODETECTED =
+            Set.of("", "ASCII", "US-ASCII", "ISO IR6", "UNICODE", "UNICODE UTF-8", "UTF-8", "UTF8", "ISO IR192");
+
+    private CharsetDetector() {}
+
+    /**
+     * Returns the character set for the name declared in MSH-18, or empty if the bytes are not valid in it. An unknown
+     * name is accepted only if the bytes are pure ASCII.
+     */
+    static Optional<Charset> of(String declared, byte[] bytes, Charset fallback) {
+        String name = declared.toUpperCase(Locale.ROOT);
+        if (AUTODETECTED.contains(name)) {
+            return Stream.of(UTF_8, fallback)
+                    .filter(charset -> canDecode(charset, bytes))
+                    .findFirst();
+        }
+        try {
+            Charset named = Charset.forName(NAMES.getOrDefault(name, name.replace("8859/", "ISO-8859-")));
+            return Optional.of(named).filter(charset -> isLikeAscii(charset) && canDecode(charset, bytes));
+        } catch (IllegalArgumentException unknown) {
+            return Optional.of(StandardCharsets.US_ASCII).filter(charset -> canDecode(charset, bytes));
+        }
+    }
+
+    /** Decodes the bytes of a hexadecimal escape sequence, which may be the only non-ASCII bytes in their message. */
+    static String read(byte[] bytes, Charset charset, Charset fallback) {
+        return new String(bytes, canDecode(charset, bytes) ? charset : fallback);
+    }
+
+    private static boolean isLikeAscii(Charset charset) {
+        return charset.canEncode() && Arrays.equals("MSH".getBytes(charset), "MSH".getBytes(UTF_8));
+    }
+
+    private static boolean canDecode(Charset charset, byte[] bytes) {
+        try {
+            charset.newDecoder().decode(ByteBuffer.wrap(bytes));
+            return true;
+        } catch (CharacterCodingException other) {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,67 @@
+package health.countersign.gateway.http;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.gateway.delivery.FhirServer;
+import health.countersign.gateway.delivery.MemberServiceConnection;
+import health.countersign.gateway.journal.Journal;
+import health.countersign.gateway.journal.JournalEntry;
+import io.vertx.core.Future;
+import java.util.List;
+
+/** Builds the JSON status reports that the gateway's API returns for stored HL7 v2 and X12 messages. */
+record MessageReportBuilder(Journal journal, MemberServiceConnection service) {
+    private static final int MAX_CHANGES = 100;
+
+    Future<ObjectNode> of(JournalEntry message) {
+        ObjectNode report = FhirServer.JSON
+                .createObjectNode()
+                .put("id", message.id())
+                .put("place", message.position())
+                .put("format", message.format())
+                .put("state", message.state().wire())
+                .put("received", message.received().toString())
+                .put("changed", message.changed().toString())
+                .put("tries", message.tries())
+                .put("erased", message.details().isEmpty());
+        message.details().ifPresent(details -> report.setAll((ObjectNode) FhirServer.JSON.valueToTree(details)));
+        report.remove("codes"); // Omit the error codes, because the text of the reason already includes them.
+        return journal.findBlocker(message).map(earlier -> {
+            earlier.ifPresent(other -> report.put("heldBackBy", other.id()));
+            return report;
+        });
+    }
+
+    Future<ObjectNode> of(List<JournalEntry> messages) {
+        List<Future<ObjectNode>> reports = messages.stream().map(this::of).toList();
+        return Future.all(reports).map(all -> {
+            ObjectNode body = FhirServer.JSON.createObjectNode();
+            body.putArray("messages")
+                    .addAll(reports.stream().map(Future::result).toList());
+            return body;
+        });
+    }
+
+    /**
+     * Returns the status reports of the messages, together with the status of the changes that they caused. A change is
+     * omitted if the request for its status fails.
+     */
+    Future<ObjectNode> withChanges(List<JournalEntry> messages, boolean all) {
+        List<String> changes = messages.stream()
+                .flatMap(message -> message.details().stream())
+                .flatMap(details -> details.entries().stream())
+                .map(entry -> entry.substring(entry.lastIndexOf('/') + 1))
+                .distinct()
+                .toList();
+        List<Future<ObjectNode>> traces =
+                changes.stream().limit(MAX_CHANGES).map(service::trace).toList();
+        return Future.join(traces)
+                .transform(joined -> of(messages).map(body -> {
+                    ArrayNode list = body.putArray("changes");
+                    traces.stream()
+                            .filter(Future::succeeded)
+                            .forEach(trace -> trace.result().path("changes").forEach(list::add));
+                    return body.put("complete", all && list.size() >= changes.size());
+                }));
+    }
+}

@@ -1,0 +1,158 @@
+package health.countersign.gateway.journal;
+
+import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.vertx.core.buffer.Buffer;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Stores and loads the gateway's messages in SQLite, encrypting them on writing and decrypting them on reading. Not
+ * thread-safe.
+ */
+record MessageRepository(JournalDatabase file, JournalCipher key, InstantSource clock) {
+    private static final JsonMapper JSON = new JsonMapper();
+
+    JournalEntry store(String format, IncomingMessage incoming) {
+        String id = key.hash("message " + format, incoming.content().getBytes());
+        Optional<JournalEntry> existing = find(id);
+        if (existing.isEmpty()) {
+            file.update(
+                    "INSERT INTO messages (id, format, state, received, changed, due, tries)"
+                            + " VALUES (?, ?, ?, ?, 0, 0, 0)",
+                    id,
+                    format,
+                    MessageState.QUEUED.wire(),
+                    clock.millis());
+        } else if (existing.get().state() == MessageState.REJECTED
+                && incoming.rejection().isEmpty()) {
+            // The message was rejected before, but new settings or a newer release accept it. Store it again at a new
+            // position.
+            erase(existing.get());
+            file.update("DELETE FROM messages WHERE id = ?", id);
+            return store(format, incoming);
+        } else {
+            return existing.get();
+        }
+        return saveContent(find(id).orElseThrow(), incoming, List.of());
+    }
+
+    /**
+     * Stores a message's bytes, or replaces them with a corrected version. The bytes that first arrived are retained as
+     * the original.
+     */
+    JournalEntry saveContent(JournalEntry message, IncomingMessage incoming, List<MessageDetails.Step> history) {
+        file.update(
+                """
+                INSERT INTO contents (place, content) VALUES (?, ?)
+                ON CONFLICT (place) DO UPDATE SET original = coalesce(original, content), content = excluded.content""",
+                message.position(),
+                key.encrypt("content " + message.id(), incoming.content().getBytes()));
+        Stream.concat(incoming.numbers().stream(), incoming.patients().stream())
+                .forEach(name ->
+                        file.update("INSERT OR IGNORE INTO names VALUES (?, ?)", key.hash(name), message.position()));
+        MessageState state = incoming.rejection().isPresent() ? MessageState.REJECTED : MessageState.QUEUED;
+        return save(message, state, MessageDetails.of(incoming, history), 0, Duration.ZERO);
+    }
+
+    JournalEntry save(JournalEntry message, MessageState state, MessageDetails details, int tries, Duration pause) {
+        file.update(
+                "UPDATE messages SET state = ?, changed = ?, due = ?, tries = ? WHERE place = ?",
+                state.wire(),
+                clock.millis(),
+                pause.isZero() ? 0 : clock.millis() + pause.toMillis(),
+                tries,
+                message.position());
+        saveDetails(message, details);
+        releaseHolds(message);
+        if (state.isBlocking()) {
+            details.patients()
+                    .forEach(patient ->
+                            file.update("INSERT INTO holds VALUES (?, ?)", key.hash(patient), message.position()));
+        }
+        return find(message.id()).orElseThrow();
+    }
+
+    /** Lets later messages about the same patients overtake this message. */
+    void releaseHolds(JournalEntry message) {
+        file.update("DELETE FROM holds WHERE place = ?", message.position());
+    }
+
+    void saveDetails(JournalEntry message, MessageDetails details) {
+        try {
+            byte[] encrypted = key.encrypt("details " + message.id(), JSON.writeValueAsBytes(details));
+            file.update("UPDATE messages SET details = ? WHERE place = ?", encrypted, message.position());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Erases a message but retains its id, so that the same bytes are not delivered again. */
+    void erase(JournalEntry message) {
+        for (String table : List.of("contents", "names", "holds")) {
+            file.update("DELETE FROM " + table + " WHERE place = ?", message.position());
+        }
+        MessageState state = message.state().isBlocking() ? MessageState.DISCARDED : message.state();
+        file.update("UPDATE messages SET details = NULL, state = ? WHERE place = ?", state.wire(), message.position());
+    }
+
+    Optional<JournalEntry> find(String id) {
+        return where("id = ?", id).stream().findFirst();
+    }
+
+    List<JournalEntry> findByName(String name, long after, int limit) {
+        return where(
+                "place IN (SELECT place FROM names WHERE name = ? AND place > ?) ORDER BY place LIMIT ?",
+                key.hash(name),
+                after,
+                limit);
+    }
+
+    Optional<Buffer> content(JournalEntry message, boolean original) {
+        String column = original ? "coalesce(original, content)" : "content";
+        return file
+                .query(
+                        "SELECT " + column + " FROM contents WHERE place = ?",
+                        row -> row.getBytes(1),
+                        message.position())
+                .stream()
+                .findFirst()
+                .map(stored -> Buffer.buffer(key.decrypt("content " + message.id(), stored)));
+    }
+
+    List<JournalEntry> where(String condition, Object... values) {
+        return file.query("SELECT * FROM messages WHERE " + condition, this::mapRow, values);
+    }
+
+    private JournalEntry mapRow(ResultSet row) throws SQLException {
+        String id = row.getString("id");
+        return new JournalEntry(
+                row.getLong("place"),
+                id,
+                row.getString("format"),
+                MessageState.of(row.getString("state")).orElseThrow(),
+                Instant.ofEpochMilli(row.getLong("received")),
+                Instant.ofEpochMilli(row.getLong("changed")),
+                row.getInt("tries"),
+                Optional.ofNullable(row.getBytes("details")).map(stored -> details(id, stored)));
+    }
+
+    private MessageDetails details(String id, byte[] stored) {
+        try {
+            return JSON.readValue(key.decrypt("details " + id, stored), MessageDetails.class);
+        } catch (UnrecognizedPropertyException e) {
+            throw new JournalException("cannot read the journal: it was written by a newer gateway version", null);
+        } catch (IOException e) {
+            // The cause is omitted, because Jackson's message can quote personal data.
+            throw new JournalException("cannot read the journal: a message's details have an unexpected format", null);
+        }
+    }
+}

@@ -1,0 +1,27 @@
+package health.countersign.gateway.journal;
+
+import java.util.Set;
+
+/**
+ * The reason why a message is waiting, or was refused or rejected.
+ *
+ * @param text the explanation for staff. It may name the patient, so it is never logged
+ * @param codes the error codes, such as {@code patient-unknown}. Programs use these and never the text
+ */
+public record UndeliveredReason(String text, Set<String> codes) {
+    public static final UndeliveredReason NONE = of("");
+
+    public UndeliveredReason {
+        codes = Set.copyOf(codes);
+    }
+
+    /** Returns a reason without an error code. */
+    public static UndeliveredReason of(String text) {
+        return new UndeliveredReason(text, Set.of());
+    }
+
+    /** Returns a reason whose text starts with its error code. */
+    public static UndeliveredReason of(String code, String explanation) {
+        return new UndeliveredReason(code + ": " + explanation, Set.of(code));
+    }
+}

@@ -1,0 +1,104 @@
+package health.countersign.notification;
+
+import health.countersign.domain.Base64Url;
+import health.countersign.domain.OrganizationId;
+import health.countersign.notification.cursor.CursorCodec;
+import health.countersign.notification.stream.SubscriberIdentity;
+import health.countersign.platform.AesGcm;
+import health.countersign.platform.auth.Caller;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * Issues and redeems one-time tickets for browsers, which cannot send a token when they open a stream. A ticket is the
+ * caller's identity, encrypted with a key that all replicas share and that survives restarts, so any replica accepts
+ * it. Confined to one Vert.x context.
+ */
+final class StreamTicketService {
+    static final Duration LIFETIME = Duration.ofSeconds(30);
+    private static final int MAX_USED = 10_000;
+
+    /** The decrypted contents of a ticket that this service issued. */
+    record Ticket(String text, SubscriberIdentity reader, Instant issued) {
+        Caller caller() {
+            return reader.caller();
+        }
+    }
+
+    private final InstantSource clock;
+    private final AesGcm key;
+    private final Duration session;
+    /** Redeemed tickets, each retained until it is too old to open a stream. */
+    private final Map<String, Instant> used = new HashMap<>();
+
+    /**
+     * Creates the ticket service.
+     *
+     * @param secret the secret shared by all replicas
+     * @param session how long after a ticket is issued its stream may be resumed
+     */
+    StreamTicketService(InstantSource clock, byte[] secret, Duration session) {
+        this.clock = clock;
+        this.key = new AesGcm(CursorCodec.derive(secret, "countersign/ticket/v1"));
+        this.session = session;
+    }
+
+    Instant now() {
+        return clock.instant();
+    }
+
+    String issue(SubscriberIdentity reader) {
+        Caller caller = reader.caller();
+        JsonObject content = new JsonObject()
+                .put("organization", caller.organization().value())
+                .put("subject", caller.subject())
+                .put("scopes", new JsonArray(List.copyOf(caller.scopes())))
+                .put("purpose", reader.purpose().orElse(null))
+                .put("issued", now().toEpochMilli());
+        return Base64Url.encode(key.encrypt(content.toBuffer().getBytes(), ""));
+    }
+
+    /** Returns the ticket if it has not expired and is presented to this replica for the first time. */
+    Optional<Ticket> redeem(String text) {
+        Instant now = now();
+        used.values().removeIf(end -> !now.isBefore(end));
+        return read(text)
+                .filter(ticket -> now.isBefore(ticket.issued().plus(LIFETIME)))
+                .filter(ticket -> used.size() < MAX_USED
+                        && used.putIfAbsent(text, ticket.issued().plus(LIFETIME)) == null);
+    }
+
+    /** Returns the ticket, whether redeemed or not, if this service issued it and its session has not ended. */
+    Optional<Ticket> read(String text) {
+        try {
+            return key.decrypt(Base64Url.decode(text), "")
+                    .map(content -> ticket(text, Buffer.buffer(content).toJsonObject()))
+                    .filter(ticket -> now().isBefore(sessionEnd(ticket)));
+        } catch (IllegalArgumentException malformed) {
+            return Optional.empty();
+        }
+    }
+
+    /** Returns the time until which the ticket's stream may be resumed. */
+    Instant sessionEnd(Ticket ticket) {
+        return ticket.issued().plus(session);
+    }
+
+    private static Ticket ticket(String text, JsonObject content) {
+        Caller caller = new Caller(
+                new OrganizationId(content.getString("organization")),
+                content.getJsonArray("scopes").stream().map(String::valueOf).collect(Collectors.toSet()),
+                content.getString("subject"));
+        SubscriberIdentity reader = new SubscriberIdentity(caller, Optional.ofNullable(content.getString("purpose")));
+        return new Ticket(text, reader, Instant.ofEpochMilli(content.getLong("issued")));
+    }
+}

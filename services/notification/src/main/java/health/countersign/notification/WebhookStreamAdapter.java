@@ -1,0 +1,227 @@
+package health.countersign.notification;
+
+import health.countersign.domain.MalformedException;
+import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Section;
+import health.countersign.notification.cursor.CursorExpiredException;
+import health.countersign.notification.cursor.InvalidCursorException;
+import health.countersign.notification.cursor.SubscriptionPosition;
+import health.countersign.notification.stream.CloudEventBuilder;
+import health.countersign.notification.stream.Filter;
+import health.countersign.notification.stream.SubscriptionRequestParser;
+import health.countersign.notification.stream.SubscriberIdentity;
+import health.countersign.notification.stream.Subscription;
+import health.countersign.notification.stream.SubscriptionDependencies;
+import health.countersign.notification.webhook.NotificationSource;
+import health.countersign.notification.webhook.Subscriber;
+import health.countersign.platform.auth.Caller;
+import health.countersign.platform.http.Problem;
+import health.countersign.platform.http.RequestViolation;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpServerRequest;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Gives the webhook package access to the subscriptions that also feed WebSocket and SSE clients. */
+record WebhookStreamAdapter(Vertx vertx, SubscriptionDependencies streams) implements NotificationSource {
+    @Override
+    public Future<Start> start(Subscriber subscriber, String cursor) {
+        OrganizationId organization = subscriber.organization();
+        Subscription.Request request;
+        try {
+            request = new SubscriptionRequestParser(streams)
+                    .of(organization, Map.of("filter", subscriber.filter(), "cursor", cursor));
+        } catch (MalformedException unsatisfiable) {
+            Problem problem = SubscriptionErrorMapper.of(unsatisfiable)
+                    .with(List.of(new RequestViolation("/filter" + unsatisfiable.pointer(), "filter")));
+            return Future.failedFuture(problem.exception());
+        } catch (InvalidCursorException invalid) {
+            return Future.failedFuture(SubscriptionErrorMapper.of(invalid).exception());
+        }
+        SubscriptionPosition from = request.from();
+        Subscription trial = new Subscription(vertx, streams, organization, request, new ClosedSink());
+        return trial.start(reader(subscriber))
+                .map(v -> new Start(streams.cursors().encode(organization, from), from.sequence()))
+                .recover(failure -> Future.failedFuture(new SubscriptionErrorMapper(streams.cursors())
+                        .of(failure, organization, from)
+                        .exception()))
+                .andThen(started -> trial.close());
+    }
+
+    @Override
+    public Future<String> cursorAt(OrganizationId organization, Instant time) {
+        SubscriptionPosition progress = beforeTheLog();
+        return streams.archive()
+                .skip(progress, time)
+                .map(v -> streams.cursors().encode(organization, progress))
+                .recover(failure ->
+                        Future.failedFuture(SubscriptionErrorMapper.of(failure).exception()));
+    }
+
+    private SubscriptionPosition beforeTheLog() {
+        return SubscriptionPosition.beforeTheLog(streams.window().now().lanes().size(), 0);
+    }
+
+    @Override
+    public OpenStream follow(Subscriber subscriber, String cursor, Listener listener) {
+        WebhookSink webhookSink = new WebhookSink(subscriber, listener);
+        try {
+            webhookSink.begin(streams.cursors().decode(subscriber.organization(), cursor));
+        } catch (MalformedException | InvalidCursorException unknown) {
+            throw SubscriptionErrorMapper.of(unknown).exception();
+        }
+        return webhookSink;
+    }
+
+    @Override
+    public boolean isMember(OrganizationId organization) {
+        return streams.accessPolicy().isMember(organization);
+    }
+
+    @Override
+    public boolean reads(OrganizationId organization, Section section) {
+        return streams.accessPolicy().reads(organization, section);
+    }
+
+    @Override
+    public String address(HttpServerRequest request) {
+        return CloudEventBuilder.address(request);
+    }
+
+    @Override
+    public Map<String, Object> announce(
+            Subscriber subscriber, String name, String id, Instant time, Map<String, Object> data) {
+        return streams.envelope().announcement(name, id, time, data, subscriber.address());
+    }
+
+    private static SubscriberIdentity reader(Subscriber subscriber) {
+        return new SubscriberIdentity(
+                new Caller(subscriber.organization(), Set.of(), subscriber.subject()), subscriber.purpose());
+    }
+
+    /** A sink that is never ready, for a subscription that is started only to check that it can start. */
+    private static final class ClosedSink implements Subscription.Sink {
+        @Override
+        public boolean isReady() {
+            return false;
+        }
+
+        @Override
+        public void deliver(Map<String, Object> event, SubscriptionPosition at) {
+            throw new IllegalStateException("unexpected event: ClosedSink is never ready");
+        }
+
+        @Override
+        public void lost(List<CursorExpiredException.Gap> gaps, SubscriptionPosition at) {
+            throw new IllegalStateException("unexpected gap: ClosedSink is never ready");
+        }
+
+        @Override
+        public void failed(Throwable failure) {
+            throw new IllegalStateException("unexpected failure: ClosedSink is never ready", failure);
+        }
+    }
+
+    /**
+     * Passes a subscription's notifications to a webhook. If Kafka has deleted undelivered events, it reports the gap
+     * and resumes after it, because there is no client that could choose another cursor.
+     */
+    private final class WebhookSink implements Subscription.Sink, OpenStream {
+        private final Subscriber subscriber;
+        private final Listener listener;
+        private Subscription subscription;
+        private Map<String, Object> lastEvent;
+        private boolean begun;
+        private boolean closed;
+
+        WebhookSink(Subscriber subscriber, Listener listener) {
+            this.subscriber = subscriber;
+            this.listener = listener;
+        }
+
+        void begin(SubscriptionPosition from) {
+            Filter filter = streams.filters().of(subscriber.filter());
+            Subscription.Request request = new Subscription.Request(filter, from, false, Optional.empty());
+            subscription = new Subscription(
+                    vertx, streams.withAddress(subscriber.address()), subscriber.organization(), request, this);
+            subscription
+                    .start(reader(subscriber))
+                    .onComplete(started -> vertx.runOnContext(v -> {
+                        if (started.succeeded()) {
+                            begun = true;
+                            pump();
+                        } else if (!closed) {
+                            restartAfterFailure(started.cause(), from);
+                        }
+                    }));
+        }
+
+        private void restartAfterFailure(Throwable failure, SubscriptionPosition from) {
+            subscription.close();
+            if (failure instanceof CursorExpiredException expired) {
+                expired.skip(from);
+                lost(expired.gaps(), from);
+                begin(from);
+            } else if (failure instanceof InvalidCursorException) {
+                begin(beforeTheLog());
+            } else {
+                failed(failure);
+            }
+        }
+
+        @Override
+        public boolean isReady() {
+            return begun && listener.isReady();
+        }
+
+        @Override
+        public void deliver(Map<String, Object> event, SubscriptionPosition at) {
+            lastEvent = event;
+        }
+
+        @Override
+        public void whenDelivered(Runnable arrived) {
+            listener.accept(lastEvent, arrived);
+        }
+
+        @Override
+        public void caughtUp(SubscriptionPosition at) {
+            listener.caughtUp();
+        }
+
+        @Override
+        public void lost(List<CursorExpiredException.Gap> gaps, SubscriptionPosition at) {
+            if (!closed) {
+                listener.lost(
+                        gaps.stream().map(CursorExpiredException.Gap::tree).toList());
+            }
+        }
+
+        @Override
+        public void failed(Throwable failure) {
+            if (!closed) {
+                listener.failed(failure);
+            }
+        }
+
+        @Override
+        public String cursor() {
+            return streams.cursors().encode(subscriber.organization(), subscription.position());
+        }
+
+        @Override
+        public void pump() {
+            subscription.pump();
+        }
+
+        @Override
+        public void close() {
+            closed = true;
+            subscription.close();
+        }
+    }
+}

@@ -1,0 +1,137 @@
+package health.countersign.notification.log;
+
+import health.countersign.domain.ChangeId;
+import health.countersign.notification.cursor.CursorExpiredException;
+import health.countersign.notification.cursor.InvalidCursorException;
+import health.countersign.notification.cursor.SubscriptionPosition;
+import health.countersign.notification.event.LifecycleTopics;
+import health.countersign.notification.ordering.ChangeLifecycle;
+import health.countersign.notification.ordering.ChangeStateCache;
+import health.countersign.notification.ordering.LaneEventSequencer;
+import health.countersign.platform.log.EventLog;
+import health.countersign.platform.log.OffsetRange;
+import health.countersign.platform.log.TopicLane;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+
+/**
+ * Opens replays of past notifications from Kafka, each with its own reader.
+ *
+ * @param cacheFactory creates the state cache of a lane, given a lookup for changes that were submitted before the
+ *     replay's start
+ * @param live returns the sequencer that orders a lane's new events in this process
+ */
+record LogReplayFactory(
+        Vertx vertx,
+        EventLog log,
+        VerifiedEventSource source,
+        int lanes,
+        BiFunction<Integer, Function<ChangeId, Optional<ChangeLifecycle>>, ChangeStateCache> cacheFactory,
+        Function<Integer, LaneEventSequencer> live)
+        implements SubscriptionReader.ReplayFactory {
+
+    @Override
+    public Future<LogReplay> open(SubscriptionPosition position, Runnable signal) {
+        return log.bounds(all(lanes)).compose(bounds -> {
+            List<CursorExpiredException.Gap> gaps = gaps(position, bounds);
+            return gaps.isEmpty()
+                    ? open(position, bounds, signal)
+                    : Future.failedFuture(new CursorExpiredException(gaps));
+        });
+    }
+
+    /**
+     * Moves the position past all records appended before the given time. Changes that were submitted earlier and are
+     * still pending remain known, as long as this process has them cached.
+     */
+    @Override
+    public Future<Void> skip(SubscriptionPosition position, Instant until) {
+        return log.offsetsAfter(all(lanes), until.minusMillis(1)).map(next -> {
+            for (int lane = 0; lane < lanes; lane++) {
+                long[] offsets = offsets(lane, next::get);
+                position.lane(lane).advanceTo(offsets, offsets);
+            }
+            return null;
+        });
+    }
+
+    @Override
+    public Future<Void> rewindTruncated(SubscriptionPosition position) {
+        return mend(log, position);
+    }
+
+    /**
+     * Rewinds the position if Kafka truncated a partition without this process noticing. The sign is a record that lies
+     * before the position but is newer than everything delivered: its offset has been reused.
+     */
+    static Future<Void> mend(EventLog log, SubscriptionPosition position) {
+        return position.latest().equals(Instant.EPOCH)
+                ? Future.succeededFuture()
+                : log.offsetsAfter(all(position.lanes().size()), position.latest())
+                        .map(later -> {
+                            later.forEach(position::truncate);
+                            return null;
+                        });
+    }
+
+    static Set<TopicLane> all(int lanes) {
+        return TopicLane.all(LifecycleTopics.TOPICS, lanes);
+    }
+
+    /** Returns the offsets of a lane, indexed by lifecycle topic. */
+    static long[] offsets(int lane, Function<TopicLane, Long> offset) {
+        return LifecycleTopics.TOPICS.stream()
+                .mapToLong(topic -> offset.apply(new TopicLane(topic, lane)))
+                .toArray();
+    }
+
+    private static List<CursorExpiredException.Gap> gaps(
+            SubscriptionPosition position, Map<TopicLane, OffsetRange> bounds) {
+        List<CursorExpiredException.Gap> gaps = new ArrayList<>();
+        bounds.forEach((lane, bound) -> {
+            long next = position.lane(lane.lane()).offset(LifecycleTopics.index(lane.topic()));
+            if (next < bound.oldest()) {
+                gaps.add(new CursorExpiredException.Gap(lane, next, bound.oldest()));
+            } else if (next > bound.end()) {
+                throw new InvalidCursorException(); // the cursor belongs to a log that no longer exists
+            }
+        });
+        return gaps;
+    }
+
+    private Future<LogReplay> open(SubscriptionPosition position, Map<TopicLane, OffsetRange> bounds, Runnable signal) {
+        LogReplay replay = new LogReplay(signal);
+        Map<TopicLane, Long> from = new HashMap<>();
+        bounds.forEach((lane, bound) -> from.put(lane, startOffset(position, lane, bound)));
+        List<LaneEventSequencer> sequencers = IntStream.range(0, lanes)
+                .mapToObj(lane -> createSequencer(lane, position, offsets(lane, from::get)))
+                .toList();
+        LaneSequencerFeeder reading = new LaneSequencerFeeder(vertx, log, source, sequencers, replay);
+        return reading.read("notification-replay", from)
+                .onFailure(failure -> reading.close())
+                .map(reader -> {
+                    replay.attach(reading, reader);
+                    return replay;
+                });
+    }
+
+    private static long startOffset(SubscriptionPosition position, TopicLane lane, OffsetRange bound) {
+        return Math.min(Math.max(position.lookback(lane), bound.oldest()), bound.end());
+    }
+
+    private LaneEventSequencer createSequencer(int lane, SubscriptionPosition position, long[] from) {
+        ChangeStateCache cache =
+                cacheFactory.apply(lane, change -> live.apply(lane).cache().lifecycleBefore(change, from));
+        return new LaneEventSequencer(lane, cache, from, position.lane(lane)::has);
+    }
+}

@@ -1,0 +1,73 @@
+package health.countersign.notification.stream;
+
+import health.countersign.domain.OrganizationId;
+import health.countersign.notification.cursor.CursorCodec;
+import health.countersign.notification.cursor.SubscriptionPosition;
+import health.countersign.notification.event.Notification;
+import health.countersign.notification.log.NotificationBuffer;
+import health.countersign.notification.log.SubscriptionReader;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The collaborators that all subscriptions of this process share.
+ *
+ * @param address the address at which one subscriber reached this service; empty until {@link #withAddress} sets it
+ */
+public record SubscriptionDependencies(
+        NotificationBuffer window,
+        SubscriptionReader.ReplayFactory archive,
+        NotificationAccessPolicy accessPolicy,
+        CloudEventBuilder envelope,
+        CursorCodec cursors,
+        FilterReader filters,
+        SubscriptionAuditor auditor,
+        DeliveryLog deliveries,
+        String address) {
+    /** The cursor keyword that starts a subscription with the next new notification. This is the default. */
+    static final String NOW = "now";
+
+    /** The cursor keyword that starts a subscription with the oldest available notification. */
+    static final String START = "start";
+
+    /** The cursor keyword that starts a subscription with the most recent few thousand notifications. */
+    static final String RECENT = "recent";
+
+    /** Returns a copy for a subscriber that reached this service at the given address. */
+    public SubscriptionDependencies withAddress(String serviceAddress) {
+        return new SubscriptionDependencies(
+                window, archive, accessPolicy, envelope, cursors, filters, auditor, deliveries, serviceAddress);
+    }
+
+    /** Returns the notification as the CloudEventBuilder that this subscriber receives. */
+    Map<String, Object> event(Notification notification, long sequence, OrganizationId subscriber) {
+        return envelope.tree(notification, sequence, subscriber, address);
+    }
+
+    /**
+     * Parses a cursor parameter as a start time. Empty if it is not a timestamp; a real cursor never looks like one.
+     */
+    static Optional<Instant> parseTime(String cursor) {
+        try {
+            return Optional.of(Instant.parse(cursor));
+        } catch (DateTimeParseException notATime) {
+            return Optional.empty();
+        }
+    }
+
+    /**
+     * Returns the start position for a cursor, {@value #NOW}, {@value #RECENT} or {@value #START}.
+     *
+     * @throws InvalidCursorException if the string is none of these
+     */
+    SubscriptionPosition startPosition(OrganizationId subscriber, String cursor) {
+        return switch (cursor) {
+            case NOW -> window.now();
+            case RECENT -> window.recent(NotificationBuffer.RECENT);
+            case START -> window.oldest();
+            default -> cursors.decode(subscriber, cursor);
+        };
+    }
+}

@@ -1,0 +1,80 @@
+package health.countersign.notification.webhook;
+
+import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Section;
+import io.vertx.core.Future;
+import io.vertx.core.http.HttpServerRequest;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The source from which webhooks read notifications. It provides the same notifications and cursors as the WebSocket
+ * and SSE streams.
+ */
+public interface NotificationSource {
+    /** A start position in a stream, and the number of notifications before it. */
+    record Start(String cursor, long sequence) {}
+
+    /** Receives the notifications of a stream. */
+    interface Listener {
+        /**
+         * Returns whether the listener accepts another notification. It must call {@link OpenStream#pump} when it
+         * becomes ready again.
+         */
+        boolean isReady();
+
+        /** Receives a notification, with a callback to run once the subscriber has received it. */
+        void accept(Map<String, Object> event, Runnable onDelivered);
+
+        /** Reports ranges that the event log has deleted. */
+        void lost(List<Map<String, Object>> missing);
+
+        /** Signals that all past notifications have been received. */
+        void caughtUp();
+
+        /** Signals that the stream has failed and delivers nothing more. Open it again later. */
+        void failed(Throwable failure);
+    }
+
+    /** An open stream. */
+    interface OpenStream {
+        /** Returns the cursor after all notifications received so far. */
+        String cursor();
+
+        void pump();
+
+        void close();
+    }
+
+    /**
+     * Validates the subscriber's filter and cursor, records the access in the audit log, and returns the start
+     * position. Fails with the same errors as opening a WebSocket or SSE stream.
+     *
+     * @param cursor any start position that such a stream accepts
+     */
+    Future<Start> start(Subscriber subscriber, String cursor);
+
+    /** Returns the cursor for a point in time, even one before the oldest notification in memory. */
+    Future<String> cursorAt(OrganizationId organization, Instant time);
+
+    /**
+     * Opens a stream at a cursor that another method of this interface returned. The listener is not called before this
+     * method returns.
+     *
+     * @throws health.countersign.platform.http.ProblemException if this replica does not recognize the cursor, or does
+     *     not yet know everything that the filter names
+     */
+    OpenStream follow(Subscriber subscriber, String cursor, Listener listener);
+
+    boolean isMember(OrganizationId organization);
+
+    /** Returns whether the consortium version in force lets the organization read the section. */
+    boolean reads(OrganizationId organization, Section section);
+
+    /** Returns the base URL of this service as seen by the sender of the request. */
+    String address(HttpServerRequest request);
+
+    /** Builds a CloudEventBuilder about a subscription itself, of the type {@code health.countersign.<name>.v1}. */
+    Map<String, Object> announce(Subscriber subscriber, String name, String id, Instant time, Map<String, Object> data);
+}

@@ -1,0 +1,18 @@
+package health.countersign.notification.webhook;
+
+import io.vertx.core.Vertx;
+import java.time.Duration;
+import java.time.InstantSource;
+
+/**
+ * The collaborators that all webhook subscriptions of this process share.
+ *
+ * @param retention how long the event log retains the events from which notifications are built
+ */
+record WebhookDependencies(
+        Vertx vertx,
+        InstantSource clock,
+        WebhookSettings settings,
+        Duration retention,
+        EndpointAddressFilter addressFilter,
+        NotificationSource notifications) {}

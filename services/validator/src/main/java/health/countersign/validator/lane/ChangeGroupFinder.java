@@ -1,0 +1,78 @@
+package health.countersign.validator.lane;
+
+import health.countersign.domain.ChangeId;
+import health.countersign.domain.Header;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Finds atomic groups among the pending changes. The changes of a group can only be committed together, and each
+ * depends on the previous one.
+ */
+record ChangeGroupFinder(ChangeStateStore changes, PendingChangeIndex waiting) {
+
+    /**
+     * Returns the changes that must enter a batch together with this one, in order and including itself. Returns an
+     * empty list unless all of them have reached their quorum.
+     */
+    List<PendingChange> endorsed(PendingChange change) {
+        List<PendingChange> all = openMembers(change);
+        return isComplete(all) && all.stream().allMatch(each -> each.endorsed().isPresent()) ? all : List.of();
+    }
+
+    /**
+     * Returns the queue position of the change's group: the Kafka log position at which its last member reached its
+     * quorum. Returns {@code Long.MAX_VALUE} if a member has no quorum yet.
+     */
+    long rank(PendingChange change) {
+        return endorsed(change).stream()
+                .mapToLong(each -> each.endorsed().orElseThrow())
+                .max()
+                .orElse(Long.MAX_VALUE);
+    }
+
+    /** Returns whether the change belongs to an atomic group of which some changes have not arrived from Kafka. */
+    boolean isIncomplete(PendingChange change) {
+        return !isComplete(openMembers(change));
+    }
+
+    /** Returns the change and the other pending changes of its atomic group, in order. */
+    List<PendingChange> openMembers(PendingChange change) {
+        Deque<PendingChange> all = new ArrayDeque<>(List.of(change));
+        for (Optional<PendingChange> next = previous(change); next.isPresent(); next = previous(next.get())) {
+            all.addFirst(next.get());
+        }
+        for (Optional<PendingChange> next = next(change); next.isPresent(); next = next(next.get())) {
+            all.addLast(next.get());
+        }
+        return List.copyOf(all);
+    }
+
+    /** Returns the previous change in the group. */
+    Optional<PendingChange> previous(PendingChange change) {
+        return change.header().indexInGroup() > 0
+                ? neighbor(change, change.header().requires(), -1)
+                : Optional.empty();
+    }
+
+    private Optional<PendingChange> next(PendingChange change) {
+        return change.header().group().isEmpty()
+                ? Optional.empty()
+                : neighbor(change, waiting.dependents(change.id()), 1);
+    }
+
+    private Optional<PendingChange> neighbor(PendingChange change, List<ChangeId> candidates, int step) {
+        Header header = change.header();
+        return candidates.stream()
+                .flatMap(id -> changes.open(id).stream())
+                .filter(other -> other.header().inSameGroup(header)
+                        && other.header().indexInGroup() == header.indexInGroup() + step)
+                .findFirst();
+    }
+
+    private static boolean isComplete(List<PendingChange> members) {
+        return members.size() >= members.get(0).header().group().size();
+    }
+}

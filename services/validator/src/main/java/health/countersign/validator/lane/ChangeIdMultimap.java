@@ -1,0 +1,90 @@
+package health.countersign.validator.lane;
+
+import health.countersign.domain.ChangeId;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * A multimap from keys to any number of change ids. The first ids of a key are stored in one list, the only format that
+ * earlier releases can read. Ids that would make the list too large for a changelog record get one entry each.
+ */
+record ChangeIdMultimap(StateTable table) {
+    /** The maximum length of a list. A full list is 670 KB, and Kafka accepts records of up to 1.4 MB. */
+    static final int MAX_LISTED = 10_000;
+
+    private static final String OVERFLOW = "more|";
+    private static final String COUNT = "count|";
+
+    /** Returns the changes under this key in insertion order. The order is unspecified once the list has overflowed. */
+    List<ChangeId> of(String key) {
+        List<ChangeId> ids = new ArrayList<>();
+        listed(key).forEach(hex -> ids.add(new ChangeId(hex)));
+        if (overflowCount(key) > 0) {
+            table.scan(OVERFLOW + key + "|", (entry, hex) -> ids.add(new ChangeId((String) hex)));
+        }
+        return ids;
+    }
+
+    void add(String key, ChangeId id) {
+        List<String> listed = listed(key);
+        if (listed.contains(id.hex()) || isInOverflow(key, id)) {
+            return;
+        }
+        if (listed.size() < MAX_LISTED) {
+            listed.add(id.hex());
+            table.put(key, listed);
+        } else {
+            table.put(OVERFLOW + key + "|" + id, id.hex());
+            setOverflowCount(key, overflowCount(key) + 1);
+        }
+    }
+
+    void remove(String key, ChangeId id) {
+        List<String> listed = listed(key);
+        if (listed.remove(id.hex())) {
+            if (listed.isEmpty()) {
+                table.remove(key);
+            } else {
+                table.put(key, listed);
+            }
+        } else if (isInOverflow(key, id)) {
+            table.remove(OVERFLOW + key + "|" + id);
+            setOverflowCount(key, overflowCount(key) - 1);
+        }
+    }
+
+    /** Removes the key and all changes under it. */
+    void remove(String key) {
+        if (overflowCount(key) > 0) {
+            of(key).forEach(id -> remove(key, id));
+        } else if (table.get(key).isPresent()) {
+            table.remove(key);
+        }
+    }
+
+    private List<String> listed(String key) {
+        List<String> listed = new ArrayList<>();
+        table.get(key).ifPresent(tree -> ((List<?>) tree).forEach(hex -> listed.add((String) hex)));
+        return listed;
+    }
+
+    private boolean isInOverflow(String key, ChangeId id) {
+        return overflowCount(key) > 0 && table.get(OVERFLOW + key + "|" + id).isPresent();
+    }
+
+    /**
+     * Returns the number of overflow entries. It is almost always zero, and reading it is much cheaper than an empty
+     * scan.
+     */
+    private long overflowCount(String key) {
+        return table.get(COUNT + key).map(count -> ((Number) count).longValue()).orElse(0L);
+    }
+
+    private void setOverflowCount(String key, long overflow) {
+        if (overflow == 0) {
+            table.remove(COUNT + key);
+        } else {
+            table.put(COUNT + key, overflow);
+        }
+    }
+}

@@ -1,0 +1,44 @@
+package health.countersign.validator.lane;
+
+import health.countersign.domain.Amendment;
+import java.util.Optional;
+
+/**
+ * Stores the new version of the consortium document with which an organization has asked to start the next epoch. The
+ * lane builds no other batch until that epoch is on the ledger.
+ */
+final class EpochRequestStore {
+    private static final String KEY = "amendment";
+
+    private final StateTable table;
+    private Optional<Amendment> requested;
+
+    EpochRequestStore(StateTable table) {
+        this.table = table;
+        this.requested = table.get(KEY).map(Amendment::of);
+    }
+
+    /**
+     * Returns the requested amendment (new version of the consortium document) if it directly follows the given
+     * version.
+     */
+    Optional<Amendment> after(long version) {
+        return requested.filter(amendment -> amendment.version() == version + 1);
+    }
+
+    void request(Amendment amendment) {
+        requested = Optional.of(amendment);
+        table.put(KEY, amendment.tree());
+    }
+
+    /**
+     * Clears the request for a new epoch, after that epoch has started or failed to get enough signatures. The lane
+     * then resumes committing changes until the next request.
+     */
+    void clear() {
+        if (requested.isPresent()) {
+            requested = Optional.empty();
+            table.remove(KEY);
+        }
+    }
+}

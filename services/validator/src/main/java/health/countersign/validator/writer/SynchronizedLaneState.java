@@ -1,0 +1,75 @@
+package health.countersign.validator.writer;
+
+import health.countersign.domain.CardId;
+import health.countersign.domain.CardSequenceNumber;
+import health.countersign.domain.ChangeId;
+import health.countersign.domain.MutableLaneState;
+import health.countersign.domain.LaneState;
+import health.countersign.domain.Parties;
+import health.countersign.domain.TouchKey;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * A thread-safe view of a lane as far as it is verified. Readers never wait for a transaction that is being verified.
+ */
+final class SynchronizedLaneState implements LaneState {
+    private MutableLaneState state;
+
+    SynchronizedLaneState(MutableLaneState state) {
+        this.state = state;
+    }
+
+    /**
+     * Replaces the in-memory state with a smaller, equivalent one. Readers are blocked meanwhile: changes move from
+     * memory to the disk snapshot, and a reader could count them twice.
+     */
+    synchronized void replace(Supplier<MutableLaneState> replacement) {
+        state = replacement.get();
+    }
+
+    /** Advances the lane by one transaction. */
+    synchronized void advance(LaneSnapshot.Step step) {
+        step.applyTo(state);
+    }
+
+    @Override
+    public synchronized int lane() {
+        return state.lane();
+    }
+
+    @Override
+    public synchronized String head() {
+        return state.head();
+    }
+
+    @Override
+    public synchronized long seq() {
+        return state.seq();
+    }
+
+    @Override
+    public synchronized long version() {
+        return state.version();
+    }
+
+    @Override
+    public synchronized CardSequenceNumber next(CardId card) {
+        return state.next(card);
+    }
+
+    @Override
+    public synchronized boolean committed(ChangeId change) {
+        return state.committed(change);
+    }
+
+    @Override
+    public synchronized Optional<ChangeId> current(CardId card, TouchKey key) {
+        return state.current(card, key);
+    }
+
+    @Override
+    public synchronized Optional<Parties> parties(CardId card) {
+        return state.parties(card);
+    }
+}

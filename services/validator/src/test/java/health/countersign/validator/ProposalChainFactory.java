@@ -1,0 +1,77 @@
+package health.countersign.validator;
+
+import health.countersign.domain.CardId;
+import health.countersign.domain.Proposal;
+import health.countersign.domain.Section;
+import health.countersign.domain.Touch;
+import health.countersign.domain.TouchKey;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Builds the proposals for whole cards, each depending on earlier ones without waiting for their commit. */
+final class ProposalChainFactory {
+    private static final Duration DEADLINE = Duration.ofHours(1);
+
+    private ProposalChainFactory() {}
+
+    /**
+     * Returns the proposals that create a card, add the keys of its medical section and add the given number of
+     * resources, in a valid sending order.
+     */
+    static List<Proposal> card(MemberSigningFixture members, int entries) {
+        CardId card = CardId.random();
+        Instant deadline = Instant.now().plus(DEADLINE);
+        List<Proposal> proposals = new ArrayList<>();
+        Proposal opening = members.opening(card, deadline);
+        Proposal keys = members.proposal(
+                MemberSigningFixture.NORTH,
+                card,
+                Section.MEDICAL,
+                List.of(MemberSigningFixture.touch(card, TouchKey.keys(Section.MEDICAL), null)),
+                List.of(opening.id()),
+                deadline);
+        proposals.add(opening);
+        proposals.add(keys);
+        for (int i = 0; i < entries; i++) {
+            proposals.add(members.proposal(
+                    MemberSigningFixture.NORTH,
+                    card,
+                    Section.MEDICAL,
+                    List.of(MemberSigningFixture.touch(card, "Observation/" + i, null)),
+                    List.of(keys.id()),
+                    deadline));
+        }
+        return proposals;
+    }
+
+    /**
+     * Returns two more proposals for a card that {@link #card} built and that is committed. One adds a resource; the
+     * other updates the resource that the proposal {@code version} wrote.
+     */
+    static List<Proposal> followUps(MemberSigningFixture members, List<Proposal> card, Proposal version) {
+        CardId id = card.get(0).header().card();
+        Touch next = new Touch(version.header().touches().get(0).key(), Optional.of(version.id()));
+        return Stream.of(MemberSigningFixture.touch(id, "Observation/of " + version.id(), null), next)
+                .map(touch -> members.proposal(
+                        MemberSigningFixture.NORTH,
+                        id,
+                        Section.MEDICAL,
+                        List.of(touch),
+                        List.of(card.get(1).id()),
+                        Instant.now().plus(DEADLINE)))
+                .toList();
+    }
+
+    /** Returns the proposals for a card that belongs to the given lane. */
+    static List<Proposal> cardInLane(MemberSigningFixture members, int lane, int entries) {
+        List<Proposal> proposals = card(members, entries);
+        while (proposals.get(0).header().card().lane(members.document().lanes()) != lane) {
+            proposals = card(members, entries);
+        }
+        return proposals;
+    }
+}
