@@ -255,8 +255,8 @@ public final class BatchValidator {
     public boolean isValidResponse(ReviewResponse response, Header header) {
         OrganizationId organization = response.organization();
         boolean reader = document.reads(organization, header.section());
-        boolean basisFits =
-                response.fold(approval -> approval.basis() == (reader ? ReviewScope.CONTENT : ReviewScope.HEADER), refusal -> true);
+        boolean basisFits = response.fold(
+                approval -> approval.basis() == (reader ? ReviewScope.CONTENT : ReviewScope.HEADER), refusal -> true);
         return basisFits && epoch.mayRespond(header, organization) && hasValidSignature(response, header.consortium());
     }
 

@@ -13,14 +13,18 @@ import java.util.Optional;
  * @param leaves the total number of leaves in the content's Merkle tree
  */
 public record Citation(ChangeId change, int leaves, List<Leaf> opened) {
-    /** The number of Merkle tree leaves for each entry (FHIR resource) in a change, one per {@link DisclosableField}. */
+    /**
+     * The number of Merkle tree leaves for each entry (FHIR resource) in a change, one per {@link DisclosableField}.
+     */
     public static final int LEAVES_PER_ENTRY = DisclosableField.values().length;
 
     public Citation {
         opened = List.copyOf(opened);
         if (opened.isEmpty() || leaves < 1 || leaves % LEAVES_PER_ENTRY != 0) {
             throw new IllegalArgumentException(
-                    "a citation (selected fields of a change, with Merkle proofs) must disclose at least" + " one field, and 'leaves' must be a positive multiple of the number of fields per" + " entry");
+                    "a citation (selected fields of a change, with Merkle proofs) must disclose at least"
+                            + " one field, and 'leaves' must be a positive multiple of the number of fields per"
+                            + " entry");
         }
     }
 
@@ -35,7 +39,8 @@ public record Citation(ChangeId change, int leaves, List<Leaf> opened) {
         public Leaf {
             path = List.copyOf(path);
             if (random.length() != 32 || entry < 0) {
-                throw new IllegalArgumentException("a disclosed field must have a 32-byte salt and a non-negative entry index");
+                throw new IllegalArgumentException(
+                        "a disclosed field must have a 32-byte salt and a non-negative entry index");
             }
         }
 

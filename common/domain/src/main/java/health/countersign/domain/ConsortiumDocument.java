@@ -65,11 +65,13 @@ public record ConsortiumDocument(
     }
 
     public boolean writes(OrganizationId organization, Section section) {
-        return hasOneOf(organization, terms(section).map(SectionAccessRules::writers).orElse(Set.of()));
+        return hasOneOf(
+                organization, terms(section).map(SectionAccessRules::writers).orElse(Set.of()));
     }
 
     public boolean reads(OrganizationId organization, Section section) {
-        return hasOneOf(organization, terms(section).map(SectionAccessRules::readers).orElse(Set.of()));
+        return hasOneOf(
+                organization, terms(section).map(SectionAccessRules::readers).orElse(Set.of()));
     }
 
     /** Returns the given parties that can read the section, in ascending order. */
@@ -136,7 +138,9 @@ public record ConsortiumDocument(
                     || others.isEmpty()
                     || others.contains(member)) {
                 throw new IllegalArgumentException(
-                        ("the partner list of %s is invalid: the organization must be a consortium" + " member, and must list one or more other members to share its new cards with").formatted(member));
+                        ("the partner list of %s is invalid: the organization must be a consortium"
+                                        + " member, and must list one or more other members to share its new cards with")
+                                .formatted(member));
             }
             checked.put(member, JsonTrees.ascending(others, PARTNERS));
         });
@@ -246,7 +250,8 @@ public record ConsortiumDocument(
         StrictObjectReader fields = StrictObjectReader.of(tree);
         Map<Section, SectionAccessRules> sections = new EnumMap<>(Section.class);
         for (Section section : Section.values()) {
-            fields.optionalObject(section.wire(), SectionAccessRules::of).ifPresent(terms -> sections.put(section, terms));
+            fields.optionalObject(section.wire(), SectionAccessRules::of)
+                    .ifPresent(terms -> sections.put(section, terms));
         }
         fields.end();
         return sections;

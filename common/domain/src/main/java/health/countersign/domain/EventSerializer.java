@@ -90,8 +90,7 @@ public final class EventSerializer {
                     "batch-drafted",
                     BatchDrafted.class,
                     event -> JsonTrees.object("batch", event.batch().tree(), "transaction", event.transaction()),
-                    fields ->
-                            new BatchDrafted(fields.object("batch", BatchDraftId::of), fields.string("transaction"))),
+                    fields -> new BatchDrafted(fields.object("batch", BatchDraftId::of), fields.string("transaction"))),
             new EventType<>(
                     "batch-sealed",
                     BatchSealed.class,

@@ -12,7 +12,8 @@ public record Handover(List<OrganizationId> parties, boolean history) {
     public Handover {
         parties = JsonTrees.ascending(parties, "parties");
         if (parties.isEmpty()) {
-            throw new IllegalArgumentException("a handover (a change to a card's parties) must name at least one party");
+            throw new IllegalArgumentException(
+                    "a handover (a change to a card's parties) must name at least one party");
         }
     }
 

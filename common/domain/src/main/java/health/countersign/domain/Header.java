@@ -52,12 +52,15 @@ public record Header(
         touches = List.copyOf(touches);
         if (touches.isEmpty() || touches.size() > MAX_TOUCHES || requires.size() > MAX_TOUCHES) {
             throw new InvalidChangeException(
-                    ("a change must affect 1 to %d items (resources, or one-time events such as a" + " payment), and can depend on at most %d other changes")
+                    ("a change must affect 1 to %d items (resources, or one-time events such as a"
+                                    + " payment), and can depend on at most %d other changes")
                             .formatted(MAX_TOUCHES, MAX_TOUCHES));
         }
         JsonTrees.ascending(touches.stream().map(Touch::key).toList(), "touches");
         if (!extensions.group().isEmpty() && !extensions.group().contains(commitment)) {
-            throw new IllegalArgumentException("a group of changes that are committed together must list each of its changes, but" + " this change is missing");
+            throw new IllegalArgumentException(
+                    "a group of changes that are committed together must list each of its changes, but"
+                            + " this change is missing");
         }
         deadline = Instant.ofEpochMilli(deadline.toEpochMilli());
     }

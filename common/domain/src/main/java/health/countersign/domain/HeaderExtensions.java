@@ -39,7 +39,8 @@ public record HeaderExtensions(
         }
         if (erasure.isPresent() && (handover.isPresent() || !readers.isEmpty() || !group.isEmpty())) {
             throw new IllegalArgumentException(
-                    "an erasure cannot also change the card's parties, name organizations that read by" + " patient consent, or belong to a group of changes");
+                    "an erasure cannot also change the card's parties, name organizations that read by"
+                            + " patient consent, or belong to a group of changes");
         }
     }
 

@@ -24,7 +24,8 @@ public record LedgerChain(String chain, List<Validator> validators) {
             throw new IllegalArgumentException("a chain id must be 1 to 50 visible ASCII characters");
         }
         if (validators.isEmpty() || validators.size() > MAX_VALIDATORS || keys.size() != validators.size()) {
-            throw new IllegalArgumentException("the ledger must have 1 to 256 Tendermint validators, each with a different key");
+            throw new IllegalArgumentException(
+                    "the ledger must have 1 to 256 Tendermint validators, each with a different key");
         }
     }
 

@@ -15,7 +15,8 @@ public record Objection(
     public Objection {
         violations = List.copyOf(violations);
         if (violations.isEmpty() || violations.size() > MAX_VIOLATIONS) {
-            throw new IllegalArgumentException("an objection to a batch must list 1 to " + MAX_VIOLATIONS + " violated conditions");
+            throw new IllegalArgumentException(
+                    "an objection to a batch must list 1 to " + MAX_VIOLATIONS + " violated conditions");
         }
     }
 

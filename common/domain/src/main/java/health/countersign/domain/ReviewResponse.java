@@ -55,7 +55,11 @@ public sealed interface ReviewResponse {
      * An approval of a change. Its remarks are defects that the review found, but that did not prevent the approval.
      */
     record Approval(
-            ChangeId change, OrganizationId organization, ReviewScope basis, List<ReviewFinding> remarks, Signature signature)
+            ChangeId change,
+            OrganizationId organization,
+            ReviewScope basis,
+            List<ReviewFinding> remarks,
+            Signature signature)
             implements ReviewResponse {
         public Approval {
             remarks = requireWithinLimit(remarks);
@@ -108,7 +112,10 @@ public sealed interface ReviewResponse {
         /** Returns the tuple that is stored next to the change in a batch. */
         List<Object> tuple() {
             return List.of(
-                    organization.value(), basis.wire(), JsonTrees.list(remarks, ReviewFinding::tree), signature.base64());
+                    organization.value(),
+                    basis.wire(),
+                    JsonTrees.list(remarks, ReviewFinding::tree),
+                    signature.base64());
         }
 
         /** Strictly parses the tuple that is stored in a batch. */
@@ -134,7 +141,10 @@ public sealed interface ReviewResponse {
         }
 
         public static byte[] signedBytes(
-                ConsortiumVersion consortium, ChangeId change, OrganizationId organization, List<ReviewFinding> reasons) {
+                ConsortiumVersion consortium,
+                ChangeId change,
+                OrganizationId organization,
+                List<ReviewFinding> reasons) {
             return SigningDomain.REFUSAL.bytes(JsonTrees.object(
                     "v", 1L,
                     "consortium", consortium.tree(),
@@ -188,7 +198,10 @@ public sealed interface ReviewResponse {
          */
         List<Object> lateTuple() {
             return List.of(
-                    change.hex(), organization.value(), JsonTrees.list(reasons, ReviewFinding::tree), signature.base64());
+                    change.hex(),
+                    organization.value(),
+                    JsonTrees.list(reasons, ReviewFinding::tree),
+                    signature.base64());
         }
 
         static Refusal ofLate(Object tree) {

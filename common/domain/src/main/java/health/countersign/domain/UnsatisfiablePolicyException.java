@@ -11,7 +11,8 @@ public final class UnsatisfiablePolicyException extends IllegalArgumentException
 
     /** Creates the exception for a policy that organizations could satisfy without reading the content. */
     UnsatisfiablePolicyException(Section section, OrganizationId author) {
-        super(("the endorsement policy of section %s is invalid:" + " a change by %s could be approved without any approver being able to read it")
+        super(("the endorsement policy of section %s is invalid:"
+                        + " a change by %s could be approved without any approver being able to read it")
                 .formatted(section, author));
     }
 }

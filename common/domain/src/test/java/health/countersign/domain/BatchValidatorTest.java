@@ -294,7 +294,9 @@ class BatchValidatorTest {
                 .map(Organization::id)
                 .filter(id -> !id.equals(header.author()) && header.parties().include(id))
                 .map(id -> approval(
-                        proposal, id, fixture.document.reads(id, header.section()) ? ReviewScope.CONTENT : ReviewScope.HEADER))
+                        proposal,
+                        id,
+                        fixture.document.reads(id, header.section()) ? ReviewScope.CONTENT : ReviewScope.HEADER))
                 .toList();
         return new EndorsedChange(proposal, approvals, List.of());
     }

@@ -112,6 +112,9 @@ class DecisionTest {
 
     private static ReviewResponse refusal(String organization) {
         return new Refusal(
-                CHANGE, new OrganizationId(organization), List.of(ReviewFinding.of("a-reason")), Signature.of(new byte[64]));
+                CHANGE,
+                new OrganizationId(organization),
+                List.of(ReviewFinding.of("a-reason")),
+                Signature.of(new byte[64]));
     }
 }

@@ -11,7 +11,8 @@ import java.util.Optional;
 final class TestVectorFixtures {
     static final CardId CARD = new CardId("7c9e6679-7425-40de-944b-e07fc1f90ae7");
     static final ConsortiumVersion CONSORTIUM = new ConsortiumVersion("laptop", 1);
-    static final List<ReviewFinding> REMARKS = List.of(new ReviewFinding("outside-encounter", "/entries/0/effectiveDateTime"));
+    static final List<ReviewFinding> REMARKS =
+            List.of(new ReviewFinding("outside-encounter", "/entries/0/effectiveDateTime"));
     static final List<ReviewFinding> REASONS = List.of(ReviewFinding.of("unknown-requirement"));
     static final OrganizationId CLINIC = new OrganizationId("clinic");
     static final OrganizationId INSURER = new OrganizationId("insurer");
@@ -49,7 +50,8 @@ final class TestVectorFixtures {
 
     static Batch batch() {
         Proposal proposal = new Proposal(header(), Signature.of(filled(1, 64)));
-        Approval approval = new Approval(proposal.id(), CLINIC, ReviewScope.CONTENT, REMARKS, Signature.of(filled(2, 64)));
+        Approval approval =
+                new Approval(proposal.id(), CLINIC, ReviewScope.CONTENT, REMARKS, Signature.of(filled(2, 64)));
         Refusal refusal = new Refusal(proposal.id(), INSURER, REASONS, Signature.of(filled(3, 64)));
         Refusal late = new Refusal(new ChangeId(hex("cd", 32)), INSURER, REASONS, Signature.of(filled(4, 64)));
         return new Batch(

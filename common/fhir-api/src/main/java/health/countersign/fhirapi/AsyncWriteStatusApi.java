@@ -53,8 +53,9 @@ record AsyncWriteStatusApi(StoreExecutor store, FhirRequestParser requests, Fhir
 
     /** Responds with 404 if the caller has a patient's token and the change is on another patient's card. */
     private static void requireVisible(SqlSession session, Caller caller, ChangeId change) {
-        Optional<Set<CardId>> own =
-                caller.patient().filter(patient -> !hasStaffScope(caller)).map(new LinkedCardFinder(session)::ofPatient);
+        Optional<Set<CardId>> own = caller.patient()
+                .filter(patient -> !hasStaffScope(caller))
+                .map(new LinkedCardFinder(session)::ofPatient);
         if (own.isPresent()
                 && new ProposalTable(session)
                         .summary(change)

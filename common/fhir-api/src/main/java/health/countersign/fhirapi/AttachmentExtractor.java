@@ -105,8 +105,8 @@ record AttachmentExtractor(StoreExecutor store, AttachmentFileService files, Bin
                         return Future.failedFuture(failure);
                     }
                     return bundle.isTransaction()
-                            ? Future.failedFuture(
-                                    OperationOutcomeIssue.inBundle(problem, List.of(index)).exception())
+                            ? Future.failedFuture(OperationOutcomeIssue.inBundle(problem, List.of(index))
+                                    .exception())
                             : Future.succeededFuture(BundleResponseEntryBuilder.refused(problem));
                 });
     }

@@ -48,8 +48,10 @@ final class BaseProfileValidation {
     }
 
     private static Optional<Problem> problem(List<ValidationIssue> issues) {
-        List<OperationOutcomeIssue> errors =
-                issues.stream().filter(ValidationIssue::isError).map(OperationOutcomeIssue::of).toList();
+        List<OperationOutcomeIssue> errors = issues.stream()
+                .filter(ValidationIssue::isError)
+                .map(OperationOutcomeIssue::of)
+                .toList();
         return errors.isEmpty() ? Optional.empty() : Optional.of(OperationOutcomeIssue.invalid(errors));
     }
 }

@@ -86,7 +86,8 @@ record BinaryApi(
                     415,
                     "compressed",
                     "Compressed",
-                    "Compressed Binary uploads are not supported." + " Send the file uncompressed, without Content-Encoding.");
+                    "Compressed Binary uploads are not supported."
+                            + " Send the file uncompressed, without Content-Encoding.");
         }
         HttpServerFactory.disableTimeout(context);
         if ("100-continue".equalsIgnoreCase(request.getHeader("expect"))) {

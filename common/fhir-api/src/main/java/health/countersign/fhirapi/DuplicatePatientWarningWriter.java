@@ -3,8 +3,8 @@ package health.countersign.fhirapi;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.fhirapi.response.FhirResponseBuilder;
-import health.countersign.fhirapi.response.OperationOutcomeIssue;
 import health.countersign.fhirapi.response.OperationOutcomeFormatter;
+import health.countersign.fhirapi.response.OperationOutcomeIssue;
 import health.countersign.member.link.DuplicatePatientWarningPolicy;
 import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.platform.auth.Caller;
@@ -20,7 +20,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Adds a {@link DuplicatePatientWarningPolicy} to the response entry of each newly created Patient that resembles an existing one.
+ * Adds a {@link DuplicatePatientWarningPolicy} to the response entry of each newly created Patient that resembles an
+ * existing one.
  */
 final class DuplicatePatientWarningWriter {
     private static final Pattern PATIENT_URL = Pattern.compile(".*/Patient/([^/]+)");
@@ -82,8 +83,11 @@ final class DuplicatePatientWarningWriter {
         if (hasIssue(entry)) {
             return;
         }
-        ObjectNode warning = OperationOutcomeFormatter.warnings(
-                List.of(new OperationOutcomeIssue("duplicate", DuplicatePatientWarningPolicy.CODE, DuplicatePatientWarningPolicy.MESSAGE, Optional.empty())));
+        ObjectNode warning = OperationOutcomeFormatter.warnings(List.of(new OperationOutcomeIssue(
+                "duplicate",
+                DuplicatePatientWarningPolicy.CODE,
+                DuplicatePatientWarningPolicy.MESSAGE,
+                Optional.empty())));
         entry.withObject("/response/outcome")
                 .put("resourceType", "OperationOutcome")
                 .withArrayProperty("issue")
@@ -93,6 +97,7 @@ final class DuplicatePatientWarningWriter {
     private static boolean hasIssue(JsonNode entry) {
         return entry.at("/response/outcome/issue")
                 .valueStream()
-                .anyMatch(issue -> issue.at("/details/coding/0/code").asText().equals(DuplicatePatientWarningPolicy.CODE));
+                .anyMatch(issue ->
+                        issue.at("/details/coding/0/code").asText().equals(DuplicatePatientWarningPolicy.CODE));
     }
 }

@@ -88,8 +88,8 @@ public final class FhirApi {
     }
 
     private void metadata(RoutingContext context, Optional<SmartConfiguration> smart) {
-        ObjectNode statement =
-                new CapabilityStatementBuilder(member.self(), settings.validation()).statement(requests.baseUrl(context), smart);
+        ObjectNode statement = new CapabilityStatementBuilder(member.self(), settings.validation())
+                .statement(requests.baseUrl(context), smart);
         ResourceSubsetter subset = PageRequest.subset(context.queryParams().entries());
         String json = statement.toString();
         byte[] body = subset.subset("CapabilityStatement", json).orElse(json).getBytes(StandardCharsets.UTF_8);
@@ -102,7 +102,8 @@ public final class FhirApi {
                         404,
                         "not-found",
                         "Not found",
-                        "SMART is not configured on this service. Its operator must set" + " smart.token-endpoint for a token issuer."));
+                        "SMART is not configured on this service. Its operator must set"
+                                + " smart.token-endpoint for a token issuer."));
         ApiResponse.json(200, document.toBuffer()).send(context);
     }
 }

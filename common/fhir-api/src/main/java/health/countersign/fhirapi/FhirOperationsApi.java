@@ -7,8 +7,8 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.fhir.StructureValidator;
 import health.countersign.fhirapi.response.FhirResponseBuilder;
-import health.countersign.fhirapi.response.OperationOutcomeIssue;
 import health.countersign.fhirapi.response.OperationOutcomeFormatter;
+import health.countersign.fhirapi.response.OperationOutcomeIssue;
 import health.countersign.fhirapi.response.UnsupportedInteractionCheck;
 import health.countersign.fhirapi.search.SearchQuery;
 import health.countersign.member.runtime.StoreExecutor;
@@ -114,7 +114,8 @@ record FhirOperationsApi(
         byte[] resource = body;
         JsonNode parameters = tree.path("parameter");
         if (tree.path(TYPE).asText().equals(PARAMETERS) && parameters.isArray()) {
-            List<byte[]> bytes = RawJsonSplitter.elements(RawJsonSplitter.fields(body).get("parameter"));
+            List<byte[]> bytes =
+                    RawJsonSplitter.elements(RawJsonSplitter.fields(body).get("parameter"));
             for (int index = 0; index < bytes.size(); index++) {
                 if (parameters.get(index).path("resource").isObject()) {
                     resource = RawJsonSplitter.fields(bytes.get(index)).get("resource");
@@ -167,6 +168,7 @@ record FhirOperationsApi(
         return problem.map(OperationOutcomeFormatter::outcome)
                 .orElseGet(() -> OperationOutcomeFormatter.information(
                         "valid",
-                        "The resource is valid FHIR R4. The other organizations' review rules were not" + " checked; they apply only when the resource is written."));
+                        "The resource is valid FHIR R4. The other organizations' review rules were not"
+                                + " checked; they apply only when the resource is written."));
     }
 }

@@ -127,8 +127,15 @@ public record FhirReadApi(LocalMember self, StoreExecutor store, FhirRequestPars
     }
 
     public static FhirReader reader(
-            SqlSession session, Caller caller, Permission permission, SearchVisibility searchVisibility, String baseUrl) {
+            SqlSession session,
+            Caller caller,
+            Permission permission,
+            SearchVisibility searchVisibility,
+            String baseUrl) {
         return new FhirReader(
-                session, ResourceAccessPolicy.of(new ResourceRepository(session), caller, permission), searchVisibility, baseUrl);
+                session,
+                ResourceAccessPolicy.of(new ResourceRepository(session), caller, permission),
+                searchVisibility,
+                baseUrl);
     }
 }

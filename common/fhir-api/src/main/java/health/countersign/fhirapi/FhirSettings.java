@@ -24,8 +24,8 @@ public record FhirSettings(
         if (publicUrl
                 .filter(url -> url.getHost() == null || url.getQuery() != null)
                 .isPresent()) {
-            throw new IllegalArgumentException(
-                    "must have a 'public-url' with a host and no query string, such as" + " https://records.example.org/fhir");
+            throw new IllegalArgumentException("must have a 'public-url' with a host and no query string, such as"
+                    + " https://records.example.org/fhir");
         }
         if (writeTimeout.isNegative() || writeTimeout.compareTo(MAX_WAIT) > 0) {
             throw new IllegalArgumentException("'write-timeout' must be between 0s and 25s");

@@ -10,17 +10,17 @@ import health.countersign.fhirapi.plan.BundleRequest;
 import health.countersign.fhirapi.plan.BundleRequest.Entry;
 import health.countersign.fhirapi.plan.BundleRequest.Kind;
 import health.countersign.fhirapi.plan.BundleRequest.Sender;
+import health.countersign.fhirapi.plan.BundleResponseEntryBuilder;
 import health.countersign.fhirapi.plan.ConditionalWriteSearch;
 import health.countersign.fhirapi.plan.EntryDecision;
 import health.countersign.fhirapi.plan.PatchToUpdateConverter;
-import health.countersign.fhirapi.plan.BundleResponseEntryBuilder;
 import health.countersign.fhirapi.response.BundleWriter;
 import health.countersign.fhirapi.response.FhirResponseBuilder;
 import health.countersign.fhirapi.write.BundleExecutor;
 import health.countersign.fhirapi.write.BundleExecutor.Completion;
+import health.countersign.fhirapi.write.FhirIdempotencyKey;
 import health.countersign.fhirapi.write.FhirWriter;
 import health.countersign.fhirapi.write.PlannedBundle;
-import health.countersign.fhirapi.write.FhirIdempotencyKey;
 import health.countersign.member.audit.AccessAuditor;
 import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.platform.SequentialFutures;
@@ -68,7 +68,8 @@ record FhirWriteApi(
             write(context, () -> BundleRequest.read(sender, body.get()));
         });
         router.post("/fhir/:type")
-                .handler(context -> single(context, "", ConditionalWriteSearch.search(context.request()), Optional.empty()));
+                .handler(context ->
+                        single(context, "", ConditionalWriteSearch.search(context.request()), Optional.empty()));
         for (HttpMethod method : List.of(HttpMethod.PUT, HttpMethod.PATCH)) {
             router.route(method, "/fhir/:type")
                     .handler(context ->
@@ -258,7 +259,8 @@ record FhirWriteApi(
     private ApiResponse single(RoutingContext context, ObjectNode entry, boolean minimal, List<String> outages) {
         JsonNode response = entry.path("response");
         if (!response.path("status").asText().startsWith("202")) {
-            return DuplicatePatientWarningWriter.single(entry, minimal, FhirRequestParser.prefers(context, "return=operationoutcome"));
+            return DuplicatePatientWarningWriter.single(
+                    entry, minimal, FhirRequestParser.prefers(context, "return=operationoutcome"));
         }
         String location = response.path("location").asText();
         String change = location.substring(location.lastIndexOf('/') + 1);

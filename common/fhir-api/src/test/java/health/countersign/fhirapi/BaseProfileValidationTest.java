@@ -35,7 +35,8 @@ class BaseProfileValidationTest {
         assertThat(validate(ValidationMode.STRUCTURE)).isEmpty();
         assertThat(validate(ValidationMode.BASE)).hasValueSatisfying(problem -> {
             assertThat(problem.status()).isEqualTo(422);
-            assertThat(OperationOutcomeIssue.of(problem)).anyMatch(issue -> issue.text().contains("obs-6"));
+            assertThat(OperationOutcomeIssue.of(problem))
+                    .anyMatch(issue -> issue.text().contains("obs-6"));
         });
     }
 }

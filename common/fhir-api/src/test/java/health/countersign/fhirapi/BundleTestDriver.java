@@ -107,7 +107,10 @@ public final class BundleTestDriver implements AutoCloseable {
 
     /** Returns whether an organization may write resources of the given type. */
     boolean writes(String organization, String type) {
-        return consortium.member(organization).self().writes(ResourceSectionTable.r4().sectionOf(type));
+        return consortium
+                .member(organization)
+                .self()
+                .writes(ResourceSectionTable.r4().sectionOf(type));
     }
 
     /** Returns the plan for a batch without writing anything. */

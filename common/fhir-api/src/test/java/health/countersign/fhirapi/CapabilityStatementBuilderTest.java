@@ -93,8 +93,8 @@ class CapabilityStatementBuilderTest {
 
     private JsonNode statement(String organization, Optional<SmartConfiguration> smart) throws Exception {
         try (InMemoryConsortium consortium = new InMemoryConsortium(directory)) {
-            CapabilityStatementBuilder capabilities =
-                    new CapabilityStatementBuilder(consortium.member(organization).self(), ValidationMode.STRUCTURE);
+            CapabilityStatementBuilder capabilities = new CapabilityStatementBuilder(
+                    consortium.member(organization).self(), ValidationMode.STRUCTURE);
             return capabilities.statement("https://records.example.org/fhir", smart);
         }
     }

@@ -8,8 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import health.countersign.domain.OrganizationId;
 import health.countersign.member.InMemoryConsortium;
 import health.countersign.member.InMemoryConsortium.MemberNode;
-import health.countersign.member.api.SharedApiDependencies;
 import health.countersign.member.api.ApiScopes;
+import health.countersign.member.api.SharedApiDependencies;
 import health.countersign.member.api.SubmissionPipeline;
 import health.countersign.member.attachment.AttachmentFileService;
 import health.countersign.member.audit.AccessAuditor;
@@ -84,7 +84,8 @@ class FhirWriteTimeoutTest {
         consortium = new InMemoryConsortium(directory);
         silentBroker = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
         log = EventLog.open(vertx, kafka(), new SimpleMeterRegistry());
-        LocalTokenIssuer issuer = LocalTokenIssuer.loadOrCreate(directory.resolve("issuer.key"), ISSUER, InstantSource.system());
+        LocalTokenIssuer issuer =
+                LocalTokenIssuer.loadOrCreate(directory.resolve("issuer.key"), ISSUER, InstantSource.system());
         issuer.publish(directory.resolve("jwks.json"));
         token = issuer.issue("api", HOSPITAL, "test", Set.of(ApiScopes.READ, ApiScopes.WRITE));
         AuthSettings auth = SingleIssuerSettings.auth("api", ISSUER, directory.resolve("jwks.json"));
@@ -114,8 +115,8 @@ class FhirWriteTimeoutTest {
         ChangeUpdateNotifier waiters = new ChangeUpdateNotifier(vertx, () -> Future.succeededFuture(outages));
         ProposalSigner signer = new ProposalSigner(node.self(), new ParsedEntryCache(), signing, () -> Instant.EPOCH);
         Submitter submitter = new Submitter(vertx, store, signer, log, waiters, () -> 0);
-        SubmissionPipeline pipeline =
-                new SubmissionPipeline(ClaimCitationCollector.of(vertx, node.self(), store, Optional.empty(), ""), submitter);
+        SubmissionPipeline pipeline = new SubmissionPipeline(
+                ClaimCitationCollector.of(vertx, node.self(), store, Optional.empty(), ""), submitter);
         return new FhirApi(
                 new SharedApiDependencies(
                         node.self(),

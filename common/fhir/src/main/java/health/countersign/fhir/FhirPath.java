@@ -34,7 +34,8 @@ record FhirPath(UnaryOperator<List<FhirPathElement>> parent, Optional<String> na
      */
     static FhirPath of(String text) {
         if (text.length() > MAX_LENGTH) {
-            throw PatchException.malformed("The FHIRPath expression exceeds the limit of " + MAX_LENGTH + " characters.");
+            throw PatchException.malformed(
+                    "The FHIRPath expression exceeds the limit of " + MAX_LENGTH + " characters.");
         }
         Parser parser =
                 new Parser(TOKEN.matcher(text).results().map(MatchResult::group).toList());

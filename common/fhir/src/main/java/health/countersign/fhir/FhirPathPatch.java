@@ -24,7 +24,8 @@ record FhirPathPatch(FhirPathElement resource) {
             case "delete" -> delete(path.evaluate(resource));
             case "replace" -> replace(requireNonRoot(single(path.evaluate(resource))), part(operation, VALUE));
             case "move" -> move(path, operation);
-            default -> throw PatchException.malformed("The operation's 'type' must be add, insert, delete, replace or move.");
+            default ->
+                throw PatchException.malformed("The operation's 'type' must be add, insert, delete, replace or move.");
         }
     }
 
@@ -87,7 +88,8 @@ record FhirPathPatch(FhirPathElement resource) {
         if (path.name().stream()
                 .flatMap(name -> parent.keys(name).stream())
                 .noneMatch(key -> parent.structure().field(key).list())) {
-            throw PatchException.notApplicable("For 'insert' and 'move', the path must end with the name of a repeating element.");
+            throw PatchException.notApplicable(
+                    "For 'insert' and 'move', the path must end with the name of a repeating element.");
         }
         return parent;
     }
@@ -128,7 +130,8 @@ record FhirPathPatch(FhirPathElement resource) {
         }
         TypeDefinition structure = parent.structure().field(key).type().structure();
         if (structure == null || part.path("part").isEmpty()) {
-            throw PatchException.malformed("A part of the operation has no value. Give it a value[x], a resource or nested parts.");
+            throw PatchException.malformed(
+                    "A part of the operation has no value. Give it a value[x], a resource or nested parts.");
         }
         FhirPathElement built = FhirPathElement.of(structure);
         part.path("part").forEach(inner -> add(built, inner.path("name").asText(), inner));

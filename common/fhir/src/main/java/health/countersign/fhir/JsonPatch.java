@@ -46,7 +46,9 @@ final class JsonPatch {
             case "move" -> move(pointer(operation, "from"), path);
             case "copy" -> add(path, copy(get(pointer(operation, "from"))));
             case "test" -> test(path, value(operation));
-            default -> throw PatchException.malformed("The operation's 'op' must be add, remove, replace, move, copy or test.");
+            default ->
+                throw PatchException.malformed(
+                        "The operation's 'op' must be add, remove, replace, move, copy or test.");
         }
     }
 

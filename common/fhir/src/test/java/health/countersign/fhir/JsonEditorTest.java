@@ -34,7 +34,8 @@ class JsonEditorTest {
     void removesFieldTogetherWithItsComma() {
         assertThat(apply(new JsonEditor().remove("/a~1b"))).isEqualTo(DOSE.replaceFirst("\"a/b\".*?],", ""));
         assertThat(apply(new JsonEditor().remove("/n").remove("/m"))).endsWith("} ] }");
-        assertThat(apply(new JsonEditor().remove("/a~1b/0/x").remove("/a~1b/0/r").add("/a~1b/0", "y", "")))
+        assertThat(apply(
+                        new JsonEditor().remove("/a~1b/0/x").remove("/a~1b/0/r").add("/a~1b/0", "y", "")))
                 .startsWith("{ \"a/b\" : [ {\"y\":\"\"} ]");
     }
 

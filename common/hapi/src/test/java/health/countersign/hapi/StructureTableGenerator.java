@@ -21,7 +21,8 @@ import org.hl7.fhir.r4.model.ValueSet;
 import org.hl7.fhir.r4.model.ValueSet.ConceptSetComponent;
 
 /**
- * Converts HL7's FHIR definitions to the table that {@code StructureTableReader} reads. {@code +} marks a summary element.
+ * Converts HL7's FHIR definitions to the table that {@code StructureTableReader} reads. {@code +} marks a summary
+ * element.
  * <pre>
  * codes observation-status amended cancelled …
  * resource Observation
@@ -58,7 +59,8 @@ final class StructureTableGenerator {
 
     private void add(StructureDefinition type) {
         List<ElementDefinition> elements = type.getSnapshot().getElement();
-        Set<String> parents = elements.stream().map(StructureTableGenerator::parent).collect(Collectors.toSet());
+        Set<String> parents =
+                elements.stream().map(StructureTableGenerator::parent).collect(Collectors.toSet());
         for (String parent :
                 parents.stream().filter(path -> !path.isEmpty()).sorted().toList()) {
             boolean resource = type.getKind() == StructureDefinitionKind.RESOURCE && parent.equals(type.getType());

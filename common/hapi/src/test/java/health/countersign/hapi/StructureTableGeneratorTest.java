@@ -14,7 +14,8 @@ class StructureTableGeneratorTest {
 
     @Test
     void tableMatchesHl7Definitions() throws IOException {
-        String lines = new StructureTableGenerator(new DefaultProfileValidationSupport(FhirContext.forR4Cached())).lines();
+        String lines =
+                new StructureTableGenerator(new DefaultProfileValidationSupport(FhirContext.forR4Cached())).lines();
 
         if (Boolean.getBoolean("writeTable")) {
             Files.writeString(TABLE, lines);

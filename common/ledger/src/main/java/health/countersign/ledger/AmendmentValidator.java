@@ -82,7 +82,8 @@ public final class AmendmentValidator {
                 && (removes || sameTerms);
         return unless(
                 before.amendment().isPresent() || nothingElse,
-                "the consortium's first amendment can only enable protocol features and remove members;" + " make other changes in a second amendment");
+                "the consortium's first amendment can only enable protocol features and remove members;"
+                        + " make other changes in a second amendment");
     }
 
     private Optional<String> checkMembers() {
@@ -109,7 +110,10 @@ public final class AmendmentValidator {
         List<PublicKey> newKeys = keys(member);
         boolean fresh = IntStream.range(0, newKeys.size())
                 .allMatch(use -> oldKeys.indexOf(newKeys.get(use)) == use || !used.contains(newKeys.get(use)));
-        return unless(fresh, "a new key of %s has already been used in this consortium; generate new keys".formatted(member.id()))
+        return unless(
+                        fresh,
+                        "a new key of %s has already been used in this consortium; generate new keys"
+                                .formatted(member.id()))
                 .or(() -> unless(
                         !hasNewKeys(member) || PublicKeyValidator.areValid(member.keys()),
                         "a public key of %s is invalid".formatted(member.id())));

@@ -40,8 +40,8 @@ final class ConditionReader {
 
     private SpendingCondition threshold(Map<?, ?> map, int depth) {
         if (depth > SpendingCondition.MAX_DEPTH) {
-            throw new IllegalArgumentException(
-                    "the condition has thresholds nested more than %d levels deep".formatted(SpendingCondition.MAX_DEPTH));
+            throw new IllegalArgumentException("the condition has thresholds nested more than %d levels deep"
+                    .formatted(SpendingCondition.MAX_DEPTH));
         }
         if (!(map.get("threshold") instanceof Long needed) || !(map.get("subconditions") instanceof List<?> subs)) {
             throw new IllegalArgumentException(

@@ -22,7 +22,8 @@ import net.i2p.crypto.eddsa.spec.EdDSAPublicKeySpec;
 final class CryptoConditionCodec {
     private static final Object LIBRARY_LOCK = new Object();
     private static final int MAX_TEXT_LENGTH = (Fulfillment.MAX_BYTES + 2) / 3 * 4;
-    private static final SynchronizedLruCache<SpendingCondition, ConditionFingerprint> FINGERPRINTS = new SynchronizedLruCache<>(1_024);
+    private static final SynchronizedLruCache<SpendingCondition, ConditionFingerprint> FINGERPRINTS =
+            new SynchronizedLruCache<>(1_024);
     private static final SynchronizedLruCache<String, EdDSAPublicKey> KEYS = new SynchronizedLruCache<>(1_024);
 
     private static final SynchronizedLruCache<String, Fulfillment> FULFILLMENTS = new SynchronizedLruCache<>(64);

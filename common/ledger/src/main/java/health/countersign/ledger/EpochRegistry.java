@@ -64,7 +64,8 @@ public final class EpochRegistry {
     /** Records that lane 0 has entered the epoch of an already validated amendment. Idempotent. */
     public synchronized void enter(Amendment amendment) {
         if (amendment.version() > entered.size()) {
-            entered.add(EpochTransactionRules.of(at(amendment.version() - 1).epoch().next(amendment), verifier));
+            entered.add(
+                    EpochTransactionRules.of(at(amendment.version() - 1).epoch().next(amendment), verifier));
         }
     }
 

@@ -13,7 +13,8 @@ public record EpochTransactionRules(Epoch epoch, BatchValidator validator, LaneT
      * @throws IllegalArgumentException if the epoch's seal policy cannot be expressed as a ledger spending condition
      */
     public static EpochTransactionRules of(Epoch epoch, SignatureVerifier verifier) {
-        return new EpochTransactionRules(epoch, new BatchValidator(epoch, verifier), new LaneTransactionBuilder(epoch.document()));
+        return new EpochTransactionRules(
+                epoch, new BatchValidator(epoch, verifier), new LaneTransactionBuilder(epoch.document()));
     }
 
     public ConsortiumDocument document() {

@@ -87,7 +87,9 @@ public final class LaneFollower {
      * the follower is closed first.
      */
     public Future<Void> caughtUp() {
-        return Future.all(catchUps.values().stream().map(LaneTransactionFetcher::caughtUp).toList())
+        return Future.all(catchUps.values().stream()
+                        .map(LaneTransactionFetcher::caughtUp)
+                        .toList())
                 .mapEmpty();
     }
 

@@ -48,8 +48,8 @@ public final class LaneSpendingCondition {
         this.conditions = Map.of(
                 Branch.SEAL, compile(policy, keys.get(Branch.SEAL)),
                 Branch.RECOVERY, compile(policy, keys.get(Branch.RECOVERY)));
-        this.condition =
-                new SpendingCondition.Threshold(1, List.of(conditions.get(Branch.SEAL), conditions.get(Branch.RECOVERY)));
+        this.condition = new SpendingCondition.Threshold(
+                1, List.of(conditions.get(Branch.SEAL), conditions.get(Branch.RECOVERY)));
         List<String> all = condition.keys();
         if (condition.depth() > SpendingCondition.MAX_DEPTH
                 || all.size() > SpendingCondition.MAX_LEAVES

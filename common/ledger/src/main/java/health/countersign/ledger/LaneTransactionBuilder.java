@@ -141,7 +141,8 @@ public final class LaneTransactionBuilder {
             throw new MalformedException("/metadata", "the transaction's metadata is not a valid batch");
         }
         throw new MalformedException(
-                "", "the transaction to be sealed differs from the one that its batch should produce" + " on this lane");
+                "",
+                "the transaction to be sealed differs from the one that its batch should produce" + " on this lane");
     }
 
     /**

@@ -182,7 +182,8 @@ final class LaneTransactionFetcher {
             return Future.succeededFuture(false);
         }
         if (first.parent().isEmpty()) {
-            return Future.failedFuture(new LedgerUnavailable("cannot read the lane yet: the ledger node is lagging behind another node", null));
+            return Future.failedFuture(new LedgerUnavailable(
+                    "cannot read the lane yet: the ledger node is lagging behind another node", null));
         }
         return onContext(ledger.find(first.parent().get().transactionId())).compose(parent -> {
             if (parent.isEmpty()) {

@@ -5,9 +5,9 @@ import health.countersign.domain.Batch;
 import health.countersign.domain.BatchCondition;
 import health.countersign.domain.BatchValidator.ChangeVerdict;
 import health.countersign.domain.Consortium;
-import health.countersign.domain.MutableLaneState;
 import health.countersign.domain.LaneState;
 import health.countersign.domain.MalformedException;
+import health.countersign.domain.MutableLaneState;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.ProtocolFeature;
 import health.countersign.domain.SignatureVerifier;
@@ -44,7 +44,8 @@ public final class LedgerVerifier {
      * protocol feature or an epoch not yet seen on lane 0. Lane 0 must therefore be verified before the others.
      */
     public LaneVerdict verifyLane(int lane, Iterable<Transaction> chain) {
-        MutableLaneState state = MutableLaneState.genesis(lane, consortium.lanes().get(lane));
+        MutableLaneState state =
+                MutableLaneState.genesis(lane, consortium.lanes().get(lane));
         List<TransactionVerdict> verdicts = new ArrayList<>();
         for (Transaction tx : chain) {
             try {

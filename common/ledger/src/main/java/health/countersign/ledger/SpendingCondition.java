@@ -73,7 +73,11 @@ public sealed interface SpendingCondition {
     /** Returns the nesting depth of thresholds, which is 0 for a key. */
     default int depth() {
         return this instanceof Threshold threshold
-                ? 1 + threshold.of().stream().mapToInt(SpendingCondition::depth).max().orElse(0)
+                ? 1
+                        + threshold.of().stream()
+                                .mapToInt(SpendingCondition::depth)
+                                .max()
+                                .orElse(0)
                 : 0;
     }
 

@@ -103,7 +103,8 @@ record TransactionReader(Object tree) {
     private static Fulfillment fulfillment(Object fulfillment) {
         if (!(fulfillment instanceof String text)) {
             throw new InvalidTransactionException(
-                    BigchainDbError.INVALID_SIGNATURE, "a transaction input is not signed: its 'fulfillment' is not a string");
+                    BigchainDbError.INVALID_SIGNATURE,
+                    "a transaction input is not signed: its 'fulfillment' is not a string");
         }
         try {
             return Fulfillment.of(text);

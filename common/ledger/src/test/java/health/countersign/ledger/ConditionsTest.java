@@ -93,12 +93,14 @@ class ConditionsTest {
         byte[] high = low == a ? b : a;
         byte[] none = ReferenceConditionEncoder.tlv(0xA1);
 
-        Fulfillment.of(base64(ReferenceConditionEncoder.tlv(0xA2, ReferenceConditionEncoder.tlv(0xA0, low, high), none)));
+        Fulfillment.of(
+                base64(ReferenceConditionEncoder.tlv(0xA2, ReferenceConditionEncoder.tlv(0xA0, low, high), none)));
         assertRejected(ReferenceConditionEncoder.tlv(0xA2, ReferenceConditionEncoder.tlv(0xA0, high, low), none));
         assertRejected(ReferenceConditionEncoder.tlv(0xA2, none, ReferenceConditionEncoder.tlv(0xA0, low, high)));
         assertRejected(ReferenceConditionEncoder.tlv(0xA2, ReferenceConditionEncoder.tlv(0xA0, low, high)));
         assertRejected(ReferenceConditionEncoder.tlv(0xA2, ReferenceConditionEncoder.tlv(0xA0), none));
-        assertRejected(ReferenceConditionEncoder.tlv(0xA2, ReferenceConditionEncoder.tlv(0xA0, low), none, new byte[] {5, 0}));
+        assertRejected(
+                ReferenceConditionEncoder.tlv(0xA2, ReferenceConditionEncoder.tlv(0xA0, low), none, new byte[] {5, 0}));
         byte[] longForm = new byte[a.length + 1];
         longForm[0] = a[0];
         longForm[1] = (byte) 0x81;
@@ -109,7 +111,8 @@ class ConditionsTest {
     @Test
     void rejectsNonCanonicalBase64() {
         SpendingCondition twoOfThree = threshold(2, 3);
-        String text = base64(ReferenceConditionEncoder.fulfill(twoOfThree, RANDOM).der());
+        String text =
+                base64(ReferenceConditionEncoder.fulfill(twoOfThree, RANDOM).der());
         assertThat(text.length() % 4).isNotZero();
 
         assertThat(Fulfillment.of(text).text()).isEqualTo(text);
@@ -129,7 +132,8 @@ class ConditionsTest {
     void nestingDeeperThanThreeIsRefusedWithoutReadingDeeper(int depth) {
         byte[] der = key(0);
         for (int i = 0; i < depth && der.length < 20_000; i++) {
-            der = ReferenceConditionEncoder.tlv(0xA2, ReferenceConditionEncoder.tlv(0xA0, der), ReferenceConditionEncoder.tlv(0xA1));
+            der = ReferenceConditionEncoder.tlv(
+                    0xA2, ReferenceConditionEncoder.tlv(0xA0, der), ReferenceConditionEncoder.tlv(0xA1));
         }
         assertRejected(der);
 
@@ -147,7 +151,8 @@ class ConditionsTest {
         SpendingCondition.Threshold overLimit = threshold(1, 65);
 
         assertThat(SpendingCondition.of(atLimit.details())).isEqualTo(atLimit);
-        assertThatThrownBy(() -> SpendingCondition.of(overLimit.details())).isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> SpendingCondition.of(overLimit.details()))
+                .isInstanceOf(IllegalArgumentException.class);
         Fulfillment.of(base64(ReferenceConditionEncoder.fulfill(atLimit, RANDOM).der()));
         assertRejected(ReferenceConditionEncoder.fulfill(overLimit, RANDOM).der());
     }
@@ -167,7 +172,8 @@ class ConditionsTest {
         }
         good.put("public_key", KEYS.get(0) + "1");
         assertThatThrownBy(() -> SpendingCondition.of(good)).isInstanceOf(IllegalArgumentException.class);
-        Map<String, Object> none = Map.of("type", SpendingCondition.THRESHOLD, "threshold", 0L, "subconditions", List.of());
+        Map<String, Object> none =
+                Map.of("type", SpendingCondition.THRESHOLD, "threshold", 0L, "subconditions", List.of());
         assertThatThrownBy(() -> SpendingCondition.of(none)).isInstanceOf(IllegalArgumentException.class);
     }
 
@@ -221,6 +227,9 @@ class ConditionsTest {
     private static SpendingCondition.Threshold threshold(int needed, int keys) {
         return new SpendingCondition.Threshold(
                 needed,
-                KEYS.stream().limit(keys).<SpendingCondition>map(SpendingCondition.Key::new).toList());
+                KEYS.stream()
+                        .limit(keys)
+                        .<SpendingCondition>map(SpendingCondition.Key::new)
+                        .toList());
     }
 }

@@ -40,7 +40,8 @@ class DriverInteroperabilityTest {
 
     @Test
     void driverSpendsOurOutput() throws Exception {
-        SpendingCondition.Key key = new SpendingCondition.Key(Base58.encode(ours.publicKey().bytes()));
+        SpendingCondition.Key key =
+                new SpendingCondition.Key(Base58.encode(ours.publicKey().bytes()));
         Transaction create = ourCreate(key);
         InMemoryChain chain = new InMemoryChain();
         chain.commit(create);
@@ -53,7 +54,8 @@ class DriverInteroperabilityTest {
 
     @Test
     void driverParsesOurTransaction() {
-        SpendingCondition.Key key = new SpendingCondition.Key(Base58.encode(ours.publicKey().bytes()));
+        SpendingCondition.Key key =
+                new SpendingCondition.Key(Base58.encode(ours.publicKey().bytes()));
         Transaction create = ourCreate(key);
 
         com.bigchaindb.model.Transaction read =

@@ -57,7 +57,8 @@ class EpochTest {
 
     @Test
     void changedAuthorKeyPolicyOrReadersInvalidateHeader() {
-        SectionAccessRules terms = SECOND.epoch().document().terms(Section.IDENTITY).orElseThrow();
+        SectionAccessRules terms =
+                SECOND.epoch().document().terms(Section.IDENTITY).orElseThrow();
         SectionAccessRules fewer = new SectionAccessRules(terms.writers(), terms.writers(), terms.policy());
 
         assertThat(List.of(

@@ -185,7 +185,8 @@ class EpochVerifierTest {
     @Test
     void laneWaitsForLaneZeroWithoutAdvancing() {
         TestLaneBuilder other = new TestLaneBuilder(FIRST, 1).enter(SECOND.amendment());
-        MutableLaneState state = MutableLaneState.genesis(1, CONSORTIUM.genesis(1).id());
+        MutableLaneState state =
+                MutableLaneState.genesis(1, CONSORTIUM.genesis(1).id());
         Transaction epoch = other.transactions().get(1);
 
         assertThatThrownBy(() -> verifier.verify(epoch, state))

@@ -28,7 +28,8 @@ class HostileTransactionTest {
     @Test
     void brokenBytesAreRefused() {
         for (int i = 0; i < 800; i++) {
-            byte[] json = TransactionTestVector.named(VALID.get(i % VALID.size())).json();
+            byte[] json =
+                    TransactionTestVector.named(VALID.get(i % VALID.size())).json();
             for (int change = random.nextInt(4); change >= 0; change--) {
                 json[random.nextInt(json.length)] = (byte) random.nextInt(256);
             }
@@ -40,7 +41,8 @@ class HostileTransactionTest {
     void rejectsCorruptedTreesWithValidIdByErrorClass() {
         Map<BigchainDbError, Integer> errors = new HashMap<>();
         for (int i = 0; i < 2_500; i++) {
-            byte[] json = TransactionTestVector.named(VALID.get(i % VALID.size())).json();
+            byte[] json =
+                    TransactionTestVector.named(VALID.get(i % VALID.size())).json();
             Map<String, Object> tree = object(mutated(StrictJson.read(json, JsonLimits.BODY), 0.03));
             tree.put("id", null);
             if (random.nextInt(50) > 0) {

@@ -42,13 +42,14 @@ class LaneTransactionBuilderTest {
 
     @Test
     void spendingConditionIsSealPolicyOverSealOrRecoveryKeys() {
-        SpendingCondition.Threshold lock = (SpendingCondition.Threshold) transactions.lock().condition();
+        SpendingCondition.Threshold lock =
+                (SpendingCondition.Threshold) transactions.lock().condition();
 
         assertThat(lock.threshold()).isEqualTo(1);
         assertThat(lock.of())
                 .hasSize(2)
-                .allSatisfy(branch ->
-                        assertThat(((SpendingCondition.Threshold) branch).threshold()).isEqualTo(3));
+                .allSatisfy(branch -> assertThat(((SpendingCondition.Threshold) branch).threshold())
+                        .isEqualTo(3));
         assertThat(lock.keys()).hasSize(10).doesNotHaveDuplicates();
         assertThat(transactions
                         .lock()
@@ -105,7 +106,8 @@ class LaneTransactionBuilderTest {
                 .transaction()
                 .orElseThrow();
 
-        TransactionAssemblyResult all = assemble(consortium.seals(draft, INSURER, HOSPITAL_B, HOSPITAL_A, CLINIC, BILLING));
+        TransactionAssemblyResult all =
+                assemble(consortium.seals(draft, INSURER, HOSPITAL_B, HOSPITAL_A, CLINIC, BILLING));
 
         assertThat(all.transaction()).contains(three);
         assertThat(all.transaction().orElseThrow().bytes()).isEqualTo(three.bytes());

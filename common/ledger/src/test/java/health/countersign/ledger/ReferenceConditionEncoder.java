@@ -105,7 +105,9 @@ final class ReferenceConditionEncoder {
             } else {
                 subconditions.add(encoded(sub));
                 others.add(new ConditionFingerprint(
-                        sub instanceof SpendingCondition.Threshold, HexFormat.of().formatHex(fingerprint(sub)), cost(sub)));
+                        sub instanceof SpendingCondition.Threshold,
+                        HexFormat.of().formatHex(fingerprint(sub)),
+                        cost(sub)));
             }
         }
         return new Fulfilled(

@@ -1,7 +1,6 @@
 package health.countersign.ledger;
 
 import health.countersign.domain.Amendment;
-import health.countersign.domain.ReviewScope;
 import health.countersign.domain.Batch;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
@@ -12,7 +11,6 @@ import health.countersign.domain.Digest;
 import health.countersign.domain.EndorsedChange;
 import health.countersign.domain.Epoch;
 import health.countersign.domain.EpochStartAttestation;
-import health.countersign.domain.ReviewFinding;
 import health.countersign.domain.Handover;
 import health.countersign.domain.Header;
 import health.countersign.domain.HeaderExtensions;
@@ -23,8 +21,10 @@ import health.countersign.domain.Organization;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Parties;
 import health.countersign.domain.Proposal;
+import health.countersign.domain.ReviewFinding;
 import health.countersign.domain.ReviewResponse.Approval;
 import health.countersign.domain.ReviewResponse.Refusal;
+import health.countersign.domain.ReviewScope;
 import health.countersign.domain.Section;
 import health.countersign.domain.Signature;
 import health.countersign.domain.Touch;
@@ -268,7 +268,8 @@ public final class TestEpoch {
     public Approval approval(Proposal proposal, OrganizationId organization, ReviewFinding... findings) {
         Header header = proposal.header();
         List<ReviewFinding> remarks = List.of(findings);
-        ReviewScope basis = context.document().reads(organization, header.section()) ? ReviewScope.CONTENT : ReviewScope.HEADER;
+        ReviewScope basis =
+                context.document().reads(organization, header.section()) ? ReviewScope.CONTENT : ReviewScope.HEADER;
         byte[] bytes = Approval.signedBytes(header.consortium(), proposal.id(), organization, basis, remarks);
         return new Approval(
                 proposal.id(),

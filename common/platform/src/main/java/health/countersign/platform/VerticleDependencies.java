@@ -10,7 +10,8 @@ import io.vertx.core.Vertx;
 import java.time.InstantSource;
 
 /** The clock, metrics registry, health checks and Kafka access that the hosting program provides to every verticle. */
-public record VerticleDependencies(InstantSource clock, MeterRegistry metrics, HealthCheckRegistry health, EventLogFactory logs) {
+public record VerticleDependencies(
+        InstantSource clock, MeterRegistry metrics, HealthCheckRegistry health, EventLogFactory logs) {
     /** Creates the context for a program that runs a single service. */
     public VerticleDependencies(InstantSource clock, MeterRegistry metrics, HealthCheckRegistry health) {
         this(clock, metrics, health, EventLogFactory.separate());

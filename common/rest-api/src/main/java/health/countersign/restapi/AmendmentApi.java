@@ -18,8 +18,8 @@ import health.countersign.member.audit.AccessAuditor;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.member.view.AmendmentImpact;
-import health.countersign.member.view.ProposalStatusRenderer;
 import health.countersign.member.view.ConsortiumStatusRenderer;
+import health.countersign.member.view.ProposalStatusRenderer;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.http.ApiResponse;
 import health.countersign.platform.http.BearerAuthHandler;
@@ -128,7 +128,8 @@ record AmendmentApi(
                     409,
                     "amendment-outdated",
                     "Amendment based on another version",
-                    ("The amendment is not based on the current version of the consortium document, %d." + " Create a new amendment from that version.")
+                    ("The amendment is not based on the current version of the consortium document, %d."
+                                    + " Create a new amendment from that version.")
                             .formatted(latest.version()));
         }
         Optional<String> flaw = AmendmentValidator.findViolation(latest, amendment)

@@ -2,8 +2,8 @@ package health.countersign.restapi;
 
 import health.countersign.domain.Digest;
 import health.countersign.domain.OrganizationId;
-import health.countersign.member.api.RequestParameterParser;
 import health.countersign.member.api.ApiScopes;
+import health.countersign.member.api.RequestParameterParser;
 import health.countersign.member.attachment.AttachmentFileService;
 import health.countersign.member.card.AttachmentAccessPolicy;
 import health.countersign.member.identity.LocalMember;

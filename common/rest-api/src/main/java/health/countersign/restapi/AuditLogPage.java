@@ -23,7 +23,8 @@ record AuditLogPage(long after, int limit) {
     static AuditLogPage of(RoutingContext context) {
         boolean hasLimit = context.request().getParam("limit") != null;
         return new AuditLogPage(
-                RequestParameterParser.afterNumber(context), hasLimit ? RequestParameterParser.limit(context) : DEFAULT_LIMIT);
+                RequestParameterParser.afterNumber(context),
+                hasLimit ? RequestParameterParser.limit(context) : DEFAULT_LIMIT);
     }
 
     /**

@@ -4,8 +4,8 @@ import health.countersign.domain.CanonicalJson;
 import health.countersign.domain.CardId;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Section;
-import health.countersign.member.api.RequestParameterParser;
 import health.countersign.member.api.ApiScopes;
+import health.countersign.member.api.RequestParameterParser;
 import health.countersign.member.audit.AccessAuditor;
 import health.countersign.member.citation.BillableVisit;
 import health.countersign.member.citation.BillableVisitFinder;
@@ -29,7 +29,8 @@ import java.util.Optional;
  * medical data forwards its own callers' requests to services that can. Every request is recorded in the access audit
  * log, regardless of its result.
  */
-record BillableVisitSearchApi(LocalMember self, StoreExecutor store, ClaimCitationCollector citations, AccessAuditor auditor) {
+record BillableVisitSearchApi(
+        LocalMember self, StoreExecutor store, ClaimCitationCollector citations, AccessAuditor auditor) {
     void mount(Router router) {
         router.get("/v1/cards/:card/visits").handler(this::find);
     }

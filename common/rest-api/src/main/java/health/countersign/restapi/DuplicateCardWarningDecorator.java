@@ -11,7 +11,8 @@ import io.vertx.core.json.JsonObject;
 import java.util.function.Supplier;
 
 /**
- * Adds a {@link DuplicatePatientWarningPolicy} to the response to {@code POST /v1/cards} if a similar Patient already has a card.
+ * Adds a {@link DuplicatePatientWarningPolicy} to the response to {@code POST /v1/cards} if a similar Patient already
+ * has a card.
  */
 record DuplicateCardWarningDecorator(StoreExecutor store, Caller caller) {
     /**
@@ -27,7 +28,8 @@ record DuplicateCardWarningDecorator(StoreExecutor store, Caller caller) {
     }
 
     private static ApiResponse withWarning(ApiResponse response) {
-        JsonObject warning = JsonObject.of("code", DuplicatePatientWarningPolicy.CODE, "message", DuplicatePatientWarningPolicy.MESSAGE);
+        JsonObject warning = JsonObject.of(
+                "code", DuplicatePatientWarningPolicy.CODE, "message", DuplicatePatientWarningPolicy.MESSAGE);
         JsonObject body = response.body().toJsonObject().put("warnings", JsonArray.of(warning));
         return new ApiResponse(response.status(), response.headers(), body.toBuffer())
                 .with("warning", DuplicatePatientWarningPolicy.HEADER);

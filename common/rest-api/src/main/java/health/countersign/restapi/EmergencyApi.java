@@ -6,8 +6,8 @@ import health.countersign.domain.OrganizationId;
 import health.countersign.domain.ProtocolFeature;
 import health.countersign.domain.Section;
 import health.countersign.domain.StrictObjectReader;
-import health.countersign.member.api.RequestParameterParser;
 import health.countersign.member.api.ApiScopes;
+import health.countersign.member.api.RequestParameterParser;
 import health.countersign.member.audit.AccessAuditor;
 import health.countersign.member.emergency.EmergencyAccessGrant;
 import health.countersign.member.emergency.RemoteEmergencyAccessClient;
@@ -103,7 +103,8 @@ record EmergencyApi(
                     422,
                     "consent-not-enforced",
                     "Consents are not enforced",
-                    "Emergency access is unavailable, because this consortium does not enforce Consents." + " To enforce them, every member must have read access to the consent section.");
+                    "Emergency access is unavailable, because this consortium does not enforce Consents."
+                            + " To enforce them, every member must have read access to the consent section.");
         }
         return writers;
     }
@@ -112,7 +113,8 @@ record EmergencyApi(
         return store.read(session -> new LinkedCardFinder(session)
                         .patient(card)
                         .orElseThrow(() ->
-                                Problems.unavailable("This service does not have the Patient resource of this card," + " which it needs to grant emergency access. Try again later.")))
+                                Problems.unavailable("This service does not have the Patient resource of this card,"
+                                        + " which it needs to grant emergency access. Try again later.")))
                 .map(patient -> emergency.submission(card, patient.id()))
                 .compose(submitter::enqueue)
                 .map(outboxRecord -> EmergencyAccessGrant.response(card, outboxRecord.change(), emergency.until()));

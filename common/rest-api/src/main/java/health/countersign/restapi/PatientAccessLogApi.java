@@ -2,8 +2,8 @@ package health.countersign.restapi;
 
 import health.countersign.domain.CardId;
 import health.countersign.domain.OrganizationId;
-import health.countersign.member.api.RequestParameterParser;
 import health.countersign.member.api.ApiScopes;
+import health.countersign.member.api.RequestParameterParser;
 import health.countersign.member.audit.AccessAuditor;
 import health.countersign.member.audit.RedactedAccessLogPage;
 import health.countersign.member.audit.RemoteAuditLogClient;
@@ -37,8 +37,8 @@ record PatientAccessLogApi(LocalMember self, StoreExecutor store, RemoteAuditLog
     }
 
     private void reads(RoutingContext context) {
-        RedactedAccessLogPage.Page page =
-                new RedactedAccessLogPage.Page(RequestParameterParser.earlier(context), RequestParameterParser.limit(context));
+        RedactedAccessLogPage.Page page = new RedactedAccessLogPage.Page(
+                RequestParameterParser.earlier(context), RequestParameterParser.limit(context));
         Caller caller = BearerAuthHandler.caller(context);
         Optional<CardAccessPolicy> patient = patient(context, caller);
         CardId card = RequestParameterParser.card(context);
@@ -96,7 +96,8 @@ record PatientAccessLogApi(LocalMember self, StoreExecutor store, RemoteAuditLog
                 .compose(v -> store.read(session -> Optional.of(RedactedAccessLogPage.of(session, card, page))));
     }
 
-    private Future<RedactedAccessLogPage> readRemote(OrganizationId service, CardId card, RedactedAccessLogPage.Page page) {
+    private Future<RedactedAccessLogPage> readRemote(
+            OrganizationId service, CardId card, RedactedAccessLogPage.Page page) {
         return remote.fetch(service, card, page).recover(failure -> {
             LOG.atWarn()
                     .addKeyValue("organization", service)

@@ -6,9 +6,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Section;
+import health.countersign.member.api.ApiScopes;
 import health.countersign.member.api.ReadinessHandler;
 import health.countersign.member.api.RequestParameterParser;
-import health.countersign.member.api.ApiScopes;
 import health.countersign.member.audit.AccessAuditor;
 import health.countersign.member.citation.UnusedCitationRequestFinder;
 import health.countersign.member.identity.LocalMember;
@@ -89,8 +89,8 @@ record ReadApi(
         }
         store.read(session -> search.map(wanted -> {
                             List<CardId> found = cards.page(session, wanted.person(), after, limit);
-                            ArrayNode flags =
-                                    CardJsonRenderer.flags(new MissingContentTable(session).of(Section.IDENTITY, limit));
+                            ArrayNode flags = CardJsonRenderer.flags(
+                                    new MissingContentTable(session).of(Section.IDENTITY, limit));
                             return new Cards(found, flags.addAll(CardJsonRenderer.identityFlags(session, found)));
                         })
                         .orElseGet(() -> new Cards(
@@ -194,8 +194,8 @@ record ReadApi(
         Caller caller = BearerAuthHandler.ownCaller(context, ApiScopes.READ, self.id());
         Optional<String> purpose = PurposeOfUseParser.of(context.request());
         AuditLogPage page = AuditLogPage.of(context);
-        store.read(session ->
-                        new UnusedCitationRequestFinder(self.id(), session).find(page.after(), clock.instant(), page.limit()))
+        store.read(session -> new UnusedCitationRequestFinder(self.id(), session)
+                        .find(page.after(), clock.instant(), page.limit()))
                 .compose(found -> auditor.record(
                                 caller,
                                 found.stream()

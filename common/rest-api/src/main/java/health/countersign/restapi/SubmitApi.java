@@ -2,8 +2,8 @@ package health.countersign.restapi;
 
 import health.countersign.domain.CardId;
 import health.countersign.domain.MalformedException;
-import health.countersign.member.api.RequestParameterParser;
 import health.countersign.member.api.ApiScopes;
+import health.countersign.member.api.RequestParameterParser;
 import health.countersign.member.api.SubmissionPipeline;
 import health.countersign.member.audit.AccessAuditor;
 import health.countersign.member.identity.LocalMember;

@@ -1,14 +1,14 @@
 package health.countersign.restapi;
 
 import health.countersign.domain.ChangeId;
-import health.countersign.member.api.RequestParameterParser;
 import health.countersign.member.api.ApiScopes;
+import health.countersign.member.api.RequestParameterParser;
 import health.countersign.member.audit.AccessAuditor;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.runtime.ChangeUpdateNotifier;
 import health.countersign.member.runtime.StoreExecutor;
-import health.countersign.member.submit.Submitter;
 import health.countersign.member.submit.ProposalWithdrawalSigner;
+import health.countersign.member.submit.Submitter;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.http.ApiResponse;
 import health.countersign.platform.http.BearerAuthHandler;

@@ -52,7 +52,8 @@ class IdempotencyKeyHandlerTest {
     void serve() throws Exception {
         database = Database.open(TestStoreFactory.in(directory));
         StoreExecutor store = new StoreExecutor(vertx, "clinic", database);
-        IdempotencyKeyHandler idempotency = new IdempotencyKeyHandler(store, InstantSource.fixed(Instant.parse("2026-03-01T12:00:00Z")));
+        IdempotencyKeyHandler idempotency =
+                new IdempotencyKeyHandler(store, InstantSource.fixed(Instant.parse("2026-03-01T12:00:00Z")));
         Caller caller = new Caller(new OrganizationId("clinic"), Set.of(), "dr-who");
         HttpSettings settings = new HttpSettings(
                 "127.0.0.1",

@@ -58,7 +58,8 @@ public record RuleSettings(
             }
         }
         if (!problems.isEmpty()) {
-            throw new IllegalArgumentException("these review rule settings have an unknown name or an invalid value: " + String.join(", ", problems));
+            throw new IllegalArgumentException("these review rule settings have an unknown name or an invalid value: "
+                    + String.join(", ", problems));
         }
         return settings;
     }
@@ -88,7 +89,8 @@ public record RuleSettings(
                 .sorted()
                 .toList();
         if (!unknown.isEmpty()) {
-            throw new IllegalArgumentException("severities are configured for review rules that do not exist: " + String.join(", ", unknown));
+            throw new IllegalArgumentException(
+                    "severities are configured for review rules that do not exist: " + String.join(", ", unknown));
         }
     }
 

@@ -75,7 +75,8 @@ class BillingEdgeCaseTest {
 
     @Test
     void correctedClaimReplacesItsPrior() {
-        ReviewScenario byId = ReviewScenario.of(BillingRuleExamples.correctedClaim()).onCard(SyntheaPatientFixture.claim());
+        ReviewScenario byId =
+                ReviewScenario.of(BillingRuleExamples.correctedClaim()).onCard(SyntheaPatientFixture.claim());
         ReviewScenario byIdentifier = ReviewScenario.of(withIdentifier(BillingRuleExamples.correctedClaim()))
                 .onCard(withIdentifier(SyntheaPatientFixture.claim()))
                 .edit(claim -> ((ObjectNode) claim.at("/related/0"))
@@ -250,8 +251,12 @@ class BillingEdgeCaseTest {
                 .edit(answer -> setCoveragePeriod(answer, "2001-01-01", null));
 
         assertThat(refusals(ended)).isEmpty();
-        assertThat(ended.review(RULES).remarks()).extracting(ReviewFinding::code).contains("coverage-not-in-force");
-        assertThat(openEnded.review(RULES).remarks()).extracting(ReviewFinding::code).doesNotContain("coverage-not-in-force");
+        assertThat(ended.review(RULES).remarks())
+                .extracting(ReviewFinding::code)
+                .contains("coverage-not-in-force");
+        assertThat(openEnded.review(RULES).remarks())
+                .extracting(ReviewFinding::code)
+                .doesNotContain("coverage-not-in-force");
     }
 
     @Test
@@ -281,7 +286,8 @@ class BillingEdgeCaseTest {
                 .edit(observation ->
                         observation.putObject("Brady998 Weissnat378 was here").put("reference", "urn:uuid:nowhere"));
 
-        assertThat(scenario.review(RULES).remarks()).containsExactly(new ReviewFinding("reference-unresolved", "/entries/0"));
+        assertThat(scenario.review(RULES).remarks())
+                .containsExactly(new ReviewFinding("reference-unresolved", "/entries/0"));
     }
 
     @Test
@@ -316,6 +322,8 @@ class BillingEdgeCaseTest {
     }
 
     private static List<String> refusals(ReviewScenario scenario) {
-        return scenario.review(RULES).refusals().stream().map(ReviewFinding::code).toList();
+        return scenario.review(RULES).refusals().stream()
+                .map(ReviewFinding::code)
+                .toList();
     }
 }

@@ -31,14 +31,19 @@ final class BillingRuleExamples {
                         BillingRuleExamples::claim,
                         scenario -> scenario.onCard(procedure().put("status", "entered-in-error"))),
                 new Example(
-                        "citation-outdated", BillingRuleExamples::claim, scenario -> scenario.correctedOnCard(procedure())),
+                        "citation-outdated",
+                        BillingRuleExamples::claim,
+                        scenario -> scenario.correctedOnCard(procedure())),
                 withBadValue(
                         "care-code-differs",
                         BillingRuleExamples::claim,
                         itemOf("procedureSequence") + "/productOrService/coding/0/code",
                         "232717009"),
                 withBadValue(
-                        "care-of-another-visit", BillingRuleExamples::claim, "/item/0/encounter/0/reference", otherVisit()),
+                        "care-of-another-visit",
+                        BillingRuleExamples::claim,
+                        "/item/0/encounter/0/reference",
+                        otherVisit()),
                 new Example(
                         "claim-period-differs",
                         BillingRuleExamples::claim,
@@ -76,24 +81,38 @@ final class BillingRuleExamples {
 
     private static Stream<Example> payments() {
         return Stream.of(
-                withBadValue("payment-names-no-claim", BillingRuleExamples::payment, "/request/reference", "Claim/never-made"),
+                withBadValue(
+                        "payment-names-no-claim",
+                        BillingRuleExamples::payment,
+                        "/request/reference",
+                        "Claim/never-made"),
                 new Example(
                         "paid-twice",
                         BillingRuleExamples::payment,
                         scenario ->
                                 scenario.onCard(SyntheaPatientFixture.payment().put("id", "payment-0"))),
-                new Example("claim-replaced", BillingRuleExamples::payment, scenario -> scenario.onCard(correctedClaim())),
+                new Example(
+                        "claim-replaced", BillingRuleExamples::payment, scenario -> scenario.onCard(correctedClaim())),
                 withBadValue(
-                        "payment-exceeds-claim", BillingRuleExamples::payment, "/amount/value", new BigDecimal("999999.99")),
+                        "payment-exceeds-claim",
+                        BillingRuleExamples::payment,
+                        "/amount/value",
+                        new BigDecimal("999999.99")),
                 withBadValue("payment-currency-differs", BillingRuleExamples::payment, "/amount/currency", "EUR"));
     }
 
     private static Stream<Example> responses() {
         return Stream.of(
                 withBadValue("answer-names-no-claim", BillingRuleExamples::explanation, "/claim/reference", UNKNOWN_ID),
-                new Example("answer-without-claim", BillingRuleExamples::explanation, scenario -> scenario.without("claim")),
+                new Example(
+                        "answer-without-claim",
+                        BillingRuleExamples::explanation,
+                        scenario -> scenario.without("claim")),
                 withBadValue(
-                        "answer-differs", BillingRuleExamples::explanation, "/total/0/amount/value", new BigDecimal("10.00")),
+                        "answer-differs",
+                        BillingRuleExamples::explanation,
+                        "/total/0/amount/value",
+                        new BigDecimal("10.00")),
                 withBadValue(
                         "answer-items-differ",
                         BillingRuleExamples::explanation,

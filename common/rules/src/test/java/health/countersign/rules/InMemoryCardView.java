@@ -59,7 +59,8 @@ public final class InMemoryCardView implements ReviewerCardView {
     public static CardEntry entry(JsonNode resource) {
         return CardEntry.proposed(
                 resource,
-                ResourceSectionTable.r4().sectionOf(resource.path("resourceType").asText()));
+                ResourceSectionTable.r4()
+                        .sectionOf(resource.path("resourceType").asText()));
     }
 
     /** Creates a change that contains only the given entry. */

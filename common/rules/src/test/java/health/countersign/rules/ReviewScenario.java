@@ -5,12 +5,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.ChangeId;
-import health.countersign.domain.ReviewFinding;
 import health.countersign.domain.OrganizationId;
+import health.countersign.domain.ReviewFinding;
 import health.countersign.domain.Section;
-import health.countersign.rules.resource.RequiredCitationFinder;
 import health.countersign.rules.resource.CitedEntry;
 import health.countersign.rules.resource.EntrySummary;
+import health.countersign.rules.resource.RequiredCitationFinder;
 import health.countersign.rules.resource.ResourceSectionTable;
 import health.countersign.rules.rule.UniquenessKeyBuilder;
 import java.math.BigDecimal;
@@ -39,7 +39,8 @@ final class ReviewScenario {
 
     private ReviewScenario(ObjectNode resource, Set<Section> reads) {
         this.resource = resource;
-        this.section = ResourceSectionTable.r4().sectionOf(resource.path("resourceType").asText());
+        this.section = ResourceSectionTable.r4()
+                .sectionOf(resource.path("resourceType").asText());
         this.card = new InMemoryCardView(reads);
         SyntheaPatientFixture.resources().stream()
                 .filter(other -> !other.path("id").equals(resource.path("id")))

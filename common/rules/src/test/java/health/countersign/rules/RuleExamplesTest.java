@@ -150,7 +150,9 @@ class RuleExamplesTest {
                         scenario -> scenario.set("/id", "another")
                                 .touching(scenario.name(), Optional.of(SyntheaPatientFixture.changeId("unseen")))),
                 new Example(
-                        "fact-untouched", BillingRuleExamples::claim, scenario -> scenario.notTouching("billed|Encounter")),
+                        "fact-untouched",
+                        BillingRuleExamples::claim,
+                        scenario -> scenario.notTouching("billed|Encounter")),
                 new Example(
                         "touch-unfounded",
                         RuleExamplesTest::observation,

@@ -75,6 +75,8 @@ class RuleSetTest {
                 .set("/resourceType", "Basic")
                 .set("/subject/reference", "urn:uuid:nobody");
 
-        assertThat(scenario.review(rules).refusals()).extracting(ReviewFinding::code).containsExactly("type-unsupported");
+        assertThat(scenario.review(rules).refusals())
+                .extracting(ReviewFinding::code)
+                .containsExactly("type-unsupported");
     }
 }

@@ -9,11 +9,11 @@ import health.countersign.fhirapi.FhirSettings;
 import health.countersign.fhirapi.write.DuplicateCardLinker;
 import health.countersign.ledger.Ledger;
 import health.countersign.member.amendment.AmendmentHandler;
-import health.countersign.member.api.SharedApiDependencies;
 import health.countersign.member.api.ApiScopes;
+import health.countersign.member.api.SharedApiDependencies;
 import health.countersign.member.api.SubmissionPipeline;
-import health.countersign.member.attachment.AttachmentFileService;
 import health.countersign.member.attachment.AttachmentDownloader;
+import health.countersign.member.attachment.AttachmentFileService;
 import health.countersign.member.audit.AccessAuditor;
 import health.countersign.member.audit.RemoteAuditLogClient;
 import health.countersign.member.card.ParsedEntryCache;
@@ -47,8 +47,8 @@ import health.countersign.member.view.OutcomeHandler;
 import health.countersign.member.view.ProposalStatusRenderer;
 import health.countersign.member.view.ReadModelReadiness;
 import health.countersign.member.view.StartupEndOffsets;
-import health.countersign.platform.auth.MemberEndpointRegistry;
 import health.countersign.platform.auth.CrossOrganizationHttpClient;
+import health.countersign.platform.auth.MemberEndpointRegistry;
 import health.countersign.platform.auth.OutboundClientDependencies;
 import health.countersign.platform.auth.OutboundSettings;
 import health.countersign.platform.auth.SmartConfiguration;
@@ -163,11 +163,12 @@ public final class MemberServiceRuntime {
         Resubmitter resubmitter = new Resubmitter(self, signer, dependencies.clock());
         this.outcomes = new OutcomeHandler(store, waiters, resubmitter, submitter, follower::catchUp);
         this.resubmissionScheduler = new ResubmissionScheduler(store, resubmitter, submitter);
-        this.joiner =
-                new DuplicateCardLinker(self, store, submitter, new ConsentCopier(self, store, submitter, dependencies.clock()));
+        this.joiner = new DuplicateCardLinker(
+                self, store, submitter, new ConsentCopier(self, store, submitter, dependencies.clock()));
         this.retransmitter = new Retransmitter(vertx, self, store, log);
         this.endpoints = new MemberEndpointRegistry(self.id(), self::epoch);
-        this.attachments = new AttachmentDownloader(self, memberContext, files, attachmentClient(), reviewer, submitter);
+        this.attachments =
+                new AttachmentDownloader(self, memberContext, files, attachmentClient(), reviewer, submitter);
         SharedApiDependencies apiContext = apiContext(rules);
         this.api = restApi(apiContext);
         this.fhir = new FhirApi(apiContext, dependencies.fhir());
@@ -181,7 +182,8 @@ public final class MemberServiceRuntime {
         return new SharedApiDependencies(
                 self,
                 store,
-                new SubmissionPipeline(ClaimCitationCollector.of(vertx, self, store, outbound(), ApiScopes.CITE), submitter),
+                new SubmissionPipeline(
+                        ClaimCitationCollector.of(vertx, self, store, outbound(), ApiScopes.CITE), submitter),
                 waiters,
                 dependencies.clock(),
                 new ProposalStatusRenderer(self, new FindingCatalog(rules.catalog())),
@@ -247,8 +249,8 @@ public final class MemberServiceRuntime {
     }
 
     private Future<Void> indexMissingContent(Optional<ChangeId> after) {
-        return store.write(
-                        session -> new MissingContentTable(session).backfill(after, header -> self.reads(session, header)))
+        return store.write(session ->
+                        new MissingContentTable(session).backfill(after, header -> self.reads(session, header)))
                 .compose(last -> last.isPresent() ? indexMissingContent(last) : Future.succeededFuture());
     }
 
@@ -274,7 +276,9 @@ public final class MemberServiceRuntime {
     }
 
     private Optional<OutboundClientDependencies> outbound() {
-        return dependencies.outbound().map(settings -> new OutboundClientDependencies(settings, endpoints, dependencies.clock()));
+        return dependencies
+                .outbound()
+                .map(settings -> new OutboundClientDependencies(settings, endpoints, dependencies.clock()));
     }
 
     /** Returns the tracker that reports whether the local database has caught up enough to serve requests. */
@@ -311,7 +315,8 @@ public final class MemberServiceRuntime {
         }
         return self.keys(self.epoch()).isPresent()
                 ? Optional.empty()
-                : Optional.of(("version %d of the consortium document does not list the organization %s, or lists" + " keys for it that this service does not have")
+                : Optional.of(("version %d of the consortium document does not list the organization %s, or lists"
+                                + " keys for it that this service does not have")
                         .formatted(self.epoch().version(), self.id()));
     }
 

@@ -148,7 +148,8 @@ public final class MemberVerticle extends VerticleBase {
                         VIEW,
                         "The service is still loading changes from other organizations.",
                         () -> member.readiness().state() == ReadModelReadiness.State.FILLING
-                                ? Future.failedFuture("the local database has not caught up with Kafka and the ledger yet")
+                                ? Future.failedFuture(
+                                        "the local database has not caught up with Kafka and the ledger yet")
                                 : Future.succeededFuture());
         ledger = new BigchainDbLedger(vertx, settings.ledger().nodes());
         String first = self.consortium().lanes().get(0);

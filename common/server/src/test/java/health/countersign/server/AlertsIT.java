@@ -4,8 +4,8 @@ import static health.countersign.processes.Eventually.await;
 import static health.countersign.processes.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import health.countersign.processes.TestPrerequisiteCheck;
 import health.countersign.processes.LongRunning;
+import health.countersign.processes.TestPrerequisiteCheck;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.ext.web.client.HttpResponse;
 import java.nio.file.Files;

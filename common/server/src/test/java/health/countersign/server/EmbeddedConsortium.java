@@ -4,9 +4,9 @@ import static health.countersign.processes.Eventually.await;
 import static health.countersign.processes.Eventually.until;
 
 import health.countersign.consortium.keys.Agreement;
+import health.countersign.consortium.keys.Founder;
 import health.countersign.consortium.keys.LocalConsortiumCreator;
 import health.countersign.consortium.keys.LocalConsortiumCreator.FoundingResult;
-import health.countersign.consortium.keys.Founder;
 import health.countersign.domain.OrganizationId;
 import health.countersign.embedded.broker.BrokerDiskSnapshot;
 import health.countersign.embedded.broker.BrokerSettings;
@@ -124,7 +124,8 @@ final class EmbeddedConsortium {
         this.node = await(EmbeddedLedgerNode.start(vertx, LedgerSettings.in(directory.resolve("ledger")), ed25519));
         this.ledger = new BigchainDbLedger(
                 vertx, BigchainDbSettings.of(new BigchainDbSettings.Node(node.uri(), node.eventsUri())));
-        this.client = ContractCheckingClientFactory.create(vertx, new PoolOptions().setHttp1MaxSize(4_000), MemberApi.document());
+        this.client = ContractCheckingClientFactory.create(
+                vertx, new PoolOptions().setHttp1MaxSize(4_000), MemberApi.document());
         startBroker("broker");
         for (Transaction genesis : foundingResult.genesis()) {
             await(ledger.post(genesis));
@@ -142,7 +143,8 @@ final class EmbeddedConsortium {
     /** Starts the validator and every member. */
     EmbeddedConsortium start() throws Exception {
         SimpleMeterRegistry metrics = new SimpleMeterRegistry();
-        VerticleDependencies platform = new VerticleDependencies(WallClock.system(), metrics, new HealthCheckRegistry(metrics));
+        VerticleDependencies platform =
+                new VerticleDependencies(WallClock.system(), metrics, new HealthCheckRegistry(metrics));
         validator = await(vertx.deployVerticle(new ValidatorVerticle(validator(), platform)));
         for (Founder founder : Agreement.localExample().founders()) {
             start(founder.id().value());
@@ -268,7 +270,8 @@ final class EmbeddedConsortium {
                 new AuthSettings(
                         AUDIENCE,
                         Map.of("local", issuer()),
-                        Optional.of(PeerSettingsBuilder.of(members, new Local(ISSUER, directory.resolve("issuer.key"))))),
+                        Optional.of(
+                                PeerSettingsBuilder.of(members, new Local(ISSUER, directory.resolve("issuer.key"))))),
                 kafka(),
                 new MemberSettings.LedgerNodes(List.of(node.uri()), List.of(node.eventsUri()), Duration.ofSeconds(10)),
                 Settings.of(FhirSettings.class, Map.of()),

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.processes.CommandRunner;
 import health.countersign.processes.ExecutableLocator;
-import health.countersign.processes.TestPrerequisiteCheck;
 import health.countersign.processes.LongRunning;
+import health.countersign.processes.TestPrerequisiteCheck;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonArray;

@@ -13,7 +13,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Compares the lists in the pack specification with the code, because others write verifiers from the specification. */
+/**
+ * Compares the lists in the pack specification with the code, because others write verifiers from the specification.
+ */
 class PackSpecificationTest {
     private static final Pattern CODE_SPAN = Pattern.compile("`([^`]+)`");
 

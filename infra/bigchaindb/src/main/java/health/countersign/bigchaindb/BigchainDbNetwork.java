@@ -37,7 +37,8 @@ public final class BigchainDbNetwork {
         BigchainDbNetwork network = find(settings.directory()).orElseGet(() -> create(settings, programs));
         if (network.nodes.size() != settings.validators()) {
             throw new IllegalArgumentException(
-                    ("%s already contains a network of %d BigchainDB nodes, but %d were requested;" + " use the existing number or another directory")
+                    ("%s already contains a network of %d BigchainDB nodes, but %d were requested;"
+                                    + " use the existing number or another directory")
                             .formatted(settings.directory(), network.nodes.size(), settings.validators()));
         }
         network.start(progress);

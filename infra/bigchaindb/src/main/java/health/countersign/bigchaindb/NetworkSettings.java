@@ -21,7 +21,8 @@ public record NetworkSettings(Path directory, int validators, int firstPort, Opt
     public NetworkSettings {
         directory = directory.toAbsolutePath().normalize();
         if (validators != 1 && validators != 4) {
-            throw new IllegalArgumentException("the number of BigchainDB nodes (Tendermint validators) must be 1 or 4, not " + validators);
+            throw new IllegalArgumentException(
+                    "the number of BigchainDB nodes (Tendermint validators) must be 1 or 4, not " + validators);
         }
         if (firstPort < 0 || firstPort > 65_000) {
             throw new IllegalArgumentException("the first port must be between 0 and 65000, not " + firstPort);

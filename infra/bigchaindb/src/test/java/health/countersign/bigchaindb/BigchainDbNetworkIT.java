@@ -3,9 +3,9 @@ package health.countersign.bigchaindb;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.processes.CommandRunner;
-import health.countersign.processes.TestPrerequisiteCheck;
 import health.countersign.processes.LongRunning;
 import health.countersign.processes.ManagedProcess;
+import health.countersign.processes.TestPrerequisiteCheck;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -5,15 +5,15 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import health.countersign.ledger.Asset;
 import health.countersign.ledger.Base58;
-import health.countersign.ledger.SpendingCondition;
 import health.countersign.ledger.Ed25519;
 import health.countersign.ledger.Fulfillment;
 import health.countersign.ledger.Input;
-import health.countersign.ledger.TransactionTestVector;
 import health.countersign.ledger.Output;
 import health.countersign.ledger.SigningKey;
-import health.countersign.ledger.TransactionBody;
 import health.countersign.ledger.SingleKeyTransactionFactory;
+import health.countersign.ledger.SpendingCondition;
+import health.countersign.ledger.TransactionBody;
+import health.countersign.ledger.TransactionTestVector;
 import io.vertx.core.buffer.Buffer;
 import java.security.MessageDigest;
 import java.util.Collections;
@@ -38,7 +38,9 @@ record ChainHaltingPayload(String name, Buffer content) {
                 withMetadata("nesting that no database stores", "[".repeat(120) + "]".repeat(120)),
                 withMetadata("600 KiB of metadata", '"' + "x".repeat(600 * 1024) + '"'),
                 withOutput("a threshold in a threshold, four deep", thresholds(4)),
-                withOutput("65 keys under one threshold", new SpendingCondition.Threshold(1, Collections.nCopies(65, key()))));
+                withOutput(
+                        "65 keys under one threshold",
+                        new SpendingCondition.Threshold(1, Collections.nCopies(65, key()))));
         Stream<ChainHaltingPayload> vectors = Stream.of(
                         "w05_int64_overflow", "x30_id_not_hex", "x32_garbage_fulfilment")
                 .map(name -> new ChainHaltingPayload(

@@ -79,8 +79,8 @@ class EmbeddedNodeTest extends LedgerNodeContract {
         @Override
         public void restore() {
             if (running.isEmpty()) {
-                EmbeddedLedgerNode node =
-                        result(EmbeddedLedgerNode.start(vertx, LedgerSettings.in(directory), SingleKeyTransactionFactory.ED25519));
+                EmbeddedLedgerNode node = result(EmbeddedLedgerNode.start(
+                        vertx, LedgerSettings.in(directory), SingleKeyTransactionFactory.ED25519));
                 running = Optional.of(node);
                 nodes = List.of(new Node(node.uri(), node.eventsUri()));
             }

@@ -2,8 +2,8 @@ package health.countersign.bigchaindb;
 
 import static org.awaitility.Awaitility.await;
 
-import health.countersign.ledger.Transaction;
 import health.countersign.ledger.SingleKeyTransactionFactory;
+import health.countersign.ledger.Transaction;
 import health.countersign.processes.LongRunning;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;

@@ -6,9 +6,9 @@ import static org.assertj.core.api.SoftAssertions.assertSoftly;
 import static org.awaitility.Awaitility.await;
 
 import health.countersign.ledger.LedgerContract;
-import health.countersign.ledger.TransactionTestVector;
-import health.countersign.ledger.Transaction;
 import health.countersign.ledger.SingleKeyTransactionFactory;
+import health.countersign.ledger.Transaction;
+import health.countersign.ledger.TransactionTestVector;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.WebSocketClient;
 import io.vertx.core.http.WebSocketConnectOptions;
@@ -120,7 +120,10 @@ abstract class NodeResponsesContract extends LedgerContract {
                                 .bytes())
                         .summary())
                 .isEqualTo("400 InputDoesNotExist");
-        assertThat(http().post(new SingleKeyTransactionFactory().transfer(next, "theft").bytes()).summary())
+        assertThat(http().post(new SingleKeyTransactionFactory()
+                                .transfer(next, "theft")
+                                .bytes())
+                        .summary())
                 .isEqualTo("400 InvalidSignature");
     }
 

@@ -1,6 +1,5 @@
 package health.countersign.containers;
 
-import health.countersign.app.consortium.ProgramAddresses;
 import health.countersign.app.consortium.ConsortiumDirectoryLayout;
 import health.countersign.app.consortium.ConsortiumSettingsWriter;
 import health.countersign.app.consortium.GenesisWriter;
@@ -8,6 +7,7 @@ import health.countersign.app.consortium.InfrastructureEndpoints;
 import health.countersign.app.consortium.InfrastructureEndpoints.LedgerAddress;
 import health.countersign.app.consortium.OrganizationSettingsWriter;
 import health.countersign.app.consortium.PostgresProvisioning;
+import health.countersign.app.consortium.ProgramAddresses;
 import health.countersign.app.consortium.ProgramKind;
 import health.countersign.app.consortium.ProgramPorts;
 import health.countersign.consortium.keys.Agreement;

@@ -13,11 +13,11 @@ import health.countersign.faults.load.AmendmentWorkload;
 import health.countersign.faults.load.ChangeWorkload;
 import health.countersign.faults.load.PostLossWorkload;
 import health.countersign.faults.load.PrivacyWorkload;
+import health.countersign.faults.load.RecordingEventSubscriber;
 import health.countersign.faults.load.ReplicaFailoverClient;
 import health.countersign.faults.load.SentChange;
-import health.countersign.faults.load.RecordingEventSubscriber;
-import health.countersign.faults.plan.FaultPlan;
 import health.countersign.faults.plan.DataLossKind;
+import health.countersign.faults.plan.FaultPlan;
 import health.countersign.faults.plan.PlannedFault;
 import health.countersign.lab.attack.ScenarioRoleSelector;
 import io.vertx.core.Future;
@@ -88,7 +88,10 @@ final class FaultRun {
             writeEvidence(collector, replicas, submissions, subscribers);
             List<Violation> violations = checkInvariants(evidence);
             if (!settled) {
-                violations.add(new Violation("I10", "some changes still had no outcome at every service and subscriber after all" + " faults were repaired"));
+                violations.add(new Violation(
+                        "I10",
+                        "some changes still had no outcome at every service and subscriber after all"
+                                + " faults were repaired"));
             }
             return new RunResult(plan, submissions, violations, (System.nanoTime() - startNanos) / 1_000_000);
         }
@@ -110,8 +113,8 @@ final class FaultRun {
             OrganizationId organization = entitled.get(n % entitled.size());
             List<URI> rotated = new ArrayList<>(notifications);
             Collections.rotate(rotated, n);
-            subscribers.add(
-                    RecordingEventSubscriber.follow(system.vertx(), organization, rotated, () -> replicas.token(organization)));
+            subscribers.add(RecordingEventSubscriber.follow(
+                    system.vertx(), organization, rotated, () -> replicas.token(organization)));
         }
         return subscribers;
     }
@@ -163,9 +166,13 @@ final class FaultRun {
         return workload.submissions();
     }
 
-    private boolean awaitQuiescence(ReplicaFailoverClient replicas, List<SentChange> submissions, List<RecordingEventSubscriber> subscribers) {
+    private boolean awaitQuiescence(
+            ReplicaFailoverClient replicas, List<SentChange> submissions, List<RecordingEventSubscriber> subscribers) {
         boolean settled = new QuiescenceWaiter(system.vertx(), replicas).await(submissions, subscribers);
-        progress.accept(settled ? "the system has settled: every service and subscriber knows the outcome of each change" : "the system did not settle: a service or subscriber still lacks the outcome of a change");
+        progress.accept(
+                settled
+                        ? "the system has settled: every service and subscriber knows the outcome of each change"
+                        : "the system did not settle: a service or subscriber still lacks the outcome of a change");
         return settled;
     }
 
@@ -177,7 +184,10 @@ final class FaultRun {
     }
 
     private void writeEvidence(
-            EvidenceCollector collector, ReplicaFailoverClient replicas, List<SentChange> submissions, List<RecordingEventSubscriber> subscribers)
+            EvidenceCollector collector,
+            ReplicaFailoverClient replicas,
+            List<SentChange> submissions,
+            List<RecordingEventSubscriber> subscribers)
             throws IOException, InterruptedException {
         collector.writeSubmissions(submissions);
         collector.writeStreams(subscribers);

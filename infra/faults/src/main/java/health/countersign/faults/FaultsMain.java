@@ -3,8 +3,8 @@ package health.countersign.faults;
 import health.countersign.app.console.LogConfigurator;
 import health.countersign.faults.harness.SystemUnderTest;
 import health.countersign.faults.judge.Violation;
-import health.countersign.faults.plan.FaultKind;
 import health.countersign.faults.plan.DataLossKind;
+import health.countersign.faults.plan.FaultKind;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.EnumSet;
@@ -79,7 +79,8 @@ public final class FaultsMain implements Callable<Integer> {
             names = "--losses",
             paramLabel = "LOSS",
             split = ",",
-            description = "Kinds of permanent data loss to inject, two per run: ${COMPLETION-CANDIDATES}. Default: all.")
+            description =
+                    "Kinds of permanent data loss to inject, two per run: ${COMPLETION-CANDIDATES}. Default: all.")
     private Set<DataLossKind> losses = EnumSet.allOf(DataLossKind.class);
 
     @Option(
@@ -99,7 +100,8 @@ public final class FaultsMain implements Callable<Integer> {
     @Option(
             names = "--judge",
             paramLabel = "DIR",
-            description = "Check the invariants again on the files that an earlier run saved in DIR, instead of" + " starting a new run.")
+            description = "Check the invariants again on the files that an earlier run saved in DIR, instead of"
+                    + " starting a new run.")
     private Path evidence;
 
     @Option(

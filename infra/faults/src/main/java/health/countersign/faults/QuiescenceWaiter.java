@@ -2,9 +2,9 @@ package health.countersign.faults;
 
 import health.countersign.client.Response;
 import health.countersign.client.RestClient;
+import health.countersign.faults.load.RecordingEventSubscriber;
 import health.countersign.faults.load.ReplicaFailoverClient;
 import health.countersign.faults.load.SentChange;
-import health.countersign.faults.load.RecordingEventSubscriber;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;
@@ -61,7 +61,8 @@ final class QuiescenceWaiter {
         return outcomesReported(acknowledged, subscribers) && awaitReplicas(acknowledged);
     }
 
-    private boolean outcomesReported(Map<String, Set<String>> acknowledged, List<RecordingEventSubscriber> subscribers) {
+    private boolean outcomesReported(
+            Map<String, Set<String>> acknowledged, List<RecordingEventSubscriber> subscribers) {
         Set<String> changes =
                 acknowledged.values().stream().flatMap(Set::stream).collect(Collectors.toSet());
         while (!subscribers.stream().allMatch(subscriber -> subscriber.hasOutcomes(changes))) {

@@ -1,7 +1,7 @@
 package health.countersign.faults;
 
-import health.countersign.faults.plan.FaultKind;
 import health.countersign.faults.plan.DataLossKind;
+import health.countersign.faults.plan.FaultKind;
 import java.util.Set;
 
 /**

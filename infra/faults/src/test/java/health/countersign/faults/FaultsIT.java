@@ -75,7 +75,8 @@ class FaultsIT {
         Path pack = directory.resolve("evidence-1").resolve("pack.zip");
         assertThat(CountersignMain.commandLine().execute("verify", "--pack", pack.toString()))
                 .isZero();
-        assertThat(SignatureInvariantChecker.check(directory.resolve("evidence-1"))).isEmpty();
+        assertThat(SignatureInvariantChecker.check(directory.resolve("evidence-1")))
+                .isEmpty();
     }
 
     private void deleteCluster() throws IOException {

@@ -19,7 +19,8 @@ import org.apache.kafka.metadata.storage.Formatter;
 import org.apache.kafka.server.common.MetadataVersion;
 
 /** The process of one cluster node, which acts as both broker and controller. */
-record BrokerProcess(ClusterMetadata cluster, ClusterMetadata.Node node, Path directory, CertificateAuthority authority) {
+record BrokerProcess(
+        ClusterMetadata cluster, ClusterMetadata.Node node, Path directory, CertificateAuthority authority) {
 
     int id() {
         return node.id();
@@ -47,7 +48,8 @@ record BrokerProcess(ClusterMetadata cluster, ClusterMetadata.Node node, Path di
             Path data = data();
             Path properties = directory.resolve("server.properties");
             Uncheck.run(() -> PrivateFileWriter.createDirectory(directory));
-            Uncheck.run(() -> PrivateFileWriter.write(properties, text(NodeProperties.of(cluster, node, data, authority))));
+            Uncheck.run(
+                    () -> PrivateFileWriter.write(properties, text(NodeProperties.of(cluster, node, data, authority))));
             format(data);
             List<String> options = List.of(
                     "-Xms128m",

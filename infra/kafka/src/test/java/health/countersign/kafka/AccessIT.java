@@ -12,9 +12,9 @@ import health.countersign.platform.access.AccessPlan;
 import health.countersign.platform.access.AccessRights;
 import health.countersign.platform.access.Principal;
 import health.countersign.platform.access.Principal.Component;
-import health.countersign.platform.log.KafkaAccessDenial;
 import health.countersign.platform.log.EventCodec;
 import health.countersign.platform.log.EventLog;
+import health.countersign.platform.log.KafkaAccessDenial;
 import health.countersign.platform.log.Topic;
 import health.countersign.platform.table.KafkaBackedTable;
 import health.countersign.validator.MemberSigningFixture;
@@ -145,7 +145,8 @@ class AccessIT {
 
         assertThat(table.rows()).containsOnlyKeys("any", "leader");
         await(table.close());
-        Throwable refused = ThreeBrokerClusterExtension.failure(KafkaBackedTable.open(brokers.vertx(), brokers.settings(other), topic));
+        Throwable refused = ThreeBrokerClusterExtension.failure(
+                KafkaBackedTable.open(brokers.vertx(), brokers.settings(other), topic));
         assertThat(KafkaAccessDenial.of(refused, own)).isPresent();
         try (var consumer = consumer(brokers, other, Optional.empty())) {
             consumer.assign(List.of(new TopicPartition(topic, 0)));
@@ -162,7 +163,8 @@ class AccessIT {
     }
 
     @Test
-    void legacyTopicConfigDoesNotBlockServicesAndOperatorUpdatesIt(ThreeBrokerClusterExtension brokers) throws Exception {
+    void legacyTopicConfigDoesNotBlockServicesAndOperatorUpdatesIt(ThreeBrokerClusterExtension brokers)
+            throws Exception {
         ConfigResource answers = new ConfigResource(ConfigResource.Type.TOPIC, Topic.ANSWERS.wire());
         var earlier = new AlterConfigOp(new ConfigEntry("compression.type", "producer"), AlterConfigOp.OpType.SET);
         try (Admin admin = Admin.create(brokers.cluster().properties(KafkaCluster.OPERATOR))) {
@@ -235,7 +237,10 @@ class AccessIT {
         var operator = brokers.settings(KafkaCluster.OPERATOR);
         Principal guest = new Principal("guest", Component.MEMBER);
         AccessPlan withGuest = AccessPlan.of(
-                Stream.concat(ThreeBrokerClusterExtension.PLAN.grants().stream().map(grant -> grant.principal()), Stream.of(guest))
+                Stream.concat(
+                                ThreeBrokerClusterExtension.PLAN.grants().stream()
+                                        .map(grant -> grant.principal()),
+                                Stream.of(guest))
                         .toList(),
                 ThreeBrokerClusterExtension.APPLICATION);
         await(AccessRights.apply(brokers.vertx(), operator, withGuest, Set.of("guest")));
@@ -264,7 +269,8 @@ class AccessIT {
             await(AccessRights.apply(brokers.vertx(), operator, ThreeBrokerClusterExtension.PLAN, Set.of()));
             assertRefused(() -> producer.send(record).get());
 
-            await(AccessRights.apply(brokers.vertx(), operator, ThreeBrokerClusterExtension.PLAN, Set.of(south.name())));
+            await(AccessRights.apply(
+                    brokers.vertx(), operator, ThreeBrokerClusterExtension.PLAN, Set.of(south.name())));
             await().atMost(ThreeBrokerClusterExtension.TIMEOUT)
                     .ignoreExceptions()
                     .until(() -> producer.send(record).get().hasOffset());

@@ -95,7 +95,8 @@ class BrokerLossIT {
         assertThat(brokers.cluster().controller()).isNotEqualTo(leader);
     }
 
-    private void assertNothingIsLostWithout(int broker, ThreeBrokerClusterExtension brokers) throws InterruptedException {
+    private void assertNothingIsLostWithout(int broker, ThreeBrokerClusterExtension brokers)
+            throws InterruptedException {
         awaitMore();
         brokers.cluster().kill(broker);
         awaitMore();
@@ -177,13 +178,14 @@ class BrokerLossIT {
         EventLog operatorLog =
                 EventLog.open(brokers.vertx(), brokers.settings(KafkaCluster.OPERATOR), new SimpleMeterRegistry());
         Set<Integer> numbers = ConcurrentHashMap.newKeySet();
-        var reader = await(operatorLog.readAll("loss", TopicLane.all(Set.of(topic), ThreeBrokerClusterExtension.LANES), batch -> {
-            batch.events() // Ignore the other event types, which other tests write to the same brokers.
-                    .filter(ProposalExpired.class::isInstance)
-                    .forEach(event -> numbers.add(
-                            (int) ((ProposalExpired) event).deadline().toEpochMilli()));
-            return Future.succeededFuture();
-        }));
+        var reader = await(operatorLog.readAll(
+                "loss", TopicLane.all(Set.of(topic), ThreeBrokerClusterExtension.LANES), batch -> {
+                    batch.events() // Ignore the other event types, which other tests write to the same brokers.
+                            .filter(ProposalExpired.class::isInstance)
+                            .forEach(event -> numbers.add(
+                                    (int) ((ProposalExpired) event).deadline().toEpochMilli()));
+                    return Future.succeededFuture();
+                }));
         await(reader.caughtUp());
         await(reader.close());
         await(operatorLog.close());

@@ -75,8 +75,8 @@ class CertificateIT {
         authority.issue(south, Duration.ofSeconds(-1));
         EventLog log = EventLog.open(brokers.vertx(), settings, new SimpleMeterRegistry());
         try {
-            var consumer =
-                    await(log.consume("countersign." + MemberSigningFixture.SOUTH + ".it", Set.of(Topic.ANSWERS), batch -> {
+            var consumer = await(
+                    log.consume("countersign." + MemberSigningFixture.SOUTH + ".it", Set.of(Topic.ANSWERS), batch -> {
                         received.addAndGet(batch.records().size());
                         return Future.succeededFuture();
                     }));

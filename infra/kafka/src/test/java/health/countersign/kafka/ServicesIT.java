@@ -113,10 +113,11 @@ class ServicesIT {
     private void startNotification(ThreeBrokerClusterExtension brokers) {
         EventLog log = open(brokers, MemberSigningFixture.BILLING, Component.NOTIFICATION);
         Set<Topic> flow = Set.of(Topic.PROPOSALS, Topic.ANSWERS, Topic.BATCHES, Topic.SEALS, Topic.OUTCOMES);
-        EventReader reader = await(log.readAll("notification", TopicLane.all(flow, ThreeBrokerClusterExtension.LANES), poll -> {
-            poll.events().forEach(notified::add);
-            return Future.succeededFuture();
-        }));
+        EventReader reader =
+                await(log.readAll("notification", TopicLane.all(flow, ThreeBrokerClusterExtension.LANES), poll -> {
+                    poll.events().forEach(notified::add);
+                    return Future.succeededFuture();
+                }));
         closers.add(reader::close);
     }
 

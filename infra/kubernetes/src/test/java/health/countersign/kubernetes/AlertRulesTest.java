@@ -24,8 +24,8 @@ class AlertRulesTest {
 
     @Test
     void eachAlertFiresWhenItShouldAndNotBefore() throws Exception {
-        Path promtool =
-                TestPrerequisiteCheck.require(() -> ExecutableLocator.require("promtool", "apt-get install prometheus"));
+        Path promtool = TestPrerequisiteCheck.require(
+                () -> ExecutableLocator.require("promtool", "apt-get install prometheus"));
         Path test = directory.resolve("test.yaml");
         Files.writeString(
                 test,
@@ -45,7 +45,8 @@ class AlertRulesTest {
                 .toList();
 
         assertThat(documented)
-                .containsExactlyInAnyOrderElementsOf(HelmChartRenderer.tree(RULES).findValuesAsText("alert"));
+                .containsExactlyInAnyOrderElementsOf(
+                        HelmChartRenderer.tree(RULES).findValuesAsText("alert"));
     }
 
     @Test

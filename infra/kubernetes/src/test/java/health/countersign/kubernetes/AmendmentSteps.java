@@ -25,7 +25,8 @@ import picocli.CommandLine;
  * The steps that an organization's operator takes to amend the consortium document, as described in the Helm chart's
  * README.
  */
-record AmendmentSteps(KubernetesTestNamespace cluster, ConsortiumDirectoryLayout files, OrganizationId organization, URI service) {
+record AmendmentSteps(
+        KubernetesTestNamespace cluster, ConsortiumDirectoryLayout files, OrganizationId organization, URI service) {
     private static final Pattern FINGERPRINT = Pattern.compile("Fingerprint of this amendment: (\\w+)");
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
 

@@ -27,8 +27,9 @@ class ChartReadmeTest {
 
     @Test
     void organizationTableMatchesSchema() throws Exception {
-        JsonNode definitions = JSON.readTree(
-                        HelmChartRenderer.DIRECTORY.resolve("values.schema.json").toFile())
+        JsonNode definitions = JSON.readTree(HelmChartRenderer.DIRECTORY
+                        .resolve("values.schema.json")
+                        .toFile())
                 .path("definitions");
         Map<String, String> allowed = new TreeMap<>();
         properties(definitions, "organization").forEach((name, schema) -> allowed.put(name, null));

@@ -53,7 +53,8 @@ class HelmChartRendererTest {
 
     @Test
     void detectsMisspelledField() {
-        KubernetesObject deployment = HelmChartRenderer.ofKind(HelmChartRenderer.render(HelmChartRenderer.values("hospital")), "Deployment")
+        KubernetesObject deployment = HelmChartRenderer.ofKind(
+                        HelmChartRenderer.render(HelmChartRenderer.values("hospital")), "Deployment")
                 .findAny()
                 .orElseThrow();
         JsonNode probe = deployment.tree().findValue("readinessProbe");
@@ -133,7 +134,10 @@ class HelmChartRendererTest {
 
         assertThat(traffic(objects, "demo-clinic-notification", "egress")).contains("\"port\":9443", "10.20.0.0/16");
         assertThat(traffic(objects, "demo-clinic", "egress")).doesNotContain("\"port\":9443");
-        assertThat(traffic(HelmChartRenderer.render(HelmChartRenderer.values("trial")), "demo-insurer-notification", "egress"))
+        assertThat(traffic(
+                        HelmChartRenderer.render(HelmChartRenderer.values("trial")),
+                        "demo-insurer-notification",
+                        "egress"))
                 .doesNotContain("\"port\":443");
     }
 

@@ -41,7 +41,8 @@ final class HelmInstallationFixture {
 
     /** Founds the consortium and deploys the infrastructure that the chart refers to but does not install. */
     static HelmInstallationFixture prepare(KubernetesTestNamespace cluster, Path directory) throws Exception {
-        HelmInstallationFixture installation = new HelmInstallationFixture(cluster, new ConsortiumDirectoryLayout(directory));
+        HelmInstallationFixture installation =
+                new HelmInstallationFixture(cluster, new ConsortiumDirectoryLayout(directory));
         installation.found();
         installation.createConfigAndSecrets();
         cluster.kubectlWith(resource("backbone.yaml"), "apply", "-f", "-");

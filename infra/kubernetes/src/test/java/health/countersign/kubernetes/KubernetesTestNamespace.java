@@ -4,8 +4,8 @@ import static org.awaitility.Awaitility.await;
 
 import health.countersign.processes.CommandRunner;
 import health.countersign.processes.ExecutableLocator;
-import health.countersign.processes.TestPrerequisiteCheck;
 import health.countersign.processes.ProcessFailedException;
+import health.countersign.processes.TestPrerequisiteCheck;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -43,8 +43,8 @@ record KubernetesTestNamespace(String namespace) {
                         : Optional.of("KUBECONFIG names no cluster: " + SETUP_HINT));
         TestPrerequisiteCheck.require(() -> ExecutableLocator.require("kubectl", SETUP_HINT));
         TestPrerequisiteCheck.require(() -> ExecutableLocator.require("helm", SETUP_HINT));
-        KubernetesTestNamespace cluster =
-                new KubernetesTestNamespace("countersign-" + UUID.randomUUID().toString().substring(0, 8));
+        KubernetesTestNamespace cluster = new KubernetesTestNamespace(
+                "countersign-" + UUID.randomUUID().toString().substring(0, 8));
         cluster.kubectl("create", "namespace", cluster.namespace);
         return cluster;
     }

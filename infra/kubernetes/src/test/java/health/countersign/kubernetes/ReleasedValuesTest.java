@@ -14,7 +14,9 @@ class ReleasedValuesTest {
 
     ReleasedValuesTest() throws IOException {
         schema = new ObjectMapper()
-                .readTree(HelmChartRenderer.DIRECTORY.resolve("values.schema.json").toFile());
+                .readTree(HelmChartRenderer.DIRECTORY
+                        .resolve("values.schema.json")
+                        .toFile());
     }
 
     @Test

@@ -6,8 +6,8 @@ import static org.awaitility.Awaitility.await;
 
 import health.countersign.app.command.CommandResult;
 import health.countersign.app.consortium.ConsortiumDirectoryLayout;
-import health.countersign.app.consortium.LocalTokenScopes;
 import health.countersign.app.consortium.DirectoryTokenIssuer;
+import health.countersign.app.consortium.LocalTokenScopes;
 import health.countersign.app.verify.LedgerVerification;
 import health.countersign.client.Response;
 import health.countersign.domain.OrganizationId;
@@ -15,8 +15,8 @@ import health.countersign.lab.attack.ConsortiumClients;
 import health.countersign.lab.demo.DemoSession;
 import health.countersign.lab.leak.CanaryBundle;
 import health.countersign.lab.leak.CanaryScanner;
-import health.countersign.lab.leak.SharedDataScanner;
 import health.countersign.lab.leak.SectionVisibilityCheck;
+import health.countersign.lab.leak.SharedDataScanner;
 import health.countersign.lab.local.LocalConsortium;
 import health.countersign.ledger.Ed25519;
 import health.countersign.processes.LongRunning;
@@ -70,11 +70,14 @@ class DemoIT {
                 DemoSession session = new DemoSession(files)) {
             before = cards(session.clients());
             assertThat(before).isNotEmpty();
-            SectionVisibilityCheck rights = new SectionVisibilityCheck(session.clients().consortium().document(), bundle);
+            SectionVisibilityCheck rights =
+                    new SectionVisibilityCheck(session.clients().consortium().document(), bundle);
             rights.assertFiles(files);
             rights.assertResponses(session.clients());
-            assertThat(SharedDataScanner.inTopics(scanner, local.addresses().kafka())).isEmpty();
-            assertThat(SharedDataScanner.onLedger(scanner, session.clients().ledger())).isEmpty();
+            assertThat(SharedDataScanner.inTopics(scanner, local.addresses().kafka()))
+                    .isEmpty();
+            assertThat(SharedDataScanner.onLedger(scanner, session.clients().ledger()))
+                    .isEmpty();
         }
         PathUtils.deleteDirectory(files.view(HOSPITAL));
         try (LocalConsortium local = ConsortiumFixtures.startLocal(files);

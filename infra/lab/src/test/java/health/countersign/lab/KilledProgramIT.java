@@ -4,8 +4,8 @@ import static health.countersign.processes.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.app.consortium.ConsortiumDirectoryLayout;
-import health.countersign.app.consortium.LocalTokenScopes;
 import health.countersign.app.consortium.DirectoryTokenIssuer;
+import health.countersign.app.consortium.LocalTokenScopes;
 import health.countersign.app.verify.LedgerReport;
 import health.countersign.app.verify.LedgerVerification;
 import health.countersign.client.Change;

@@ -187,7 +187,10 @@ class ReleasedDataIT {
 
     private ConsortiumDirectoryLayout unpack(String name) {
         CommandRunner.run(
-                directory, "tar", "-xzf", SampleDataLocator.sharedPath("releases/" + name).toString());
+                directory,
+                "tar",
+                "-xzf",
+                SampleDataLocator.sharedPath("releases/" + name).toString());
         return new ConsortiumDirectoryLayout(directory.resolve("data"));
     }
 

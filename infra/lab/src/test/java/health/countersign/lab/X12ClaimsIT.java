@@ -8,10 +8,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import health.countersign.app.command.CommandResult;
-import health.countersign.app.consortium.ProgramAddresses;
 import health.countersign.app.consortium.ConsortiumDirectoryLayout;
-import health.countersign.app.consortium.LocalTokenScopes;
 import health.countersign.app.consortium.DirectoryTokenIssuer;
+import health.countersign.app.consortium.LocalTokenScopes;
+import health.countersign.app.consortium.ProgramAddresses;
 import health.countersign.client.Response;
 import health.countersign.client.RestClient;
 import health.countersign.domain.OrganizationId;
@@ -73,8 +73,8 @@ class X12ClaimsIT {
         files = new ConsortiumDirectoryLayout(directory.resolve("data"));
         vertx = Vertx.vertx();
         SimpleMeterRegistry metrics = new SimpleMeterRegistry();
-        GatewayVerticle verticle =
-                new GatewayVerticle(settings(), new VerticleDependencies(WallClock.system(), metrics, new HealthCheckRegistry(metrics)));
+        GatewayVerticle verticle = new GatewayVerticle(
+                settings(), new VerticleDependencies(WallClock.system(), metrics, new HealthCheckRegistry(metrics)));
         vertx.deployVerticle(verticle).await();
         gateway = URI.create("http://127.0.0.1:" + verticle.port());
     }
@@ -452,6 +452,8 @@ class X12ClaimsIT {
     }
 
     private static URI address(String organization) {
-        return Uncheck.get(() -> ProgramAddresses.read(files.addresses())).services().get(new OrganizationId(organization));
+        return Uncheck.get(() -> ProgramAddresses.read(files.addresses()))
+                .services()
+                .get(new OrganizationId(organization));
     }
 }

@@ -2,10 +2,10 @@ package health.countersign.partners;
 
 import health.countersign.processes.CommandRunner;
 import health.countersign.processes.ExecutableLocator;
-import health.countersign.processes.TestPrerequisiteCheck;
 import health.countersign.processes.FreePortAllocator;
 import health.countersign.processes.ManagedProcess;
 import health.countersign.processes.ProcessSpec;
+import health.countersign.processes.TestPrerequisiteCheck;
 import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonObject;
 import java.net.URI;

@@ -16,14 +16,15 @@ import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 
 /**
- * Injects the {@link ProxiedConsortiumFixture}, which are started once for all test classes. It fails a test class if any response
- * was not valid FHIR.
+ * Injects the {@link ProxiedConsortiumFixture}, which are started once for all test classes. It fails a test class if
+ * any response was not valid FHIR.
  */
 final class OrganizationsExtension implements ParameterResolver, AfterAllCallback {
     private static final Namespace NAMESPACE = Namespace.create(OrganizationsExtension.class);
 
     /** The resources that all test classes share. */
-    private record SharedState(Vertx vertx, Path directory, ResponseRecorder responses, ProxiedConsortiumFixture organizations)
+    private record SharedState(
+            Vertx vertx, Path directory, ResponseRecorder responses, ProxiedConsortiumFixture organizations)
             implements AutoCloseable {
         static SharedState start() throws IOException {
             LogConfigurator.quiet(false);
@@ -31,7 +32,8 @@ final class OrganizationsExtension implements ParameterResolver, AfterAllCallbac
             Path directory = Files.createTempDirectory("partners");
             ResponseRecorder responses = new ResponseRecorder(vertx);
             ReverseProxy proxy = ReverseProxy.start(vertx, responses);
-            return new SharedState(vertx, directory, responses, ProxiedConsortiumFixture.start(vertx, proxy, directory));
+            return new SharedState(
+                    vertx, directory, responses, ProxiedConsortiumFixture.start(vertx, proxy, directory));
         }
 
         @Override

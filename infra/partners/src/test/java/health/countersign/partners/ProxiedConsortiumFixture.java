@@ -4,11 +4,11 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import health.countersign.app.consortium.ConsortiumDirectoryLayout;
 import health.countersign.app.consortium.ConsortiumSettingsWriter;
+import health.countersign.app.consortium.DirectoryTokenIssuer;
 import health.countersign.app.consortium.GenesisWriter;
 import health.countersign.app.consortium.InfrastructureEndpoints;
 import health.countersign.app.consortium.InfrastructureEndpoints.LedgerAddress;
 import health.countersign.app.consortium.LocalTokenScopes;
-import health.countersign.app.consortium.DirectoryTokenIssuer;
 import health.countersign.app.consortium.OrganizationSettingsWriter;
 import health.countersign.app.consortium.ProgramKind;
 import health.countersign.billing.BillingRules;
@@ -146,7 +146,8 @@ final class ProxiedConsortiumFixture implements AutoCloseable {
 
     /** Returns a token for the notification service. */
     String notificationToken(String organization) {
-        return DirectoryTokenIssuer.of(files).notificationToken(new OrganizationId(organization), "partner", LocalTokenScopes.ALL);
+        return DirectoryTokenIssuer.of(files)
+                .notificationToken(new OrganizationId(organization), "partner", LocalTokenScopes.ALL);
     }
 
     void stop(String organization) {

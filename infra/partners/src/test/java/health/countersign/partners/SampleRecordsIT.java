@@ -85,8 +85,8 @@ class SampleRecordsIT {
 
         assertThat(responses)
                 .hasSize(3)
-                .allSatisfy(
-                        response -> assertThat(UsCorePatientValidator.validatePatient(response)).isEmpty());
+                .allSatisfy(response -> assertThat(UsCorePatientValidator.validatePatient(response))
+                        .isEmpty());
     }
 
     @Test

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import health.countersign.processes.CommandRunner;
 import health.countersign.processes.ExecutableLocator;
-import health.countersign.processes.TestPrerequisiteCheck;
 import health.countersign.processes.ProcessFailedException;
+import health.countersign.processes.TestPrerequisiteCheck;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -86,8 +86,8 @@ record ThirdPartyScriptRunner(Path interpreter, Path packages, Path scripts) {
     }
 
     private static Path scripts(String language) {
-        return Path.of(
-                URI.create(ThirdPartyScriptRunner.class.getResource("/clients/" + language).toString()));
+        return Path.of(URI.create(
+                ThirdPartyScriptRunner.class.getResource("/clients/" + language).toString()));
     }
 
     /**

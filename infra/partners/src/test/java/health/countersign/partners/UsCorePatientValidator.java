@@ -60,7 +60,7 @@ final class UsCorePatientValidator {
     }
 
     private static final class ValidatorHolder {
-        static final UsCorePatientValidator INSTANCE =
-                new UsCorePatientValidator(ThirdPartyScriptRunner.javascript().packages().resolve(PROFILES));
+        static final UsCorePatientValidator INSTANCE = new UsCorePatientValidator(
+                ThirdPartyScriptRunner.javascript().packages().resolve(PROFILES));
     }
 }

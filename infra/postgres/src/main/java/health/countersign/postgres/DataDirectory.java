@@ -45,7 +45,8 @@ record DataDirectory(Path directory) {
             throw new FileAlreadyExistsException(
                     link().toString(),
                     null,
-                    ("the PostgreSQL data directory is unusable, because PG_VERSION or %s is missing;" + " restore the file, or move the directory elsewhere")
+                    ("the PostgreSQL data directory is unusable, because PG_VERSION or %s is missing;"
+                                    + " restore the file, or move the directory elsewhere")
                             .formatted(passwordFile()));
         }
         Files.createDirectories(directory);
@@ -94,7 +95,8 @@ record DataDirectory(Path directory) {
                     "--encoding=UTF8",
                     "--locale=C");
             CommandRunner.run(
-                    PostgresInstallation.WORKING_DIRECTORY, account.command(command).toArray(String[]::new));
+                    PostgresInstallation.WORKING_DIRECTORY,
+                    account.command(command).toArray(String[]::new));
         } finally {
             Files.delete(readable);
         }

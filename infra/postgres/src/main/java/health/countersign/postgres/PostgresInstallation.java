@@ -30,7 +30,8 @@ record PostgresInstallation(Path directory) {
      * @throws MissingProgramException if PostgreSQL is not installed
      */
     static PostgresInstallation require() {
-        return onPath().or(PostgresInstallation::debian).orElseThrow(() -> new MissingProgramException(MISSING_MESSAGE));
+        return onPath().or(PostgresInstallation::debian)
+                .orElseThrow(() -> new MissingProgramException(MISSING_MESSAGE));
     }
 
     String path(String program) {
@@ -54,7 +55,8 @@ record PostgresInstallation(Path directory) {
         }
         try (Stream<Path> versions = Uncheck.apply(Files::list, DEBIAN)) {
             return versions.filter(version -> version.getFileName().toString().matches("\\d{1,4}"))
-                    .sorted(Comparator.comparingInt(PostgresInstallation::number).reversed())
+                    .sorted(Comparator.comparingInt(PostgresInstallation::number)
+                            .reversed())
                     .map(version -> new PostgresInstallation(version.resolve("bin")))
                     .filter(PostgresInstallation::isComplete)
                     .findFirst();

@@ -65,8 +65,8 @@ public final class PostgresServer {
             if (data.findInitialized().isEmpty()) {
                 data.create(programs, PostgresOsAccount.choose(absolute));
             }
-            int chosen =
-                    previousPort(absolute).orElseGet(() -> FreePortAllocator.take(1).get(0));
+            int chosen = previousPort(absolute)
+                    .orElseGet(() -> FreePortAllocator.take(1).get(0));
             Files.writeString(absolute.resolve(PORT_FILE), String.valueOf(chosen));
             PostgresServer server = new PostgresServer(absolute, programs, chosen);
             server.restart();
@@ -81,7 +81,8 @@ public final class PostgresServer {
         Path absolute = directory.toAbsolutePath().normalize();
         return ManagedProcess.find(absolute, NAME).map(process -> {
             int port = previousPort(absolute).orElseThrow();
-            PostgresServer server = Uncheck.get(() -> new PostgresServer(absolute, PostgresInstallation.require(), port));
+            PostgresServer server =
+                    Uncheck.get(() -> new PostgresServer(absolute, PostgresInstallation.require(), port));
             server.process = process;
             return server;
         });

@@ -3,8 +3,8 @@ package health.countersign.postgres;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import health.countersign.processes.TestPrerequisiteCheck;
 import health.countersign.processes.ProcessFailedException;
+import health.countersign.processes.TestPrerequisiteCheck;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -18,7 +18,8 @@ public record ChildJvmProcess(Process process, Path log) implements AutoCloseabl
     /** Starts the program without waiting for it. Its output goes to a new file in the given directory. */
     public static ChildJvmProcess start(Path logs, Class<?> main, String... arguments) {
         Path log = Uncheck.get(() -> Files.createTempFile(logs, main.getSimpleName(), ".log"));
-        ProcessBuilder program = new ProcessBuilder(JavaCommandBuilder.command(main.getName(), OPTIONS, List.of(arguments)));
+        ProcessBuilder program =
+                new ProcessBuilder(JavaCommandBuilder.command(main.getName(), OPTIONS, List.of(arguments)));
         return new ChildJvmProcess(
                 Uncheck.get(program.redirectErrorStream(true).redirectOutput(log.toFile())::start), log);
     }

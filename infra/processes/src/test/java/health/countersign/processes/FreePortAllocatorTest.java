@@ -17,7 +17,8 @@ class FreePortAllocatorTest {
 
     @Test
     void neverReturnsPortReservedByAnotherProcess() throws IOException {
-        Process other = new ProcessBuilder(JavaCommandBuilder.command(PortHolderProcess.class.getName(), List.of(), List.of()))
+        Process other = new ProcessBuilder(
+                        JavaCommandBuilder.command(PortHolderProcess.class.getName(), List.of(), List.of()))
                 .start();
         try (BufferedReader output = other.inputReader()) {
             List<Integer> theirs =

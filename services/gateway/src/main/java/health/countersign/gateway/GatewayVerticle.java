@@ -105,7 +105,8 @@ public final class GatewayVerticle extends VerticleBase {
         ClaimIntake claimIntake = new ClaimIntake(
                 vertx, settings.organization(), settings.x12(), journal, service.fhir(), platform.clock());
         new ClaimsApi(claimIntake).mount(router);
-        Optional<ClaimFolderPoller> folder = settings.x12().folder().map(path -> new ClaimFolderPoller(claimIntake, path));
+        Optional<ClaimFolderPoller> folder =
+                settings.x12().folder().map(path -> new ClaimFolderPoller(claimIntake, path));
         folder.ifPresent(watched -> stopActions.push(watched::stop));
         return folder.map(ClaimFolderPoller::start).orElseGet(Future::succeededFuture);
     }

@@ -65,13 +65,13 @@ class InsuranceRulesTest {
     }
 
     private static ReviewVerdict review(ObjectNode claim, List<CitedEntry> citations) {
-        InMemoryCardView card =
-                new InMemoryCardView(EnumSet.of(Section.IDENTITY, Section.BILLING, Section.INSURANCE));
+        InMemoryCardView card = new InMemoryCardView(EnumSet.of(Section.IDENTITY, Section.BILLING, Section.INSURANCE));
         card.apply(CARE, List.of(CardEntry.proposed(BUNDLE.at("/entry/0/resource"), Section.IDENTITY)));
         CardEntry entry = CardEntry.proposed(claim, Section.BILLING);
         Map<String, Optional<ChangeId>> touches = new HashMap<>();
         touches.put(entry.name(), Optional.empty());
-        UniquenessKeyBuilder.of(claim, reference -> Optional.empty()).forEach(fact -> touches.put(fact, Optional.empty()));
+        UniquenessKeyBuilder.of(claim, reference -> Optional.empty())
+                .forEach(fact -> touches.put(fact, Optional.empty()));
         return InsuranceRules.ruleSet(RuleSettings.defaults())
                 .review(InMemoryCardView.change(entry, touches, citations), card);
     }

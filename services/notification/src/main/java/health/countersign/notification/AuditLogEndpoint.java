@@ -22,7 +22,8 @@ import java.util.Map;
  * Handles {@code GET /v1/reads?card=}: lists who in the caller's organization was notified about a card by this
  * service.
  */
-record AuditLogEndpoint(Vertx vertx, NotificationAccessPolicy accessPolicy, AuditLogFile file, SubscriptionAuditor auditor)
+record AuditLogEndpoint(
+        Vertx vertx, NotificationAccessPolicy accessPolicy, AuditLogFile file, SubscriptionAuditor auditor)
         implements Handler<RoutingContext> {
     private static final int PAGE = 1_000;
 

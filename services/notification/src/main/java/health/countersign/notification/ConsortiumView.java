@@ -22,7 +22,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** Builds the response of {@code GET /v1/consortium}, which web pages use to show names instead of ids. */
-record ConsortiumView(ConsortiumVersionTracker versions, Epoch epoch, MessageCatalog messages, MemberActivityTracker activity) {
+record ConsortiumView(
+        ConsortiumVersionTracker versions, Epoch epoch, MessageCatalog messages, MemberActivityTracker activity) {
 
     Map<String, Object> of(OrganizationId caller) {
         ConsortiumDocument document = epoch.document();

@@ -48,8 +48,9 @@ final class Dashboard {
         for (URI service : services.values()) {
             page = page.allowOrigin(BrowserSignInConfiguration.origin(service));
         }
-        WebPage shown =
-                signIn.map(BrowserSignInConfiguration::tokenOrigin).map(page::allowOrigin).orElse(page);
+        WebPage shown = signIn.map(BrowserSignInConfiguration::tokenOrigin)
+                .map(page::allowOrigin)
+                .orElse(page);
         JsonObject settings = new JsonObject()
                 .put("signIn", signIn.map(BrowserSignInConfiguration::toJson).orElseGet(JsonObject::new))
                 .put("services", new JsonObject());

@@ -61,8 +61,8 @@ final class EventSchemaEndpoints {
     }
 
     static ObjectNode asyncApi() {
-        ObjectNode document = (ObjectNode)
-                Uncheck.get(() -> new YAMLMapper().readTree(EventSchemaEndpoints.class.getResourceAsStream("asyncapi.yaml")));
+        ObjectNode document = (ObjectNode) Uncheck.get(
+                () -> new YAMLMapper().readTree(EventSchemaEndpoints.class.getResourceAsStream("asyncapi.yaml")));
         addReferenced(document.withObject("/components/schemas"), document.deepCopy(), NotificationApi.document());
         return document;
     }

@@ -61,7 +61,8 @@ public final class NotificationVerticle extends VerticleBase {
      *
      * @param resolver creates the resolver that looks up the addresses of webhook endpoints
      */
-    NotificationVerticle(NotificationSettings settings, VerticleDependencies platform, Function<Context, Resolver> resolver) {
+    NotificationVerticle(
+            NotificationSettings settings, VerticleDependencies platform, Function<Context, Resolver> resolver) {
         this.resolver = resolver;
         this.settings = settings;
         this.platform = platform;
@@ -120,12 +121,13 @@ public final class NotificationVerticle extends VerticleBase {
         SubscriptionAuditor auditor = new SubscriptionAuditor(vertx, auditLog, platform.clock());
         auditor.initialize().onSuccess(platform::reportAuditLogStart);
         SubscriptionDependencies streams = streams(config, accessPolicy, cursors, auditor);
-        WebhookCoordinator.Access access = new WebhookCoordinator.Access(settings.kafka(), settings.cursorKey(), resolver.apply(context));
-        webhooks =
-                new WebhookCoordinator(vertx, platform.clock(), settings.webhooks(), access, new WebhookStreamAdapter(vertx, streams));
+        WebhookCoordinator.Access access =
+                new WebhookCoordinator.Access(settings.kafka(), settings.cursorKey(), resolver.apply(context));
+        webhooks = new WebhookCoordinator(
+                vertx, platform.clock(), settings.webhooks(), access, new WebhookStreamAdapter(vertx, streams));
         webhooks.start(platform);
-        StreamTicketService tickets =
-                new StreamTicketService(platform.clock(), secret(), settings.stream().session());
+        StreamTicketService tickets = new StreamTicketService(
+                platform.clock(), secret(), settings.stream().session());
         BearerAuthHandler bearer = new BearerAuthHandler(authenticator);
         sockets = new WebSocketEndpoint(vertx, streams, authenticator, tickets, settings.stream());
         events = new SseEndpoint(vertx, streams, bearer, tickets, settings.stream());
@@ -143,7 +145,8 @@ public final class NotificationVerticle extends VerticleBase {
                         webhooks.api())
                 .mount(router);
         NotificationApi.mountPage(router);
-        Dashboard.mount(router, BrowserSignInConfiguration.of(SmartConfiguration.of(settings.auth())), settings.services());
+        Dashboard.mount(
+                router, BrowserSignInConfiguration.of(SmartConfiguration.of(settings.auth())), settings.services());
         return HttpServerFactory.serve(vertx, router, settings.http()).onSuccess(serving -> server = serving);
     }
 

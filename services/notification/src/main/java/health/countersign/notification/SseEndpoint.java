@@ -6,10 +6,10 @@ import health.countersign.notification.StreamTicketService.Ticket;
 import health.countersign.notification.cursor.CursorExpiredException;
 import health.countersign.notification.cursor.CursorExpiredException.Gap;
 import health.countersign.notification.stream.CloudEventBuilder;
-import health.countersign.notification.stream.SubscriptionRequestParser;
 import health.countersign.notification.stream.SubscriberIdentity;
 import health.countersign.notification.stream.Subscription;
 import health.countersign.notification.stream.SubscriptionDependencies;
+import health.countersign.notification.stream.SubscriptionRequestParser;
 import health.countersign.platform.http.BearerAuthHandler;
 import health.countersign.platform.http.HttpServerFactory;
 import health.countersign.platform.http.Problem;
@@ -155,7 +155,11 @@ final class SseEndpoint {
         HttpServerResponse response = context.response();
         SseSink sink = new SseSink(response, ids);
         Subscription subscription = new Subscription(
-                vertx, streams.withAddress(CloudEventBuilder.address(context.request())), ids.subscriber(), request, sink);
+                vertx,
+                streams.withAddress(CloudEventBuilder.address(context.request())),
+                ids.subscriber(),
+                request,
+                sink);
         sink.attach(subscription);
         response.endHandler(v -> finish(sink)).closeHandler(v -> finish(sink));
         subscription
@@ -175,7 +179,8 @@ final class SseEndpoint {
                     } else {
                         reject(
                                 context,
-                                new SubscriptionErrorMapper(streams.cursors()).of(failure, ids.subscriber(), request.from()));
+                                new SubscriptionErrorMapper(streams.cursors())
+                                        .of(failure, ids.subscriber(), request.from()));
                     }
                 });
     }

@@ -14,7 +14,8 @@ import java.util.Optional;
  * The id of such a stream therefore also authorizes a reconnect, together with that ticket. EventSource sends the id in
  * a header that is not logged.
  */
-record SseEventIdFactory(CursorCodec cursors, OrganizationId subscriber, Optional<Ticket> ticket, StreamTicketService tickets) {
+record SseEventIdFactory(
+        CursorCodec cursors, OrganizationId subscriber, Optional<Ticket> ticket, StreamTicketService tickets) {
     /**
      * How long an event id that is visible to page scripts can authorize a reconnect. It equals the maximum lifetime of
      * an access token, because a page may put the id into a URL, which is logged.

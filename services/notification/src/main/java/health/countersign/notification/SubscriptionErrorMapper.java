@@ -61,7 +61,9 @@ record SubscriptionErrorMapper(CursorCodec cursors) {
                     "This cursor was not issued for this stream. Use the cursor 'now' or 'start' instead.");
         }
         if (failure instanceof MalformedException malformed) {
-            String title = REQUEST_POINTERS.contains(malformed.pointer()) ? "Invalid request" : "The filter can never match an event";
+            String title = REQUEST_POINTERS.contains(malformed.pointer())
+                    ? "Invalid request"
+                    : "The filter can never match an event";
             return Problem.of(400, "filter-unsatisfiable", title, malformed.getMessage())
                     .with(List.of(new RequestViolation(malformed.pointer(), "filter")));
         }

@@ -17,7 +17,8 @@ record TicketApi(StreamTicketService tickets) implements Handler<RoutingContext>
     public void handle(RoutingContext context) {
         String ticket = tickets.issue(new SubscriberIdentity(
                 BearerAuthHandler.caller(context, SubscriberIdentity.SCOPE), PurposeOfUseParser.of(context.request())));
-        JsonObject issued = new JsonObject().put("ticket", ticket).put("expiresIn", StreamTicketService.LIFETIME.toSeconds());
+        JsonObject issued =
+                new JsonObject().put("ticket", ticket).put("expiresIn", StreamTicketService.LIFETIME.toSeconds());
         ApiResponse.json(201, issued.toBuffer()).send(context);
     }
 }

@@ -3,10 +3,10 @@ package health.countersign.notification;
 import health.countersign.domain.OrganizationId;
 import health.countersign.notification.NotificationSettings.StreamSettings;
 import health.countersign.notification.stream.CloudEventBuilder;
-import health.countersign.notification.stream.SubscriptionRequestParser;
 import health.countersign.notification.stream.SubscriberIdentity;
 import health.countersign.notification.stream.Subscription;
 import health.countersign.notification.stream.SubscriptionDependencies;
+import health.countersign.notification.stream.SubscriptionRequestParser;
 import health.countersign.platform.auth.Authenticator;
 import health.countersign.platform.http.HttpServerFactory;
 import health.countersign.platform.http.Problems;
@@ -112,7 +112,8 @@ final class WebSocketEndpoint {
         if (ticket != null) {
             return tickets.redeem(ticket)
                     .map(redeemed -> Future.succeededFuture(redeemed.reader()))
-                    .orElseGet(() -> Future.failedFuture("the one-time ticket is unknown, already used or expired; request a new one"));
+                    .orElseGet(() -> Future.failedFuture(
+                            "the one-time ticket is unknown, already used or expired; request a new one"));
         }
         return header != null && header.startsWith(SCHEME)
                 ? authenticator
@@ -153,7 +154,8 @@ final class WebSocketEndpoint {
 
     private void subscribeAtOnce(StreamSocket stream, OrganizationId subscriber, MultiMap query) {
         try {
-            Subscription.Request request = new SubscriptionRequestParser(streams).of(subscriber, query, Optional.empty());
+            Subscription.Request request =
+                    new SubscriptionRequestParser(streams).of(subscriber, query, Optional.empty());
             stream.subscribe("default", request, Optional.empty());
         } catch (RuntimeException e) {
             stream.refuse("default", SubscriptionErrorMapper.of(e));

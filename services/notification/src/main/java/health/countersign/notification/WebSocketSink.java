@@ -70,7 +70,9 @@ final class WebSocketSink implements Subscription.Sink {
     @Override
     public void failed(Throwable failure) {
         socket.refuse(id, SubscriptionErrorMapper.of(failure));
-        socket.close(CloseCode.GOING_AWAY, "the service cannot read events from Kafka; reconnect and resume from your cursor");
+        socket.close(
+                CloseCode.GOING_AWAY,
+                "the service cannot read events from Kafka; reconnect and resume from your cursor");
     }
 
     /** Builds a message of the given type with the subscription's cursor and sequence number. */

@@ -103,7 +103,8 @@ class AmendedIT {
         assertThat(pending.getJsonArray("signed")).containsExactly("st-mary");
         assertThat(pending.getJsonArray("required")).containsExactly("hilltop", "riverside");
         assertThat(pending.getBoolean("counts")).isFalse();
-        assertThat(ContractCheckingHttpClient.get(fixture, "/v1/consortium", fixture.token(HILLTOP)).statusCode())
+        assertThat(ContractCheckingHttpClient.get(fixture, "/v1/consortium", fixture.token(HILLTOP))
+                        .statusCode())
                 .isEqualTo(403);
     }
 
@@ -119,7 +120,9 @@ class AmendedIT {
             assertThat(socket.closed().get(2, TimeUnit.MINUTES)).isEqualTo(CloseCode.WITHDRAWN.number());
             until(() -> source.rejectedStatus() == 403);
         }
-        assertThat(ContractCheckingHttpClient.get(fixture, "/v1/trace/any", token).statusCode()).isEqualTo(403);
+        assertThat(ContractCheckingHttpClient.get(fixture, "/v1/trace/any", token)
+                        .statusCode())
+                .isEqualTo(403);
     }
 
     private void consortiumEndpointReportsChanges() throws Exception {

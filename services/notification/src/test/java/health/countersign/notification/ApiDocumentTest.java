@@ -3,8 +3,8 @@ package health.countersign.notification;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.notification.NotificationSettings.StreamSettings;
-import health.countersign.notification.webhook.WebhookSettings;
 import health.countersign.notification.webhook.WebhookCoordinator;
+import health.countersign.notification.webhook.WebhookSettings;
 import health.countersign.platform.http.ApiRoutes;
 import health.countersign.platform.log.KafkaSettings;
 import health.countersign.platform.settings.Secret;

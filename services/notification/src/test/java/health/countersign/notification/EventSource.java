@@ -85,13 +85,14 @@ final class EventSource implements AutoCloseable {
     }
 
     private void connect() throws InterruptedException {
-        HttpRequest.Builder request = ContractCheckingHttpClient.request(fixture, path, null).header("accept", "text/event-stream");
+        HttpRequest.Builder request =
+                ContractCheckingHttpClient.request(fixture, path, null).header("accept", "text/event-stream");
         if (!lastEventId.isEmpty()) {
             request.header("last-event-id", lastEventId);
         }
         try {
-            HttpResponse<InputStream> response =
-                    ContractCheckingHttpClient.client().send(request.build(), HttpResponse.BodyHandlers.ofInputStream());
+            HttpResponse<InputStream> response = ContractCheckingHttpClient.client()
+                    .send(request.build(), HttpResponse.BodyHandlers.ofInputStream());
             if (response.statusCode() != 200) {
                 rejectedStatus = response.statusCode();
                 return;

@@ -73,7 +73,8 @@ class EventSourceIT {
                     .orElseThrow();
         }
 
-        assertThat(ContractCheckingHttpClient.get(fixture, address, null).statusCode()).isEqualTo(401);
+        assertThat(ContractCheckingHttpClient.get(fixture, address, null).statusCode())
+                .isEqualTo(401);
         assertThat(get(address + "&cursor=" + visibleId, "now").statusCode()).isEqualTo(401);
         assertThat(get("/v1/events?ticket=" + fixture.ticket(TestMembers.RIVERSIDE) + "x", visibleId)
                         .statusCode())

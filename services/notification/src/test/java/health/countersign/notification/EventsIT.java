@@ -149,9 +149,12 @@ class EventsIT {
     @Test
     void servesOnlyTheEmptyPageWithoutToken() throws Exception {
         for (String path : List.of("/v1/events", "/v1/consortium")) {
-            assertThat(ContractCheckingHttpClient.get(fixture, path, null).statusCode()).isEqualTo(401);
+            assertThat(ContractCheckingHttpClient.get(fixture, path, null).statusCode())
+                    .isEqualTo(401);
         }
-        assertThat(ContractCheckingHttpClient.post(fixture, "/v1/tickets", "nonsense").statusCode()).isEqualTo(401);
+        assertThat(ContractCheckingHttpClient.post(fixture, "/v1/tickets", "nonsense")
+                        .statusCode())
+                .isEqualTo(401);
         HttpResponse<String> page = ContractCheckingHttpClient.get(fixture, "/", null);
         assertThat(page.statusCode()).isEqualTo(200);
         assertThat(page.headers().firstValue("content-security-policy"))
@@ -170,9 +173,10 @@ class EventsIT {
 
     @Test
     void rejectsUnsatisfiableFilterAndInvalidCursor() throws Exception {
-        HttpResponse<String> refused =
-                ContractCheckingHttpClient.get(fixture, "/v1/events?sections=dental", fixture.token(TestMembers.RIVERSIDE));
-        HttpResponse<String> forged = ContractCheckingHttpClient.get(fixture, "/v1/events?cursor=AAAA", fixture.token(TestMembers.RIVERSIDE));
+        HttpResponse<String> refused = ContractCheckingHttpClient.get(
+                fixture, "/v1/events?sections=dental", fixture.token(TestMembers.RIVERSIDE));
+        HttpResponse<String> forged =
+                ContractCheckingHttpClient.get(fixture, "/v1/events?cursor=AAAA", fixture.token(TestMembers.RIVERSIDE));
 
         assertThat(refused.statusCode()).isEqualTo(400);
         assertThat(refused.body()).contains("filter-unsatisfiable", "/sections/0");
@@ -208,7 +212,8 @@ class EventsIT {
     private static String problemCode(String path) throws Exception {
         HttpRequest request = ContractCheckingHttpClient.request(fixture, path, fixture.token(TestMembers.RIVERSIDE))
                 .build();
-        HttpResponse<InputStream> response = ContractCheckingHttpClient.client().send(request, HttpResponse.BodyHandlers.ofInputStream());
+        HttpResponse<InputStream> response =
+                ContractCheckingHttpClient.client().send(request, HttpResponse.BodyHandlers.ofInputStream());
         try (InputStream body = response.body()) {
             return response.statusCode() == 200
                     ? ""

@@ -119,7 +119,9 @@ final class NotificationFixture implements AutoCloseable {
                 webhooks);
         metrics = new SimpleMeterRegistry();
         NotificationVerticle next = new NotificationVerticle(
-                settings, new VerticleDependencies(clock, metrics, new HealthCheckRegistry(metrics)), context -> this::resolve);
+                settings,
+                new VerticleDependencies(clock, metrics, new HealthCheckRegistry(metrics)),
+                context -> this::resolve);
         deployment = await(vertx.deployVerticle(next));
         // Assign the field only after deployment, because reconnecting clients may ask for its port at any time.
         service = next;
@@ -248,8 +250,8 @@ final class NotificationFixture implements AutoCloseable {
     }
 
     String ticket(OrganizationId organization) throws Exception {
-        return new JsonObject(
-                        ContractCheckingHttpClient.post(this, "/v1/tickets", token(organization)).body())
+        return new JsonObject(ContractCheckingHttpClient.post(this, "/v1/tickets", token(organization))
+                        .body())
                 .getString("ticket");
     }
 

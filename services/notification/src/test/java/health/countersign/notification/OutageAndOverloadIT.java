@@ -77,8 +77,8 @@ class OutageAndOverloadIT {
         }
         fixture.restart(20_000, SHORT_TIMEOUT);
 
-        HttpResponse<String> refused =
-                ContractCheckingHttpClient.get(fixture, "/v1/events?cursor=" + old, fixture.token(TestMembers.RIVERSIDE));
+        HttpResponse<String> refused = ContractCheckingHttpClient.get(
+                fixture, "/v1/events?cursor=" + old, fixture.token(TestMembers.RIVERSIDE));
         RecordingWebSocket socket = fixture.listen(TestMembers.RIVERSIDE, "?cursor=" + old);
 
         assertThat(refused.statusCode()).isEqualTo(410);

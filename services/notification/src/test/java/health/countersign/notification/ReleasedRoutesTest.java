@@ -12,6 +12,7 @@ class ReleasedRoutesTest {
 
     @Test
     void everyReleasedEventSchemaIsStillDefined() throws Exception {
-        ReleasedApiBaseline.check("event-schemas.txt", EventSchemaEndpoints.schemas().findValuesAsText("$anchor"));
+        ReleasedApiBaseline.check(
+                "event-schemas.txt", EventSchemaEndpoints.schemas().findValuesAsText("$anchor"));
     }
 }

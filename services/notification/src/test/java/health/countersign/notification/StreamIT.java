@@ -193,16 +193,21 @@ class StreamIT {
     void rejectsTokenWithoutReadScope() throws Exception {
         String writing = fixture.token(TestMembers.RIVERSIDE, Set.of("cards:write"));
 
-        assertThat(ContractCheckingHttpClient.get(fixture, "/v1/events", writing).statusCode()).isEqualTo(403);
-        assertThat(ContractCheckingHttpClient.post(fixture, "/v1/tickets", writing).statusCode()).isEqualTo(403);
+        assertThat(ContractCheckingHttpClient.get(fixture, "/v1/events", writing)
+                        .statusCode())
+                .isEqualTo(403);
+        assertThat(ContractCheckingHttpClient.post(fixture, "/v1/tickets", writing)
+                        .statusCode())
+                .isEqualTo(403);
         assertThat(RecordingWebSocket.of(fixture, writing, "").closed().get(120, TimeUnit.SECONDS))
                 .isEqualTo((short) 4403);
     }
 
     @Test
     void aTicketOpensOneStreamOnce() throws Exception {
-        JsonObject ticket = new JsonObject(ContractCheckingHttpClient.post(fixture, "/v1/tickets", fixture.token(TestMembers.RIVERSIDE))
-                .body());
+        JsonObject ticket = new JsonObject(
+                ContractCheckingHttpClient.post(fixture, "/v1/tickets", fixture.token(TestMembers.RIVERSIDE))
+                        .body());
         String query = "?cursor=now&ticket=" + ticket.getString("ticket");
 
         RecordingWebSocket first = RecordingWebSocket.connect(fixture, query, Map.of());

@@ -73,7 +73,8 @@ class TraceIT {
         until(() -> !trace(TestMembers.LAKESIDE, proposal.id().hex()).isEmpty());
 
         assertThat(trace(TestMembers.NORTHSTAR, proposal.id().hex())).isEmpty();
-        assertThat(ContractCheckingHttpClient.get(fixture, "/v1/trace/x", null).statusCode()).isEqualTo(401);
+        assertThat(ContractCheckingHttpClient.get(fixture, "/v1/trace/x", null).statusCode())
+                .isEqualTo(401);
     }
 
     @Test

@@ -420,7 +420,8 @@ class WebhooksIT {
         assertThat(hooks.get(WebhookApiClient.ALL).getJsonArray("subscriptions"))
                 .isEmpty();
         hooks.send("DELETE", path, null, 404);
-        assertThat(ContractCheckingHttpClient.get(fixture, path, fixture.token(TestMembers.NORTHSTAR)).statusCode())
+        assertThat(ContractCheckingHttpClient.get(fixture, path, fixture.token(TestMembers.NORTHSTAR))
+                        .statusCode())
                 .isEqualTo(403);
         insurer.deleteAll();
     }
@@ -482,7 +483,8 @@ class WebhooksIT {
         Proposal proposal = eventFactory.propose(card, Section.IDENTITY, TestMembers.ST_MARY);
         fixture.commit(eventFactory, List.of(proposal), TestMembers.LAKESIDE, TestMembers.MERIDIAN);
         String id = proposal.id().hex() + "/committed";
-        until(() -> ContractCheckingHttpClient.get(fixture, "/v1/trace/" + proposal.id().hex(), fixture.token(TestMembers.ST_MARY))
+        until(() -> ContractCheckingHttpClient.get(
+                        fixture, "/v1/trace/" + proposal.id().hex(), fixture.token(TestMembers.ST_MARY))
                 .body()
                 .contains(id));
         return id;

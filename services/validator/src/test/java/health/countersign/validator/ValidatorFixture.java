@@ -100,7 +100,8 @@ final class ValidatorFixture implements AutoCloseable {
 
     /** Starts a validator in a child process and returns immediately. */
     ChildJvmProcess child(String name) {
-        return ChildJvmProcess.start(directory, ValidatorMain.class, settings(name).toString());
+        return ChildJvmProcess.start(
+                directory, ValidatorMain.class, settings(name).toString());
     }
 
     private Path settings(String name) {

@@ -107,10 +107,10 @@ class ValidatorIT {
             List<Proposal> card = commit(fixture, 1);
             fixture.holdSeals();
             int drafts = fixture.events(BatchDrafted.class).size();
-            Proposal first =
-                    ProposalChainFactory.followUps(fixture.members, card, card.get(2)).get(1);
-            Proposal second =
-                    ProposalChainFactory.followUps(fixture.members, card, card.get(2)).get(1);
+            Proposal first = ProposalChainFactory.followUps(fixture.members, card, card.get(2))
+                    .get(1);
+            Proposal second = ProposalChainFactory.followUps(fixture.members, card, card.get(2))
+                    .get(1);
             await(fixture.submit(first));
             await(fixture.submit(second));
             until(() -> fixture.events(ProposalEndorsed.class).size() == card.size() + 2);

@@ -4,8 +4,8 @@ import health.countersign.consortium.founding.FoundingException;
 import health.countersign.consortium.founding.MemberFile;
 import health.countersign.consortium.keys.Agreement;
 import health.countersign.consortium.keys.BatchSignerDefaults;
-import health.countersign.consortium.keys.Founder;
 import health.countersign.consortium.keys.DefaultCardPartiesAssigner;
+import health.countersign.consortium.keys.Founder;
 import health.countersign.domain.Amendment;
 import health.countersign.domain.Amendment.Contact;
 import health.countersign.domain.ConsortiumDocument;
@@ -61,7 +61,8 @@ public final class AmendmentBuilder {
     public void requireFirstAmendment() {
         if (before.amendment().isEmpty()) {
             throw new FoundingException(
-                    "the consortium must first adopt an empty amendment, which proves that all members" + " have upgraded; run 'consortium amend' without options to create it");
+                    "the consortium must first adopt an empty amendment, which proves that all members"
+                            + " have upgraded; run 'consortium amend' without options to create it");
         }
     }
 
@@ -188,7 +189,8 @@ public final class AmendmentBuilder {
             return assignment.withPartners(lists);
         } catch (IllegalArgumentException invalid) {
             throw new FoundingException(
-                    ("%s. Set the partners (organizations that share a member's new cards) in the same" + " amendment with --partners or --usual-partners")
+                    ("%s. Set the partners (organizations that share a member's new cards) in the same"
+                                    + " amendment with --partners or --usual-partners")
                             .formatted(invalid.getMessage()),
                     invalid);
         }
@@ -211,7 +213,8 @@ public final class AmendmentBuilder {
                     Map.of());
         } catch (IllegalArgumentException invalid) {
             throw new FoundingException(
-                    ("an approval or seal policy would be invalid with the new list of members: %s." + " Change that policy in the same amendment")
+                    ("an approval or seal policy would be invalid with the new list of members: %s."
+                                    + " Change that policy in the same amendment")
                             .formatted(invalid.getMessage()),
                     invalid);
         }

@@ -1,7 +1,7 @@
 package health.countersign.consortium.amendment;
 
-import health.countersign.consortium.founding.FoundingException;
 import health.countersign.consortium.founding.ConsortiumExchangeFileCodec;
+import health.countersign.consortium.founding.FoundingException;
 import health.countersign.domain.Amendment;
 import health.countersign.domain.Amendment.Contact;
 import health.countersign.domain.CanonicalJson;
@@ -31,7 +31,8 @@ import java.util.TreeMap;
  * @param history the consortium's earlier versions, up to the one that the amendment replaces
  * @param introduction the members' service addresses and token keys; present only if an organization joins
  */
-public record AmendmentFile(ConsortiumHistory history, Amendment amendment, Optional<SignedMemberContacts> introduction) {
+public record AmendmentFile(
+        ConsortiumHistory history, Amendment amendment, Optional<SignedMemberContacts> introduction) {
     private static final String KIND = "amendment";
     private static final String INTRODUCTION = "introduction";
 
@@ -66,7 +67,8 @@ public record AmendmentFile(ConsortiumHistory history, Amendment amendment, Opti
             Optional<SignedMemberContacts> introduction = fields.optionalObject(INTRODUCTION, SignedMemberContacts::of);
             if (!introduction.stream().allMatch(each -> each.verifies(history.latest(), amendment, verifier))) {
                 throw new IllegalArgumentException(
-                        "the members' service addresses in the amendment file are not validly signed by" + " a member; ask the sender for a new copy");
+                        "the members' service addresses in the amendment file are not validly signed by"
+                                + " a member; ask the sender for a new copy");
             }
             return new AmendmentFile(history, amendment, introduction);
         });

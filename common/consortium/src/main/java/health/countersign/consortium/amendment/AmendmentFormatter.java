@@ -126,7 +126,8 @@ public final class AmendmentFormatter {
             return List.of();
         }
         if (next.partners().isEmpty()) {
-            return List.of("All partner lists (which limit who shares a member's new cards) are removed:" + " every member is a party to each new card that does not list its own parties");
+            return List.of("All partner lists (which limit who shares a member's new cards) are removed:"
+                    + " every member is a party to each new card that does not list its own parties");
         }
         DefaultCardPartiesAssigner partners = new DefaultCardPartiesAssigner(next);
         List<String> lines = new ArrayList<>();
@@ -137,7 +138,8 @@ public final class AmendmentFormatter {
                 String instead = oldPartners.isEmpty() ? "" : ", instead of " + list(oldPartners);
                 lines.add(
                         newPartners.isEmpty()
-                                ? member.id() + " no longer has partners (organizations that share the cards it" + " creates)"
+                                ? member.id() + " no longer has partners (organizations that share the cards it"
+                                        + " creates)"
                                 : "%s shares new cards with %s%s"
                                         .formatted(
                                                 member.id(),
@@ -187,7 +189,8 @@ public final class AmendmentFormatter {
         List<OrganizationId> unproven =
                 signers.stream().filter(id -> lacksOldKey(status, id, verifier)).toList();
         if (!unproven.isEmpty()) {
-            lines.add(("Signed without the old recovery key: %s. Call these members to confirm that the new" + " keys are theirs. All other members ")
+            lines.add(("Signed without the old recovery key: %s. Call these members to confirm that the new"
+                                    + " keys are theirs. All other members ")
                             .formatted(list(unproven))
                     + "must sign");
         }

@@ -39,7 +39,8 @@ public final class AgreementFormatter {
         lines.addAll(file.draft()
                 .chain()
                 .map(AgreementFormatter::chain)
-                .orElse(List.of("The ledger provides no commit proofs (signed evidence that a transaction is in a block)")));
+                .orElse(List.of(
+                        "The ledger provides no commit proofs (signed evidence that a transaction is in a block)")));
         lines.add("");
         lines.add("Fingerprint of this draft: " + file.fingerprint());
         return lines;
@@ -89,7 +90,8 @@ public final class AgreementFormatter {
      * Formats one member's partners (the organizations that share its new cards). Also lists the sections for which
      * this group lacks a writer or enough approvers.
      */
-    public static String partners(DefaultCardPartiesAssigner partners, OrganizationId member, List<OrganizationId> others) {
+    public static String partners(
+            DefaultCardPartiesAssigner partners, OrganizationId member, List<OrganizationId> others) {
         String closed = partners.blockedSections(member, others).stream()
                 .map(Section::wire)
                 .collect(Collectors.joining(", "));

@@ -1,9 +1,9 @@
 package health.countersign.consortium.founding;
 
-import health.countersign.consortium.keys.LocalConsortiumCreator;
-import health.countersign.consortium.keys.LocalConsortiumCreator.FoundingResult;
 import health.countersign.consortium.keys.Founder;
 import health.countersign.consortium.keys.KeyDirectory;
+import health.countersign.consortium.keys.LocalConsortiumCreator;
+import health.countersign.consortium.keys.LocalConsortiumCreator.FoundingResult;
 import health.countersign.consortium.keys.OwnerOnlyFileWriter;
 import health.countersign.domain.Organization;
 import health.countersign.domain.OrganizationId;
@@ -119,7 +119,8 @@ public record FounderDirectory(Path directory, Ed25519 ed25519) {
     public void requireNamedIn(FoundingFile file) throws IOException {
         MemberFile self = ownMember();
         if (!file.members().contains(self)) {
-            throw new FoundingException(("the draft does not include your current member file;" + " send %s to the draft's author and ask for a new draft")
+            throw new FoundingException(("the draft does not include your current member file;"
+                            + " send %s to the draft's author and ask for a new draft")
                     .formatted(directory.resolve(self.organization().id() + MEMBER_SUFFIX)));
         }
     }

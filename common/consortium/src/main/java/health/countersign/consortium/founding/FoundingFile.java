@@ -62,7 +62,8 @@ public record FoundingFile(List<MemberFile> members, ConsortiumDraft draft) {
             }
             if (!agreement.founders().contains(founder)) {
                 throw new FoundingException(
-                        ("a member file does not match the agreement, which lists no founder %s with the" + " name '%s' and the roles %s")
+                        ("a member file does not match the agreement, which lists no founder %s with the"
+                                        + " name '%s' and the roles %s")
                                 .formatted(founder.id(), founder.name(), founder.roles()));
             }
         }
@@ -83,8 +84,8 @@ public record FoundingFile(List<MemberFile> members, ConsortiumDraft draft) {
         for (Path file : copies.subList(1, copies.size())) {
             FoundingFile next = read(file, verifier);
             if (!next.isCopyOf(all)) {
-                throw new FoundingException(
-                        "cannot merge the founding files %s and %s: their terms or members differ".formatted(copies.get(0), file));
+                throw new FoundingException("cannot merge the founding files %s and %s: their terms or members differ"
+                        .formatted(copies.get(0), file));
             }
             all = all.merge(next);
         }

@@ -181,8 +181,8 @@ public record Agreement(
                 ledger,
                 Map.of());
         requireSignerLimit(bare);
-        Map<OrganizationId, List<OrganizationId>> lists = partners.orElseGet(
-                () -> organizations.size() > MAX_WITHOUT_PARTNERS ? DefaultCardPartiesAssigner.defaults(bare) : Map.of());
+        Map<OrganizationId, List<OrganizationId>> lists = partners.orElseGet(() ->
+                organizations.size() > MAX_WITHOUT_PARTNERS ? DefaultCardPartiesAssigner.defaults(bare) : Map.of());
         return requireAmendable(lists.isEmpty() ? bare : new DefaultCardPartiesAssigner(bare).withPartners(lists));
     }
 

@@ -54,7 +54,8 @@ public final class ConsortiumDraft {
         }
     }
 
-    private ConsortiumDraft(ConsortiumDocument document, Optional<LedgerChain> chain, LaneTransactionBuilder transactions) {
+    private ConsortiumDraft(
+            ConsortiumDocument document, Optional<LedgerChain> chain, LaneTransactionBuilder transactions) {
         this.document = document;
         this.chain = chain;
         this.transactions = transactions;
@@ -256,7 +257,8 @@ public final class ConsortiumDraft {
     private static void require(OrganizationId founder, boolean verifies) {
         if (!verifies) {
             throw new IllegalArgumentException(
-                    "a signature of %s in the founding file is invalid: it does not match the file's content".formatted(founder));
+                    "a signature of %s in the founding file is invalid: it does not match the file's content"
+                            .formatted(founder));
         }
     }
 }

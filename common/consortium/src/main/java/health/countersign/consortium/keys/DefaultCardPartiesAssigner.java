@@ -148,7 +148,8 @@ public final class DefaultCardPartiesAssigner {
         List<OrganizationId> blocked = blockedOpeners(sorted);
         if (!blocked.isEmpty()) {
             throw new IllegalArgumentException(
-                    ("%s could not create any card; add partners (organizations that share its new cards)" + " that satisfy the identity section's approval policy (%s)")
+                    ("%s could not create any card; add partners (organizations that share its new cards)"
+                                    + " that satisfy the identity section's approval policy (%s)")
                             .formatted(
                                     blocked.stream().map(OrganizationId::value).collect(Collectors.joining(", ")),
                                     document.terms(Section.IDENTITY)
@@ -173,14 +174,19 @@ public final class DefaultCardPartiesAssigner {
                 .findFirst()
                 .ifPresent(nonMember -> {
                     throw new IllegalArgumentException(
-                            ("%s is not a consortium member; remove it from the lists of partners" + " (organizations that share a member's new cards)").formatted(nonMember));
+                            ("%s is not a consortium member; remove it from the lists of partners"
+                                            + " (organizations that share a member's new cards)")
+                                    .formatted(nonMember));
                 });
         if (partners.contains(member)) {
-            throw new IllegalArgumentException(member + " must not be listed among its own partners (the other organizations that share the" + " cards it creates)");
+            throw new IllegalArgumentException(
+                    member + " must not be listed among its own partners (the other organizations that share the"
+                            + " cards it creates)");
         }
         if (!partners.isEmpty() && !openers.contains(member)) {
             throw new IllegalArgumentException(
-                    member + " cannot have partners (organizations that share the cards it creates), because" + " creating a card requires write access to the identity section");
+                    member + " cannot have partners (organizations that share the cards it creates), because"
+                            + " creating a card requires write access to the identity section");
         }
     }
 }

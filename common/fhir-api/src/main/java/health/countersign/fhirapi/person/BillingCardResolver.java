@@ -90,6 +90,7 @@ final class BillingCardResolver {
     }
 
     private static boolean isCare(String type) {
-        return ResourceSectionTable.r4().supports(type) && ResourceSectionTable.r4().sectionOf(type) == Section.MEDICAL;
+        return ResourceSectionTable.r4().supports(type)
+                && ResourceSectionTable.r4().sectionOf(type) == Section.MEDICAL;
     }
 }

@@ -79,7 +79,8 @@ public final class SubjectCardResolver {
                     409,
                     "person-ambiguous",
                     "Ambiguous patient",
-                    "The Patient's identifiers match several different existing patients." + " Update the intended Patient by its id instead.");
+                    "The Patient's identifiers match several different existing patients."
+                            + " Update the intended Patient by its id instead.");
         }
         return card;
     }

@@ -76,12 +76,13 @@ public final class SubjectPatientFinder {
 
     /** Returns the card of the person that a contained Patient describes. */
     Optional<CardId> byContained(JsonNode patient) {
-        return selectCard(bundled(candidate ->
-                        PatientIdentityComparator.compare(candidate.patient(), patient).isSame()))
+        return selectCard(bundled(candidate -> PatientIdentityComparator.compare(candidate.patient(), patient)
+                        .isSame()))
                 .or(() -> selectCard(sharingIdentifier(patient)))
                 .or(() -> patient.has("identifier")
                         ? Optional.empty()
-                        : selectCard(bundled(candidate -> PatientIdentityComparator.isNamesake(candidate.patient(), patient))));
+                        : selectCard(bundled(
+                                candidate -> PatientIdentityComparator.isNamesake(candidate.patient(), patient))));
     }
 
     /**
@@ -91,7 +92,8 @@ public final class SubjectPatientFinder {
     boolean isCompatible(JsonNode patient) {
         return bundled.isEmpty()
                 || PatientIdentityComparator.isBlank(patient)
-                || bundled.stream().anyMatch(candidate -> PatientUpdatePolicy.isNextVersion(candidate.patient(), patient));
+                || bundled.stream()
+                        .anyMatch(candidate -> PatientUpdatePolicy.isNextVersion(candidate.patient(), patient));
     }
 
     /** Returns the stored Patients that share an identifier with a Patient and do not contradict it. */
@@ -100,8 +102,8 @@ public final class SubjectPatientFinder {
                 .filter(identifier -> !identifier.startsWith("|"))
                 .flatMap(identifier -> findStored(identifier).stream())
                 .distinct()
-                .filter(candidate ->
-                        PatientIdentityComparator.compare(patient, candidate.patient()).isSameByIdentifier())
+                .filter(candidate -> PatientIdentityComparator.compare(patient, candidate.patient())
+                        .isSameByIdentifier())
                 .toList();
     }
 

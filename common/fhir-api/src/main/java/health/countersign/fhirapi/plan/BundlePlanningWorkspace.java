@@ -73,7 +73,8 @@ final class BundlePlanningWorkspace {
             } catch (ProblemException refused) {
                 Problem problem = refused.problem();
                 if (bundle.isTransaction()) {
-                    throw OperationOutcomeIssue.inBundle(problem, List.of(entryPlan.index)).exception();
+                    throw OperationOutcomeIssue.inBundle(problem, List.of(entryPlan.index))
+                            .exception();
                 }
                 FhirResponseBuilder.header(problem, "etag")
                         .map(version -> entryPlan.card)

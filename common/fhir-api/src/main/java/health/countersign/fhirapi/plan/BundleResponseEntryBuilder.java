@@ -44,7 +44,8 @@ public record BundleResponseEntryBuilder(String baseUrl, boolean shared) {
             inform(
                     entry,
                     "new-id",
-                    "This resource was created with a new id, because another resource already has the" + " id that you sent.");
+                    "This resource was created with a new id, because another resource already has the"
+                            + " id that you sent.");
         }
         return entry;
     }

@@ -103,7 +103,11 @@ public final class ConditionalWriteSearch {
                 .matches();
         if (found.size() > 1) {
             throw new ProblemException(
-                    412, "several-matches", "Multiple matches", "The search of this conditional write matches more than one resource." + " Use more specific search criteria.");
+                    412,
+                    "several-matches",
+                    "Multiple matches",
+                    "The search of this conditional write matches more than one resource."
+                            + " Use more specific search criteria.");
         }
         return found.stream().map(ResourceSearch.Match::resource).findFirst();
     }

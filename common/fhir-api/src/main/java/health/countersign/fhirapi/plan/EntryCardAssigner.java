@@ -20,7 +20,8 @@ final class EntryCardAssigner {
      *
      * @param plans the entries, after the first planning phase has matched them to stored resources
      */
-    EntryCardAssigner(ResourceRepository resources, Sender sender, BundlePlanningWorkspace plans, EntryMatcher matcher) {
+    EntryCardAssigner(
+            ResourceRepository resources, Sender sender, BundlePlanningWorkspace plans, EntryMatcher matcher) {
         this.plans = plans;
         this.matcher = matcher;
         this.cards = BundleCardResolver.of(resources, items(plans), plans::findStored, sender.card());

@@ -31,7 +31,11 @@ final class EntryIdentityResolver {
     private final PatientWriteGuard guard;
 
     EntryIdentityResolver(
-            SqlSession session, BundleRequest bundle, BundlePlanningWorkspace plans, ResourceToEntryConverter reader, EntryMatcher matcher) {
+            SqlSession session,
+            BundleRequest bundle,
+            BundlePlanningWorkspace plans,
+            ResourceToEntryConverter reader,
+            EntryMatcher matcher) {
         this.plans = plans;
         this.resources = new ResourceRepository(session);
         this.reader = reader;
@@ -121,7 +125,8 @@ final class EntryIdentityResolver {
             plans.disclosedCards().add(stored.card());
             entryPlan.bindTo(stored);
             if (!entryPlan.entry.isUpdate()) {
-                entryPlan.respondWith(responses.existing(new FhirResourceRenderer(resources).render(stored), plans.isSingle()));
+                entryPlan.respondWith(
+                        responses.existing(new FhirResourceRenderer(resources).render(stored), plans.isSingle()));
             }
         });
         match.twin().map(plans::get).ifPresent(twin -> {

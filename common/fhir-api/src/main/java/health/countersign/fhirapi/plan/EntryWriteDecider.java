@@ -6,8 +6,8 @@ import health.countersign.fhirapi.person.ReferenceCanonicalizer;
 import health.countersign.fhirapi.person.ReferenceCanonicalizer.Target;
 import health.countersign.fhirapi.plan.BundleRequest.Sender;
 import health.countersign.fhirapi.plan.EntryMatcher.EntryLocation;
-import health.countersign.fhirapi.response.RenderedResource;
 import health.countersign.fhirapi.response.FhirResourceRenderer;
+import health.countersign.fhirapi.response.RenderedResource;
 import health.countersign.fhirapi.search.ResourceAccessPolicy;
 import health.countersign.platform.auth.Permission;
 import health.countersign.platform.http.Problems;
@@ -63,8 +63,8 @@ final class EntryWriteDecider {
                 .filter(EntryPlanState::isWritten)
                 .forEach(entryPlan -> cards.opening(entryPlan)
                         .filter(first -> !first.isWritten())
-                        .ifPresent(
-                                first -> entryPlan.respondWith(BundleResponseEntryBuilder.withoutPatient(first.finalDecision()))));
+                        .ifPresent(first -> entryPlan.respondWith(
+                                BundleResponseEntryBuilder.withoutPatient(first.finalDecision()))));
     }
 
     /** Returns the resources to write, by entry index. */

@@ -48,7 +48,8 @@ final class LegacyEntryMatcher {
      * or with the same id and date.
      */
     Stream<StoredResource> candidates(SourceId source, JsonNode entry) {
-        Stream<StoredResource> same = byContent.getOrDefault(ResourceNormalizer.withoutReferences(entry), List.of()).stream();
+        Stream<StoredResource> same =
+                byContent.getOrDefault(ResourceNormalizer.withoutReferences(entry), List.of()).stream();
         Stream<StoredResource> numbered = identifiers(entry)
                 .flatMap(identifier -> byIdentifier.getOrDefault(identifier, List.of()).stream())
                 .filter(stored -> EntryVersionMatcher.sameCode(entry, stored.tree()))

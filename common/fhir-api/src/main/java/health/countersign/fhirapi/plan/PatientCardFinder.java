@@ -150,13 +150,15 @@ public final class PatientCardFinder {
                         .isPresent())
                 .flatMap(change -> patients(entries.of(change)))
                 .anyMatch(known -> isSamePerson(source, patient, known)
-                        || PatientIdentityComparator.compare(known.tree(), patient).isSameByIdentifier());
+                        || PatientIdentityComparator.compare(known.tree(), patient)
+                                .isSameByIdentifier());
         if (pending) {
             throw new ProblemException(
                             503,
                             "patient-undecided",
                             "Patient not confirmed yet",
-                            "An earlier request to create this Patient is still waiting for approval by" + " other organizations. Try again later.")
+                            "An earlier request to create this Patient is still waiting for approval by"
+                                    + " other organizations. Try again later.")
                     .asRetryable();
         }
     }

@@ -47,8 +47,8 @@ final class PatientWriteGuard {
     PatientWriteGuard(ResourceRepository resources, Sender sender) {
         this.resources = resources;
         this.sender = sender;
-        this.ownCards =
-                ResourceAccessPolicy.of(resources, sender.caller(), Permission.UPDATE).patient();
+        this.ownCards = ResourceAccessPolicy.of(resources, sender.caller(), Permission.UPDATE)
+                .patient();
     }
 
     /**

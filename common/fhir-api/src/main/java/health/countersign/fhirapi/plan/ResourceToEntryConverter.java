@@ -16,8 +16,8 @@ import health.countersign.fhir.value.FoundReference;
 import health.countersign.fhirapi.person.ReferenceCanonicalizer;
 import health.countersign.fhirapi.plan.BundleRequest.Entry;
 import health.countersign.fhirapi.plan.BundleRequest.Sender;
-import health.countersign.fhirapi.response.OperationOutcomeIssue;
 import health.countersign.fhirapi.response.FhirResourceRenderer;
+import health.countersign.fhirapi.response.OperationOutcomeIssue;
 import health.countersign.platform.http.ProblemException;
 import health.countersign.platform.http.Problems;
 import health.countersign.store.content.Content;
@@ -76,7 +76,9 @@ final class ResourceToEntryConverter {
         List<ValidationIssue> issues =
                 sender.lenient() ? List.of() : StructureValidator.r4().check(tree);
         if (!issues.isEmpty()) {
-            throw OperationOutcomeIssue.invalid(issues.stream().map(OperationOutcomeIssue::of).toList()).exception();
+            throw OperationOutcomeIssue.invalid(
+                            issues.stream().map(OperationOutcomeIssue::of).toList())
+                    .exception();
         }
         JsonEditor edits = new JsonEditor();
         rewriteReferences(tree, edits, text -> {

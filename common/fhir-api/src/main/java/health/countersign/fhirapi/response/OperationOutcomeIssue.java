@@ -17,7 +17,8 @@ import java.util.OptionalInt;
  * @param expression the FHIRPath of the affected element
  * @param entry the index of the affected entry in the change; empty if the issue applies to all entries
  */
-public record OperationOutcomeIssue(String type, String code, String text, Optional<String> expression, OptionalInt entry) {
+public record OperationOutcomeIssue(
+        String type, String code, String text, Optional<String> expression, OptionalInt entry) {
     private static final String MEMBER = "issues";
     private static final String ENTRY = "entry";
 
@@ -43,7 +44,8 @@ public record OperationOutcomeIssue(String type, String code, String text, Optio
 
     /** Returns a copy of the problem with the given issues attached. */
     public static Problem problem(Problem problem, List<OperationOutcomeIssue> issues) {
-        return problem.with(Map.of(MEMBER, issues.stream().map(OperationOutcomeIssue::members).toList()));
+        return problem.with(Map.of(
+                MEMBER, issues.stream().map(OperationOutcomeIssue::members).toList()));
     }
 
     /** Returns the issues attached to a problem. If it has none, returns one issue built from its code and detail. */

@@ -51,8 +51,8 @@ public final class UnsupportedInteractionCheck {
             return Optional.of("Searching across all resource types is not supported."
                     + " Search one type, or use Patient/[id]/$everything.");
         }
-        boolean compartment =
-                path.size() > 2 && (path.get(2).equals("*") || ResourceSectionTable.r4().supports(path.get(2)));
+        boolean compartment = path.size() > 2
+                && (path.get(2).equals("*") || ResourceSectionTable.r4().supports(path.get(2)));
         return compartment
                 ? Optional.of("Compartment search is not supported. Use [type]?patient=[id] instead.")
                 : Optional.empty();

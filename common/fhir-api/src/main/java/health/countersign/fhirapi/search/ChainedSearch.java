@@ -48,7 +48,10 @@ final class ChainedSearch {
     private int examined;
 
     ChainedSearch(
-            ResourceRepository resources, ResourceAccessPolicy access, SearchVisibility visibility, SearchPredicateFactory conditions) {
+            ResourceRepository resources,
+            ResourceAccessPolicy access,
+            SearchVisibility visibility,
+            SearchPredicateFactory conditions) {
         this.resources = resources;
         this.access = access;
         this.visibility = visibility;

@@ -23,7 +23,8 @@ record Cursor(List<String> keys) {
     }
 
     static ProblemException wrongSearch() {
-        return Problems.malformed("The '_cursor' parameter belongs to a different search. Use the link to the next page unchanged.");
+        return Problems.malformed(
+                "The '_cursor' parameter belongs to a different search. Use the link to the next page unchanged.");
     }
 
     @Override

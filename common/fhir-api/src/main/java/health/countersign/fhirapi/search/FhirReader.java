@@ -5,9 +5,9 @@ import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.fhir.ResourceSubsetter;
 import health.countersign.fhirapi.response.BundleWriter;
+import health.countersign.fhirapi.response.FhirResourceRenderer;
 import health.countersign.fhirapi.response.OperationOutcomeIssue;
 import health.countersign.fhirapi.response.RenderedResource;
-import health.countersign.fhirapi.response.FhirResourceRenderer;
 import health.countersign.fhirapi.response.WrittenVersion;
 import health.countersign.fhirapi.search.ResourceSearch.Match;
 import health.countersign.fhirapi.search.ResourceSearch.SearchResult;
@@ -42,7 +42,8 @@ public final class FhirReader {
     private final SearchWarningFinder warningFinder;
     private final String baseUrl;
 
-    public FhirReader(SqlSession session, ResourceAccessPolicy access, SearchVisibility searchVisibility, String baseUrl) {
+    public FhirReader(
+            SqlSession session, ResourceAccessPolicy access, SearchVisibility searchVisibility, String baseUrl) {
         this.resources = new ResourceRepository(session);
         this.access = access;
         this.renderer = new FhirResourceRenderer(resources);
@@ -76,7 +77,8 @@ public final class FhirReader {
     private ProblemException notFound(String type, String name) {
         Problem problem = Problems.notFound().problem();
         List<SearchWarning> warnings = access.allowedCards(type).isPresent() ? List.of() : warningFinder.of(type, name);
-        OperationOutcomeIssue first = new OperationOutcomeIssue(OperationOutcomeIssue.type(problem.status()), problem.code(), problem.detail(), Optional.empty());
+        OperationOutcomeIssue first = new OperationOutcomeIssue(
+                OperationOutcomeIssue.type(problem.status()), problem.code(), problem.detail(), Optional.empty());
         return (warnings.isEmpty()
                         ? problem
                         : OperationOutcomeIssue.problem(
@@ -240,10 +242,12 @@ public final class FhirReader {
         if (page.size() < searchResult.matches().size()) {
             next = Optional.of(searchResult.matches().get(page.size() - 1).place());
         }
-        new IncludedResourceFinder(resources, access, renderer).of(page, query.includes()).forEach(resource -> {
-            cards.add(resource.card());
-            bundle.addSearchResult(renderer.render(resource).subset(included), "include");
-        });
+        new IncludedResourceFinder(resources, access, renderer)
+                .of(page, query.includes())
+                .forEach(resource -> {
+                    cards.add(resource.card());
+                    bundle.addSearchResult(renderer.render(resource).subset(included), "include");
+                });
         if (query.includes().stream().anyMatch(ProvenanceRenderer::isRequested)) {
             provenances.of(page).forEach(provenance -> bundle.addSearchResult(provenance.subset(included), "include"));
         }

@@ -13,7 +13,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds the resources that {@code _include} and {@code _revinclude} add to a page, without duplicates. */
-record IncludedResourceFinder(ResourceRepository resources, ResourceAccessPolicy access, FhirResourceRenderer renderer) {
+record IncludedResourceFinder(
+        ResourceRepository resources, ResourceAccessPolicy access, FhirResourceRenderer renderer) {
 
     List<StoredResource> of(List<StoredResource> page, List<IncludeParameter> includes) {
         Set<Version> matches = page.stream().map(StoredResource::version).collect(Collectors.toSet());

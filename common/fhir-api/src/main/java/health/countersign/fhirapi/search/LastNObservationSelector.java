@@ -64,7 +64,8 @@ final class LastNObservationSelector {
      */
     private List<String> codes(StoredResource observation) {
         CardId person = people.computeIfAbsent(
-                observation.card(), card -> new LinkedCardFinder(resources).of(card).first());
+                observation.card(),
+                card -> new LinkedCardFinder(resources).of(card).first());
         List<String> codes = observation.search().of("code");
         return (codes.isEmpty() ? List.of(text(observation)) : codes)
                 .stream().map(code -> person + " " + code).toList();

@@ -277,7 +277,8 @@ public record ResourceSearch(
                 more && examined < MAX_RESOURCES && matches.size() <= count;
                 examined += SCAN_BATCH_SIZE) {
             List<StoredResource> batch = scan.next(SCAN_BATCH_SIZE);
-            filter(batch, filters).forEach(found -> matches.add(new Match(found, ChangeOrderResourceScanner.cursor(found))));
+            filter(batch, filters)
+                    .forEach(found -> matches.add(new Match(found, ChangeOrderResourceScanner.cursor(found))));
             more = batch.size() == SCAN_BATCH_SIZE;
         }
         if (matches.size() > count) {

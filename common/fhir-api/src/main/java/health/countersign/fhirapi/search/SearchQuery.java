@@ -111,7 +111,9 @@ public record SearchQuery(
         }
 
         private ProblemException unknown(String name) {
-            String known = SearchParameterRegistry.r4().of(type).keySet().stream().sorted().collect(Collectors.joining(", "));
+            String known = SearchParameterRegistry.r4().of(type).keySet().stream()
+                    .sorted()
+                    .collect(Collectors.joining(", "));
             String detail = name.contains(".") || name.startsWith("_has")
                     ? "Unsupported chained parameter. A chain must consist of reference parameters"
                             + " followed by a search parameter, as in patient.name or"

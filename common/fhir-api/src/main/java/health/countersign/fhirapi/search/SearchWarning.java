@@ -2,8 +2,8 @@ package health.countersign.fhirapi.search;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.Section;
-import health.countersign.fhirapi.response.OperationOutcomeIssue;
 import health.countersign.fhirapi.response.OperationOutcomeFormatter;
+import health.countersign.fhirapi.response.OperationOutcomeIssue;
 import health.countersign.store.ledger.PartialCardTable.Cause;
 import java.util.Collection;
 import java.util.List;
@@ -30,7 +30,8 @@ public record SearchWarning(String type, String code, String text) {
                 cause.wire(),
                 switch (cause) {
                     case HISTORY_NOT_SHARED ->
-                        "Older entries may be missing, because this organization became a party of the" + " card without access to its earlier history.";
+                        "Older entries may be missing, because this organization became a party of the"
+                                + " card without access to its earlier history.";
                     case NO_LONGER_PARTY ->
                         "This organization is no longer a party to the card, so newer entries are not included.";
                     case READER_ONLY, NO_LONGER_READER ->

@@ -68,7 +68,8 @@ final class SearchWarningCollector {
             warnings.add(new SearchWarning(
                     "incomplete",
                     "undecided",
-                    "The response may be incomplete, because these changes have not been committed yet: " + formatIds(undecided) + "."));
+                    "The response may be incomplete, because these changes have not been committed yet: "
+                            + formatIds(undecided) + "."));
         }
         if (!closed.isEmpty()) {
             warnings.add(new SearchWarning(

@@ -121,8 +121,8 @@ record SearchWarningFinder(SqlSession session, SearchVisibility visibility) {
     List<SearchWarning> of(StoredResource resource) {
         Section section = ResourceSectionTable.r4().sectionOf(resource.type());
         SearchWarningCollector collector = new SearchWarningCollector();
-        collector.addUnreadable(
-                new MissingContentTable(session).of(resource.card()).stream().filter(each -> each.section() == section));
+        collector.addUnreadable(new MissingContentTable(session)
+                .of(resource.card()).stream().filter(each -> each.section() == section));
         collectPartial(collector, resource.card(), section);
         collector.addUndecided(undecided(resource.card(), section)
                 .filter(change -> change.entry()
@@ -141,14 +141,17 @@ record SearchWarningFinder(SqlSession session, SearchVisibility visibility) {
         if (types.isEmpty()) {
             EnumSet.allOf(Section.class).forEach(section -> collectForCards(collector, cards, section, change -> true));
         } else {
-            types.stream().filter(ResourceSectionTable.r4()::supports).forEach(type -> collectForCards(collector, cards, type));
+            types.stream()
+                    .filter(ResourceSectionTable.r4()::supports)
+                    .forEach(type -> collectForCards(collector, cards, type));
         }
         collectIdentity(collector, cards);
         return collector.toWarnings(visibility);
     }
 
     private void collectForCards(SearchWarningCollector collector, Collection<CardId> cards, String type) {
-        collectForCards(collector, cards, ResourceSectionTable.r4().sectionOf(type), change -> change.mayHaveType(type));
+        collectForCards(
+                collector, cards, ResourceSectionTable.r4().sectionOf(type), change -> change.mayHaveType(type));
     }
 
     private void collectForCards(

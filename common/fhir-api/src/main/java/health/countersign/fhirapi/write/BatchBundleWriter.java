@@ -148,7 +148,8 @@ final class BatchBundleWriter {
         if (bad.isEmpty()) {
             return halves(group);
         }
-        bad.forEach(index -> results.refuse(List.of(index), OperationOutcomeIssue.forEntry(problem, group.indexOf(index))));
+        bad.forEach(
+                index -> results.refuse(List.of(index), OperationOutcomeIssue.forEntry(problem, group.indexOf(index))));
         return good.isEmpty() ? List.of() : List.of(good);
     }
 

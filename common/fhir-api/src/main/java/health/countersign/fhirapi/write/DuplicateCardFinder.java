@@ -9,8 +9,8 @@ import health.countersign.domain.CardId;
 import health.countersign.domain.OrganizationId;
 import health.countersign.fhir.identity.PatientIdentityComparator;
 import health.countersign.fhir.value.FhirReference;
-import health.countersign.fhirapi.person.SubjectPatientFinder;
 import health.countersign.fhirapi.person.ReferenceCanonicalizer;
+import health.countersign.fhirapi.person.SubjectPatientFinder;
 import health.countersign.fhirapi.plan.ResourceWrite;
 import health.countersign.member.submit.Submission;
 import health.countersign.rules.resource.FhirJson;
@@ -121,8 +121,8 @@ final class DuplicateCardFinder {
         return resources.ofCard(one, PATIENT).stream()
                 .map(patientCandidates::tree)
                 .allMatch(patient -> others.stream()
-                        .noneMatch(theirs ->
-                                PatientIdentityComparator.compare(patient, theirs).contradicts()));
+                        .noneMatch(theirs -> PatientIdentityComparator.compare(patient, theirs)
+                                .contradicts()));
     }
 
     /**

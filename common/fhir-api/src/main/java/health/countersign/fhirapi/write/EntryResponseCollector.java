@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.fhirapi.plan.BundleRequest.Kind;
-import health.countersign.fhirapi.plan.ResourceWrite;
 import health.countersign.fhirapi.plan.BundleResponseEntryBuilder;
+import health.countersign.fhirapi.plan.ResourceWrite;
 import health.countersign.fhirapi.response.FhirResourceRenderer;
 import health.countersign.fhirapi.response.WrittenVersion;
 import health.countersign.member.runtime.StoreExecutor;
@@ -67,7 +67,9 @@ final class EntryResponseCollector {
             if (write.opens()) {
                 failedCards.put(
                         write.card(),
-                        problem.retryable() ? BundleResponseEntryBuilder.refused(problem) : BundleResponseEntryBuilder.withoutCard());
+                        problem.retryable()
+                                ? BundleResponseEntryBuilder.refused(problem)
+                                : BundleResponseEntryBuilder.withoutCard());
             }
         });
     }

@@ -53,8 +53,8 @@ final class IdempotentSubmitter {
         this.bundle = bundle;
         this.writer = writer;
         this.deadlines = new Deadlines(bundle.sender().deadline(), clock.millis() + Submitter.TIMEOUT_MILLIS);
-        this.bundleKey =
-                FhirIdempotencyKey.request(bundle.sender().caller(), bundle.request().fingerprint());
+        this.bundleKey = FhirIdempotencyKey.request(
+                bundle.sender().caller(), bundle.request().fingerprint());
         this.planStored = planStored;
     }
 

@@ -9,7 +9,8 @@ import java.util.List;
 import java.util.Optional;
 
 /** Writes the entries of a transaction Bundle atomically: either all are committed or none. */
-record TransactionBundleWriter(PlannedBundle bundle, IdempotentSubmitter submitter, FhirWriter writer, EntryResponseCollector results) {
+record TransactionBundleWriter(
+        PlannedBundle bundle, IdempotentSubmitter submitter, FhirWriter writer, EntryResponseCollector results) {
     /** Writes one change for each group of entries. The future fails with a problem if the transaction is refused. */
     Future<Completion> write(List<List<Integer>> groups) {
         if (groups.isEmpty()) {

@@ -36,7 +36,9 @@ final class TransactionSplitCheck {
         if (changes.size() > 1 && !groupsAllowed) {
             return splitProblem(
                     changes.get(1),
-                    "A transaction is limited to " + ChangePartitioner.MAX_ENTRIES + " resources, all in the same section, until the members adopt the first amendment to" + " the consortium document. Send the Bundle as a batch.");
+                    "A transaction is limited to " + ChangePartitioner.MAX_ENTRIES
+                            + " resources, all in the same section, until the members adopt the first amendment to"
+                            + " the consortium document. Send the Bundle as a batch.");
         }
         return changes.size() <= HeaderExtensions.MAX_GROUP
                 ? Optional.empty()

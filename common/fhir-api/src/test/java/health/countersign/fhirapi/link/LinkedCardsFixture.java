@@ -23,8 +23,8 @@ import health.countersign.platform.auth.Permission;
 import health.countersign.store.content.Content;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.EntryTable;
-import health.countersign.store.entry.SamePatientDecision;
 import health.countersign.store.entry.ResourceIndex;
+import health.countersign.store.entry.SamePatientDecision;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -100,7 +100,10 @@ abstract class LinkedCardsFixture extends InMemoryConsortiumTestBase {
     }
 
     void decide(String organization, CardId one, CardId other, SamePatientDecision decision) {
-        read(organization, session -> new SamePatientDecisionPlanner(self(organization), session).decide(one, other, decision))
+        read(
+                        organization,
+                        session -> new SamePatientDecisionPlanner(self(organization), session)
+                                .decide(one, other, decision))
                 .forEach(change -> writeApproved(organization, change));
     }
 

@@ -62,8 +62,8 @@ class LinkedSharingTest extends LinkedCardsFixture {
     private int copyConsents(String organization, CardId card) {
         List<Submission> missing = read(
                 organization,
-                session ->
-                        new ConsentCopyPlanner(self(organization), session).requiredChanges(card, InMemoryConsortium.NOW));
+                session -> new ConsentCopyPlanner(self(organization), session)
+                        .requiredChanges(card, InMemoryConsortium.NOW));
         missing.forEach(change -> writeApproved(organization, change));
         return missing.size();
     }
@@ -89,7 +89,8 @@ class LinkedSharingTest extends LinkedCardsFixture {
 
     @Test
     void anEmergencyOpensEveryLinkedCardForTheSameTime() {
-        writeApproved(B, new EmergencyAccessGrant(READER, "unresponsive", InMemoryConsortium.NOW).submission(first, "p1"));
+        writeApproved(
+                B, new EmergencyAccessGrant(READER, "unresponsive", InMemoryConsortium.NOW).submission(first, "p1"));
 
         assertThat(copyConsents(first)).isEqualTo(1);
 
@@ -191,6 +192,9 @@ class LinkedSharingTest extends LinkedCardsFixture {
                 .formatted(parties)
                 .replace('\'', '"')
                 .getBytes(UTF_8);
-        return read(A, session -> new LinkedCardHandoverPlanner(self(A), session).of(CardHandoverRequestParser.read(self(A), first, body)));
+        return read(
+                A,
+                session -> new LinkedCardHandoverPlanner(self(A), session)
+                        .of(CardHandoverRequestParser.read(self(A), first, body)));
     }
 }

@@ -5,8 +5,8 @@ import static health.countersign.store.entry.SamePatientDecision.SAME;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.domain.CardId;
-import health.countersign.member.link.SamePatientDecisionPlanner;
 import health.countersign.member.link.PatientMatchReviewQueue;
+import health.countersign.member.link.SamePatientDecisionPlanner;
 import health.countersign.member.submit.Submission;
 import java.util.ArrayList;
 import java.util.List;
@@ -70,7 +70,9 @@ class PossibleDuplicatesTest extends LinkedCardsFixture {
         assertThat(staffView(B, first)).isEqualTo(View.of(2));
         assertThat(staffView(B, namesake)).isEqualTo(View.of(1));
         assertThat(this.<List<Submission>>read(
-                        A, session -> new SamePatientDecisionPlanner(self(A), session).decide(namesake, second, DIFFERENT)))
+                        A,
+                        session ->
+                                new SamePatientDecisionPlanner(self(A), session).decide(namesake, second, DIFFERENT)))
                 .isEmpty();
     }
 
@@ -82,7 +84,8 @@ class PossibleDuplicatesTest extends LinkedCardsFixture {
         List<PatientMatchReviewQueue.Item> items = new ArrayList<>();
         Optional<String> next = Optional.empty();
         do {
-            PatientMatchReviewQueue.Position from = next.map(PatientMatchReviewQueue.Position::parse).orElse(PatientMatchReviewQueue.Position.START);
+            PatientMatchReviewQueue.Position from =
+                    next.map(PatientMatchReviewQueue.Position::parse).orElse(PatientMatchReviewQueue.Position.START);
             PatientMatchReviewQueue.Page page = read(B, session -> new PatientMatchReviewQueue(session).page(from, 1));
             assertThat(page.items()).hasSizeLessThan(2);
             items.addAll(page.items());

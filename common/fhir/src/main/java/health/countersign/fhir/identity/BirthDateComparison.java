@@ -23,7 +23,8 @@ final class BirthDateComparison {
     static Optional<String> birthDate(JsonNode patient) {
         return Optional.of(patient.path("birthDate").asText(""))
                 .filter(date -> !date.isEmpty() && !PlaceholderDetector.isBirthDate(date))
-                .filter(date -> !ESTIMATE.matcher(date).matches() || !PatientIdentityComparator.isUnidentified(patient));
+                .filter(date ->
+                        !ESTIMATE.matcher(date).matches() || !PatientIdentityComparator.isUnidentified(patient));
     }
 
     private static IdentityReason compare(String date, String other) {

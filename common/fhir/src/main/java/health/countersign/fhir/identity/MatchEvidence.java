@@ -74,8 +74,8 @@ public enum MatchEvidence {
     }
 
     /**
-     * Returns the scored evidence that corresponds to an agreement or difference found by {@link PatientIdentityComparator}, or
-     * empty if it does not affect the score.
+     * Returns the scored evidence that corresponds to an agreement or difference found by {@link
+     * PatientIdentityComparator}, or empty if it does not affect the score.
      */
     static Optional<MatchEvidence> of(IdentityReason finding) {
         return Arrays.stream(values())

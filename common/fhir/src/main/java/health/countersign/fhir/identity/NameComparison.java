@@ -150,13 +150,15 @@ record NameComparison(List<PersonName> names, List<PersonName> otherNames, boole
         if (joined.equals(otherJoined) || familyNameOccurs(one, other) || familyNameOccurs(other, one)) {
             return FAMILY_NAME_AGREES;
         }
-        return NameVariantMatcher.areSimilarFamilyNames(joined, otherJoined) ? FAMILY_NAME_SIMILAR : FAMILY_NAME_DIFFERS;
+        return NameVariantMatcher.areSimilarFamilyNames(joined, otherJoined)
+                ? FAMILY_NAME_SIMILAR
+                : FAMILY_NAME_DIFFERS;
     }
 
     private static boolean familyNameOccurs(PersonName name, PersonName other) {
         return name.family().stream()
-                .anyMatch(
-                        word -> !NameVariantMatcher.isParticle(word) && other.words().contains(word));
+                .anyMatch(word ->
+                        !NameVariantMatcher.isParticle(word) && other.words().contains(word));
     }
 
     private static List<PersonName> real(List<PersonName> names) {

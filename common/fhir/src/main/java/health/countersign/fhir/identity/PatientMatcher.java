@@ -87,14 +87,18 @@ public final class PatientMatcher {
 
     /**
      * Replaces the evidence "different name" with "resembling name" if the names are similar, such as Mika and Mila. A
-     * duplicate warning can be more tolerant than {@link PatientIdentityComparator}, which must keep such siblings apart.
+     * duplicate warning can be more tolerant than {@link PatientIdentityComparator}, which must keep such siblings
+     * apart.
      */
-    private static void addResemblingNames(Set<MatchEvidence> evidence, NormalizedPatientProfile one, NormalizedPatientProfile other) {
-        if (evidence.contains(MatchEvidence.DIFFERENT_GIVEN_NAME) && resemble(one, other, NormalizedPatientProfile::givenNames)) {
+    private static void addResemblingNames(
+            Set<MatchEvidence> evidence, NormalizedPatientProfile one, NormalizedPatientProfile other) {
+        if (evidence.contains(MatchEvidence.DIFFERENT_GIVEN_NAME)
+                && resemble(one, other, NormalizedPatientProfile::givenNames)) {
             evidence.remove(MatchEvidence.DIFFERENT_GIVEN_NAME);
             evidence.add(MatchEvidence.RESEMBLING_GIVEN_NAME);
         }
-        if (evidence.contains(MatchEvidence.DIFFERENT_FAMILY_NAME) && resemble(one, other, NormalizedPatientProfile::familyNames)) {
+        if (evidence.contains(MatchEvidence.DIFFERENT_FAMILY_NAME)
+                && resemble(one, other, NormalizedPatientProfile::familyNames)) {
             evidence.remove(MatchEvidence.DIFFERENT_FAMILY_NAME);
             evidence.add(MatchEvidence.RESEMBLING_FAMILY_NAME);
         }
@@ -104,7 +108,10 @@ public final class PatientMatcher {
      * Returns whether the Patients are similar in the selected name part (given or family). Also returns true if their
      * given and family names appear to be swapped.
      */
-    private static boolean resemble(NormalizedPatientProfile one, NormalizedPatientProfile other, Function<NormalizedPatientProfile, Set<String>> part) {
+    private static boolean resemble(
+            NormalizedPatientProfile one,
+            NormalizedPatientProfile other,
+            Function<NormalizedPatientProfile, Set<String>> part) {
         return resemble(part.apply(one), part.apply(other))
                 || (resemble(one.givenNames(), other.familyNames()) && resemble(one.familyNames(), other.givenNames()));
     }
@@ -117,7 +124,8 @@ public final class PatientMatcher {
                                         >= MIN_NAME_SIMILARITY));
     }
 
-    private static void addContactDetails(Set<MatchEvidence> evidence, NormalizedPatientProfile one, NormalizedPatientProfile other) {
+    private static void addContactDetails(
+            Set<MatchEvidence> evidence, NormalizedPatientProfile one, NormalizedPatientProfile other) {
         if (!one.streets().isEmpty() && !other.streets().isEmpty()) {
             boolean same = one.streets().stream()
                     .anyMatch(street -> other.streets().stream().anyMatch(theirs -> areSimilarStreets(street, theirs)));
@@ -152,7 +160,10 @@ public final class PatientMatcher {
     }
 
     private static void addIdentifiers(
-            Set<MatchEvidence> evidence, IdentityDecision identity, NormalizedPatientProfile one, NormalizedPatientProfile other) {
+            Set<MatchEvidence> evidence,
+            IdentityDecision identity,
+            NormalizedPatientProfile one,
+            NormalizedPatientProfile other) {
         boolean shared = one.identifiers().stream()
                 .anyMatch(own -> other.identifiers().stream()
                         .anyMatch(theirs -> own.key().equals(theirs.key())));

@@ -20,9 +20,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 
 /**
- * Decides whether an incoming Patient may replace a stored one, based on how {@link PatientIdentityComparator} compares them. How
- * much may change depends on how the sender selected the stored Patient: by resource id, by identifier, or by its id in
- * an imported file.
+ * Decides whether an incoming Patient may replace a stored one, based on how {@link PatientIdentityComparator} compares
+ * them. How much may change depends on how the sender selected the stored Patient: by resource id, by identifier, or by
+ * its id in an imported file.
  */
 public final class PatientUpdatePolicy {
     private PatientUpdatePolicy() {}
@@ -41,7 +41,8 @@ public final class PatientUpdatePolicy {
                 || IdentifierComparison.shareValueWithoutSystem(earlier, later);
         boolean identifies = isIdentification(earlier, decision)
                 && (sharesIdentifier || BirthDateComparison.birthDate(earlier).isEmpty());
-        boolean nameLost = PatientIdentityComparator.isUnidentified(later) && !PatientIdentityComparator.isUnidentified(earlier);
+        boolean nameLost =
+                PatientIdentityComparator.isUnidentified(later) && !PatientIdentityComparator.isUnidentified(earlier);
         boolean nameConflicts = nameLost
                 || decision.has(GIVEN_NAME_DIFFERS)
                 || (decision.has(FAMILY_NAME_DIFFERS)

@@ -34,8 +34,9 @@ public record IndexedSearchValues(String text) {
     /** Extracts the values of a resource. The result is empty if its type is not searchable. */
     public static IndexedSearchValues of(JsonNode resource) {
         Set<String> lines = new LinkedHashSet<>();
-        for (SearchParameter parameter :
-                SearchParameterRegistry.r4().of(resource.path("resourceType").asText("")).values()) {
+        for (SearchParameter parameter : SearchParameterRegistry.r4()
+                .of(resource.path("resourceType").asText(""))
+                .values()) {
             parameter.find(
                     resource,
                     node -> values(parameter.kind(), node)

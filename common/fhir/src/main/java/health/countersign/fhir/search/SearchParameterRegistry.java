@@ -19,7 +19,8 @@ public final class SearchParameterRegistry {
     private static final int CELLS = 4;
     /** The parameters that all types share. They search resource metadata instead of content. */
     private static final Map<String, SearchParameter> COMMON = Map.of(
-            IndexedSearchValues.ID, new SearchParameter(IndexedSearchValues.ID, SearchParamType.TOKEN, List.of(), List.of()),
+            IndexedSearchValues.ID,
+                    new SearchParameter(IndexedSearchValues.ID, SearchParamType.TOKEN, List.of(), List.of()),
             IndexedSearchValues.LAST_UPDATED,
                     new SearchParameter(IndexedSearchValues.LAST_UPDATED, SearchParamType.DATE, List.of(), List.of()));
 
@@ -54,7 +55,8 @@ public final class SearchParameterRegistry {
     private static SearchParameterRegistry load() {
         Map<String, Map<String, SearchParameter>> types = new LinkedHashMap<>();
         try (BufferedReader file = new BufferedReader(new InputStreamReader(
-                Objects.requireNonNull(SearchParameterRegistry.class.getResourceAsStream("search.txt")), StandardCharsets.UTF_8))) {
+                Objects.requireNonNull(SearchParameterRegistry.class.getResourceAsStream("search.txt")),
+                StandardCharsets.UTF_8))) {
             file.lines()
                     .filter(line -> !line.isBlank() && !line.startsWith("#"))
                     .forEach(line -> add(types, line));

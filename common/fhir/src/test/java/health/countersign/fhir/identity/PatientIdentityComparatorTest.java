@@ -62,7 +62,8 @@ class PatientIdentityComparatorTest {
         "Muster^Baby_Boy, false"
     })
     void recognizesAliases(String name, boolean alias) {
-        assertThat(PatientIdentityComparator.isUnidentified(patient("p1", name))).isEqualTo(alias);
+        assertThat(PatientIdentityComparator.isUnidentified(patient("p1", name)))
+                .isEqualTo(alias);
     }
 
     static List<Arguments> cases() throws IOException {

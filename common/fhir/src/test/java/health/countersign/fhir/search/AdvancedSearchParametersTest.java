@@ -89,8 +89,9 @@ class AdvancedSearchParametersTest {
 
     @Test
     void quantitiesSortByTheirValues() throws IOException {
-        SearchParameter parameter =
-                SearchParameterRegistry.r4().find("Observation", "value-quantity").orElseThrow();
+        SearchParameter parameter = SearchParameterRegistry.r4()
+                .find("Observation", "value-quantity")
+                .orElseThrow();
         List<String> keys = new ArrayList<>();
         for (String value : List.of("-20", "-3", "0", "0.5", "9", "10")) {
             keys.add(measured(value).minSortKey(parameter));

@@ -50,8 +50,8 @@ record BlockCommitVotes(long round, long parts, String partsHash, List<Optional<
             List<?> both = ProofFieldParser.tuple(pair, 2);
             return new BlockId("", (Long) both.get(0), (String) both.get(1));
         });
-        BlockCommitVotes commit =
-                new BlockCommitVotes(fields.integer("round"), parts.parts(), parts.partsHash(), fields.list("votes", Vote::of));
+        BlockCommitVotes commit = new BlockCommitVotes(
+                fields.integer("round"), parts.parts(), parts.partsHash(), fields.list("votes", Vote::of));
         fields.end();
         return commit;
     }

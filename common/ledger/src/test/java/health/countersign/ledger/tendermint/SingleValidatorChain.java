@@ -33,7 +33,9 @@ public record SingleValidatorChain(SigningKey key) {
         BlockTime time = BlockTime.of(TIME);
         byte[] vote = new BlockCommitVotes(0, 0, "", List.of()).signedBytes(next, time);
         return new BlockProof(
-                header, next, new BlockCommitVotes(0, 0, "", List.of(Optional.of(new BlockCommitVotes.Vote(time, key.sign(vote))))));
+                header,
+                next,
+                new BlockCommitVotes(0, 0, "", List.of(Optional.of(new BlockCommitVotes.Vote(time, key.sign(vote))))));
     }
 
     private BlockHeader header(long height, String last, TransactionProof proof) {

@@ -54,7 +54,8 @@ public final class AmendmentHandler {
     private final SealHandler seals;
     private final AmendmentTracker tracker;
     private final EpochRequestBackoff backoff = new EpochRequestBackoff();
-    private Future<EventReader> reader = Future.failedFuture("not subscribed yet to the Kafka topic for consortium updates");
+    private Future<EventReader> reader =
+            Future.failedFuture("not subscribed yet to the Kafka topic for consortium updates");
     private Future<?> reconciling = Future.succeededFuture();
     private boolean rerun;
 

@@ -156,6 +156,7 @@ public final class RequestParameterParser {
      * erased earlier.
      */
     public static ErasedDataCheckMode registration(RoutingContext context) {
-        return parameter(context, "registration", "'new'", ErasedDataCheckMode::parse).orElse(ErasedDataCheckMode.EXISTING);
+        return parameter(context, "registration", "'new'", ErasedDataCheckMode::parse)
+                .orElse(ErasedDataCheckMode.EXISTING);
     }
 }

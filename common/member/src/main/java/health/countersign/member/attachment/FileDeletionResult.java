@@ -38,7 +38,8 @@ record FileDeletionResult(List<Digest> deleted, Optional<IOException> failure) {
         failure.ifPresent(cause -> LOG.atError()
                 .addKeyValue("remaining", files.size() - deleted.size())
                 .addKeyValue("failure", cause.toString())
-                .log("failed to delete attachment files; this organization cannot confirm any erasure" + " until they are deleted"));
+                .log("failed to delete attachment files; this organization cannot confirm any erasure"
+                        + " until they are deleted"));
         return new FileDeletionResult(List.copyOf(deleted), failure);
     }
 }

@@ -68,7 +68,8 @@ public record RedactedAccessLogPage(List<RedactedAccessRecord> reads, long earli
             return new RedactedAccessRecord(
                     at,
                     new OrganizationId(organization),
-                    Optional.ofNullable(read.get("purpose")).map(purpose -> PurposeOfUseParser.code(purpose.toString())));
+                    Optional.ofNullable(read.get("purpose"))
+                            .map(purpose -> PurposeOfUseParser.code(purpose.toString())));
         }
         throw new IllegalArgumentException("expected each element of 'reads' to have 'at' and 'organization'");
     }

@@ -38,6 +38,8 @@ public record AttachmentAccessPolicy(LocalMember self, SqlSession session) {
                         .expectedParties(header.card())
                         .filter(parties -> self.epoch().isParty(parties, organization))
                         .isPresent()
-                || new ConsentAccessEvaluator(self, session, header.card()).permitted(now).containsKey(organization);
+                || new ConsentAccessEvaluator(self, session, header.card())
+                        .permitted(now)
+                        .containsKey(organization);
     }
 }

@@ -10,14 +10,17 @@ public enum RefusalReason {
     CONSORTIUM_CHANGED("The change was created under a version of the consortium document that is not in force."),
     POLICY_OTHER("The approval policy stated in the change differs from the policy in force for its section."),
     AUTHOR_NOT_ENTITLED("The author is not allowed to write this section, or is not a party to the card."),
-    POLICY_UNSATISFIABLE("The card's parties cannot satisfy the section's approval policy, or could satisfy it without" + " any approver that can read the section."),
+    POLICY_UNSATISFIABLE("The card's parties cannot satisfy the section's approval policy, or could satisfy it without"
+            + " any approver that can read the section."),
     PARTIES_DIFFER("The parties listed in the change differ from the card's parties."),
-    HANDOVER_UNFIT("The card cannot be transferred to the new parties:" + " they are not all consortium members, or they would be unable to change the card."),
+    HANDOVER_UNFIT("The card cannot be transferred to the new parties:"
+            + " they are not all consortium members, or they would be unable to change the card."),
     FORM_NOT_AGREED("The change uses a protocol feature that the consortium has not enabled."),
     CONSENT_MISSING(
             "An organization that is not a party to the card could read the change, but no Consent permits this."),
     SECTION_ERASED("The card has been erased, or the change was written before its section was erased."),
-    MUST_KEEP("The data cannot be erased yet, because the refusing organization must retain it." + " The 'pointer' field gives the retention date."),
+    MUST_KEEP("The data cannot be erased yet, because the refusing organization must retain it."
+            + " The 'pointer' field gives the retention date."),
     CARD_NOT_OPEN("The card does not exist yet, and the change does not create it."),
     CARD_ALREADY_OPEN("The change tries to create a card that already exists."),
     SECTION_WITHOUT_KEYS("The section has no encryption keys yet, and the change does not provide them."),
@@ -31,12 +34,16 @@ public enum RefusalReason {
     CONTENT_UNREADABLE(
             "The change's content is malformed, or cannot be decrypted with the key that the change specifies."),
     COMMITMENT_DIFFERS("The change's content does not match the content hash in its header."),
-    TOUCHES_DIFFER("The touches in the change's header do not match the entries and business events that its" + " content records."),
+    TOUCHES_DIFFER("The touches in the change's header do not match the entries and business events that its"
+            + " content records."),
     SECTION_OTHER("An entry belongs in a different section than the one that the change writes."),
     TYPE_UNSUPPORTED("The entry's resource type is not supported in any section."),
-    CITATION_FALSE("A citation (proof of an entry in an earlier change) does not match that change, or refers to" + " another card."),
-    CITATION_UNCONFIRMED("A citation (proof of an entry in an earlier change) refers to a change that is neither" + " committed nor a dependency of this change."),
-    ATTACHMENT_UNREADABLE("An attachment file cannot be decrypted, or does not have the size and hash that its entry states."),
+    CITATION_FALSE("A citation (proof of an entry in an earlier change) does not match that change, or refers to"
+            + " another card."),
+    CITATION_UNCONFIRMED("A citation (proof of an entry in an earlier change) refers to a change that is neither"
+            + " committed nor a dependency of this change."),
+    ATTACHMENT_UNREADABLE(
+            "An attachment file cannot be decrypted, or does not have the size and hash that its entry states."),
     ATTACHMENT_NOT_KEPT("The reviewing organization has no storage configured for attachment files."),
     REVIEW_FAILED("The review failed with an internal error, so the change is refused as a precaution.");
 

@@ -3,8 +3,8 @@ package health.countersign.member.citation;
 import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.domain.CardId;
 import health.countersign.domain.Citation;
-import health.countersign.domain.Header;
 import health.countersign.domain.DisclosableField;
+import health.countersign.domain.Header;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Parties;
 import health.countersign.domain.Section;
@@ -62,7 +62,11 @@ public final class ClaimCitationCollector {
      * @param scope the token scope that the other organizations require
      */
     public static ClaimCitationCollector of(
-            Vertx vertx, LocalMember self, StoreExecutor store, Optional<OutboundClientDependencies> outbound, String scope) {
+            Vertx vertx,
+            LocalMember self,
+            StoreExecutor store,
+            Optional<OutboundClientDependencies> outbound,
+            String scope) {
         return new ClaimCitationCollector(
                 self, store, outbound.map(context -> new RemoteCitationClient(vertx, context, scope)));
     }
@@ -204,7 +208,8 @@ public final class ClaimCitationCollector {
                         unavailable ? 503 : 409,
                         "citation-missing",
                         "Missing proof of the billed care",
-                        ("Cannot obtain a citation (proof of the billed care) for the entry" + " referenced at %s: %s. Try again, or add the citation to 'citations'.")
+                        ("Cannot obtain a citation (proof of the billed care) for the entry"
+                                        + " referenced at %s: %s. Try again, or add the citation to 'citations'.")
                                 .formatted(pointer, cause))
                 .with(Map.of("reference", reference.text()));
         return unavailable ? problem.asRetryable() : problem;

@@ -123,7 +123,10 @@ final class RemoteCitationClient {
                 return Submission.shows(citation, query.reference())
                                 || FhirReference.isGlobalId(query.reference().id())
                         ? new CitationResponse(owner, Optional.of(citation), "", false)
-                        : CitationResponse.unavailable(owner, "the organization's service returned proof of a different entry than the" + " requested one");
+                        : CitationResponse.unavailable(
+                                owner,
+                                "the organization's service returned proof of a different entry than the"
+                                        + " requested one");
             }
             String detail =
                     tree instanceof Map<?, ?> problem && problem.get("detail") instanceof String text ? text : "";
@@ -137,7 +140,9 @@ final class RemoteCitationClient {
                     reply.status() >= SERVER_ERROR || reply.status() == 401);
         } catch (MalformedJsonException | MalformedException | IllegalArgumentException e) {
             return CitationResponse.unavailable(
-                    owner, ("the organization's service returned HTTP status %d without the requested" + " proof of the entry").formatted(reply.status()));
+                    owner,
+                    ("the organization's service returned HTTP status %d without the requested" + " proof of the entry")
+                            .formatted(reply.status()));
         }
     }
 }

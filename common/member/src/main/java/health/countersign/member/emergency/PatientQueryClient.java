@@ -27,7 +27,8 @@ public final class PatientQueryClient {
      * @param scope the token scope that the other members' services require
      */
     public PatientQueryClient(Vertx vertx, Optional<OutboundClientDependencies> outbound, String scope) {
-        this.client = outbound.map(settings -> new CrossOrganizationHttpClient(vertx, settings, scope, MAX_RESPONSE_BYTES));
+        this.client =
+                outbound.map(settings -> new CrossOrganizationHttpClient(vertx, settings, scope, MAX_RESPONSE_BYTES));
     }
 
     /**

@@ -95,8 +95,9 @@ public final class ErasureCompletionHandler {
     }
 
     private Future<?> confirm(boolean everything) {
-        return store.read(session ->
-                        everything ? new ErasureTable(session).completed() : new ErasureTable(session).unconfirmed(self.id()))
+        return store.read(session -> everything
+                        ? new ErasureTable(session).completed()
+                        : new ErasureTable(session).unconfirmed(self.id()))
                 .compose(pending ->
                         Future.join(pending.stream().map(this::confirm).toList()));
     }

@@ -1,7 +1,6 @@
 package health.countersign.member.erasure;
 
 import health.countersign.consortium.keys.OrganizationKeys;
-import health.countersign.domain.ReviewScope;
 import health.countersign.domain.Bytes;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
@@ -18,6 +17,7 @@ import health.countersign.domain.Parties;
 import health.countersign.domain.Proposal;
 import health.countersign.domain.ProtocolFeature;
 import health.countersign.domain.ReviewResponse;
+import health.countersign.domain.ReviewScope;
 import health.countersign.domain.Section;
 import health.countersign.domain.Touch;
 import health.countersign.domain.TouchKey;
@@ -164,7 +164,9 @@ public record ErasureSigner(LocalMember self, SqlSession session) {
         Header header = stored.header();
         Epoch epoch = self.epochContext(session, self.lane(header.card())).epoch();
         if (header.author().equals(self.id()) || !epoch.holders(header).contains(self.id())) {
-            throw Problems.forbidden("Only the other organizations that hold the data can respond to an erasure request." + " The request's author can withdraw it instead.");
+            throw Problems.forbidden(
+                    "Only the other organizations that hold the data can respond to an erasure request."
+                            + " The request's author can withdraw it instead.");
         }
         ReviewResponse response = signResponse(ProposalSigner.keys(self, epoch), stored, keepUntil);
         Optional<ReviewResponse> existing = new ReviewResponseTable(session).own(change);
@@ -200,7 +202,8 @@ public record ErasureSigner(LocalMember self, SqlSession session) {
                     409,
                     "holders-missing",
                     "Erasure omits data holders",
-                    ("The erasure request omits these organizations, which also hold the data: %s." + " The request's author must submit a new request.")
+                    ("The erasure request omits these organizations, which also hold the data: %s."
+                                    + " The request's author must submit a new request.")
                             .formatted(missing));
         }
     }

@@ -2,26 +2,26 @@ package health.countersign.member.identity;
 
 import health.countersign.consortium.keys.KeyRing;
 import health.countersign.consortium.keys.OrganizationKeys;
-import health.countersign.domain.ReviewScope;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Consortium;
 import health.countersign.domain.ConsortiumDocument;
 import health.countersign.domain.ConsortiumVersion;
 import health.countersign.domain.Epoch;
-import health.countersign.domain.ReviewFinding;
 import health.countersign.domain.Header;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Parties;
 import health.countersign.domain.ProtocolFeature;
+import health.countersign.domain.ReviewFinding;
 import health.countersign.domain.ReviewResponse;
+import health.countersign.domain.ReviewScope;
 import health.countersign.domain.Section;
 import health.countersign.domain.Signature;
 import health.countersign.domain.SignatureVerifier;
 import health.countersign.domain.Wrap;
 import health.countersign.ledger.CachingSignatureVerifier;
-import health.countersign.ledger.EpochTransactionRules;
 import health.countersign.ledger.EpochRegistry;
+import health.countersign.ledger.EpochTransactionRules;
 import health.countersign.ledger.LedgerVerifier;
 import health.countersign.store.ErasureTable;
 import health.countersign.store.engine.SqlSession;
@@ -128,7 +128,11 @@ public final class LocalMember {
     }
 
     public ReviewResponse approve(
-            OrganizationKeys own, ConsortiumVersion version, ChangeId change, ReviewScope basis, List<ReviewFinding> remarks) {
+            OrganizationKeys own,
+            ConsortiumVersion version,
+            ChangeId change,
+            ReviewScope basis,
+            List<ReviewFinding> remarks) {
         byte[] bytes = ReviewResponse.Approval.signedBytes(version, change, id, basis, remarks);
         return new ReviewResponse.Approval(change, id, basis, remarks, sign(own, bytes));
     }
@@ -211,8 +215,8 @@ public final class LocalMember {
     public Optional<Parties> visibleParties(SqlSession session, CardId card) {
         return new CardTable(session)
                 .parties(card)
-                .filter(parties ->
-                        isAmong(parties) || !new PartialCardTable(session).of(card).isEmpty());
+                .filter(parties -> isAmong(parties)
+                        || !new PartialCardTable(session).of(card).isEmpty());
     }
 
     /** Returns whether this organization is a former member. */

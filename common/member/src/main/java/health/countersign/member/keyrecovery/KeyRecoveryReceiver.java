@@ -116,15 +116,15 @@ record KeyRecoveryReceiver(LocalMember self, SqlSession session) {
         return new CommittedChangeTable(session)
                 .find(received.change())
                 .map(change -> change.evidence().proposal())
-                .filter(proposal ->
-                        (self.reads(session, proposal.header()) || new MissingContentTable(session).contains(proposal.id()))
-                                && received.ciphertext()
-                                        .digest()
-                                        .equals(proposal.header().content().ciphertext())
-                                && new ProposalTable(session)
-                                        .find(proposal.id())
-                                        .flatMap(StoredProposal::ciphertext)
-                                        .isEmpty());
+                .filter(proposal -> (self.reads(session, proposal.header())
+                                || new MissingContentTable(session).contains(proposal.id()))
+                        && received.ciphertext()
+                                .digest()
+                                .equals(proposal.header().content().ciphertext())
+                        && new ProposalTable(session)
+                                .find(proposal.id())
+                                .flatMap(StoredProposal::ciphertext)
+                                .isEmpty());
     }
 
     /** Stores a ciphertext as if it had arrived with its proposal in the event log. */

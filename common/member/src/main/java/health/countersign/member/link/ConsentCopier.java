@@ -20,8 +20,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Copies Consents between the linked cards of a patient, by proposing the changes that {@link ConsentCopyPlanner} computes.
- * Runs after a Consent or a link has changed. Calls must not overlap, or they would propose the same copy twice.
+ * Copies Consents between the linked cards of a patient, by proposing the changes that {@link ConsentCopyPlanner}
+ * computes. Runs after a Consent or a link has changed. Calls must not overlap, or they would propose the same copy
+ * twice.
  */
 public record ConsentCopier(LocalMember self, StoreExecutor store, Submitter submitter, InstantSource clock) {
     private static final int BATCH_SIZE = 200;

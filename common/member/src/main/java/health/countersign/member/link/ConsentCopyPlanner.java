@@ -160,7 +160,9 @@ public record ConsentCopyPlanner(LocalMember self, SqlSession session) {
                     ObjectNode next = ended(copy.tree());
                     // Record a version id that the original never had, so that the copy counts as outdated and is
                     // renewed if the cards are linked again.
-                    new ConsentCopyOrigin(origin.card(), origin.id(), copy.stored().change()).writeTo(next);
+                    new ConsentCopyOrigin(
+                                    origin.card(), origin.id(), copy.stored().change())
+                            .writeTo(next);
                     return copy.update(next);
                 });
     }

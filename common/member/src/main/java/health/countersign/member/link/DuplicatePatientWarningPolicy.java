@@ -45,6 +45,8 @@ public record DuplicatePatientWarningPolicy(SqlSession session) {
 
     private boolean matchesStoredPatient(JsonNode resource) {
         return resource.path("resourceType").asText().equals("Patient")
-                && !new MatchIndex(session).find(NormalizedPatientProfile.of(resource)).isEmpty();
+                && !new MatchIndex(session)
+                        .find(NormalizedPatientProfile.of(resource))
+                        .isEmpty();
     }
 }

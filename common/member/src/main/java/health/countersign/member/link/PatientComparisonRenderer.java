@@ -8,15 +8,16 @@ import health.countersign.fhir.identity.PatientIdentityComparator;
 import health.countersign.fhir.identity.PatientMatch;
 import health.countersign.fhir.identity.PatientMatcher;
 import health.countersign.store.engine.SqlSession;
-import health.countersign.store.entry.CardPatientReader;
 import health.countersign.store.entry.CardLink;
+import health.countersign.store.entry.CardPatientReader;
 import health.countersign.store.entry.ResourceRepository;
 import health.countersign.store.entry.StoredResource;
 import java.util.Comparator;
 import java.util.List;
 
 /**
- * Renders an item of the {@link PatientMatchReviewQueue} as JSON with the Patients of both cards, so that a user can compare them.
+ * Renders an item of the {@link PatientMatchReviewQueue} as JSON with the Patients of both cards, so that a user can
+ * compare them.
  */
 public record PatientComparisonRenderer(SqlSession session) {
     private record Comparison(StoredResource first, StoredResource second, PatientMatch match) {}

@@ -14,12 +14,12 @@ import health.countersign.member.submit.SubmissionAuthorizer;
 import health.countersign.platform.http.ProblemException;
 import health.countersign.platform.http.Problems;
 import health.countersign.store.engine.SqlSession;
-import health.countersign.store.entry.CardPatientReader;
 import health.countersign.store.entry.CardLink;
+import health.countersign.store.entry.CardPatientReader;
 import health.countersign.store.entry.LinkedCardFinder;
-import health.countersign.store.entry.SamePatientDecision;
 import health.countersign.store.entry.ResourceIndex;
 import health.countersign.store.entry.ResourceRepository;
+import health.countersign.store.entry.SamePatientDecision;
 import health.countersign.store.entry.StoredResource;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
@@ -140,7 +140,8 @@ public record SamePatientDecisionPlanner(LocalMember self, SqlSession session) {
 
     private static ObjectNode withoutOpposite(
             ObjectNode patient, SamePatientDecision decision, Predicate<JsonNode> namesOther) {
-        SamePatientDecision opposite = decision == SamePatientDecision.SAME ? SamePatientDecision.DIFFERENT : SamePatientDecision.SAME;
+        SamePatientDecision opposite =
+                decision == SamePatientDecision.SAME ? SamePatientDecision.DIFFERENT : SamePatientDecision.SAME;
         ObjectNode next = patient.deepCopy();
         remove(
                 next,

@@ -2,9 +2,9 @@ package health.countersign.member.reviewer;
 
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Citation;
-import health.countersign.domain.ReviewFinding;
-import health.countersign.domain.Header;
 import health.countersign.domain.DisclosableField;
+import health.countersign.domain.Header;
+import health.countersign.domain.ReviewFinding;
 import health.countersign.member.card.RefusalReason;
 import health.countersign.rules.resource.CitedEntry;
 import health.countersign.store.engine.SqlSession;

@@ -1,12 +1,12 @@
 package health.countersign.member.reviewer;
 
 import health.countersign.domain.ChangeId;
-import health.countersign.domain.ReviewFinding;
 import health.countersign.domain.Header;
+import health.countersign.domain.ReviewFinding;
 import health.countersign.domain.Touch;
 import health.countersign.domain.TouchKey;
-import health.countersign.member.card.ParsedEntryCache;
 import health.countersign.member.card.ContentDecryptionResult.Opened;
+import health.countersign.member.card.ParsedEntryCache;
 import health.countersign.member.card.RefusalReason;
 import health.countersign.member.card.StoredCard;
 import health.countersign.member.identity.LocalMember;

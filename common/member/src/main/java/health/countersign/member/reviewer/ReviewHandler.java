@@ -57,8 +57,8 @@ public record ReviewHandler(
     /** Starts a periodic task that resumes the reviews that were postponed, once their missing content has arrived. */
     public void start(PeriodicTaskScheduler periodicTasks) {
         store.check(reviewer::deferUnanswered)
-                .onFailure(failure ->
-                        PeriodicTaskScheduler.logFailure("list the proposals that await this organization's review", failure));
+                .onFailure(failure -> PeriodicTaskScheduler.logFailure(
+                        "list the proposals that await this organization's review", failure));
         periodicTasks.every(
                 RESUME_INTERVAL,
                 "resume the reviews that were waiting for missing content",

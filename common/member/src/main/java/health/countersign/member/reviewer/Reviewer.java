@@ -1,21 +1,21 @@
 package health.countersign.member.reviewer;
 
-import health.countersign.domain.ReviewScope;
 import health.countersign.domain.Bytes;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Event;
 import health.countersign.domain.Event.ProposalSubmitted;
-import health.countersign.domain.ReviewFinding;
 import health.countersign.domain.Header;
 import health.countersign.domain.Proposal;
 import health.countersign.domain.ProtocolFeature;
+import health.countersign.domain.ReviewFinding;
 import health.countersign.domain.ReviewResponse;
+import health.countersign.domain.ReviewScope;
 import health.countersign.ledger.EpochTransactionRules;
-import health.countersign.member.card.ConsentAccessEvaluator;
-import health.countersign.member.card.ContentReader;
 import health.countersign.member.card.CommittedContentApplier;
-import health.countersign.member.card.ParsedEntryCache;
+import health.countersign.member.card.ConsentAccessEvaluator;
 import health.countersign.member.card.ContentDecryptionResult;
+import health.countersign.member.card.ContentReader;
+import health.countersign.member.card.ParsedEntryCache;
 import health.countersign.member.card.RefusalReason;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.rules.ReviewVerdict;
@@ -120,7 +120,8 @@ public final class Reviewer {
         if (!isReviewer(header) || review.isOvertaken(header)) {
             return Optional.empty();
         }
-        List<ReviewFinding> findings = review.review(header, stored.appended().orElseGet(clock::instant), clock.instant());
+        List<ReviewFinding> findings =
+                review.review(header, stored.appended().orElseGet(clock::instant), clock.instant());
         return findings.isEmpty()
                 ? readAndReview(session, stored.proposal(), stored.ciphertext())
                 : refuse(session, stored.proposal(), review, findings);
@@ -240,7 +241,8 @@ public final class Reviewer {
         return reviewContent(session, proposal, opened);
     }
 
-    private Optional<ReviewResponse> reviewContent(SqlSession session, Proposal proposal, ContentDecryptionResult.Opened opened) {
+    private Optional<ReviewResponse> reviewContent(
+            SqlSession session, Proposal proposal, ContentDecryptionResult.Opened opened) {
         ReviewReadiness readiness = ReviewReadiness.of(self, session, proposal.header());
         if (isReviewer(proposal.header()) && deferred.mustWait(proposal.header(), readiness)) {
             return defer(proposal);
@@ -382,7 +384,8 @@ public final class Reviewer {
      * Signs and stores the response, if this organization is a reviewer and has its keys. Erasures are never approved
      * automatically.
      */
-    private Optional<ReviewResponse> respond(SqlSession session, Proposal proposal, ReviewScope basis, ReviewVerdict verdict) {
+    private Optional<ReviewResponse> respond(
+            SqlSession session, Proposal proposal, ReviewScope basis, ReviewVerdict verdict) {
         if (!isReviewer(proposal.header())
                 || (verdict.approves() && proposal.header().erasure().isPresent())) {
             return Optional.empty();

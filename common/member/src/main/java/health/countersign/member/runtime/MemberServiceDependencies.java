@@ -7,4 +7,9 @@ import java.time.InstantSource;
 
 /** The dependencies that the components of an organization's service share. */
 public record MemberServiceDependencies(
-        Vertx vertx, StoreExecutor store, EventLog log, Ledger ledger, ChangeUpdateNotifier waiters, InstantSource clock) {}
+        Vertx vertx,
+        StoreExecutor store,
+        EventLog log,
+        Ledger ledger,
+        ChangeUpdateNotifier waiters,
+        InstantSource clock) {}

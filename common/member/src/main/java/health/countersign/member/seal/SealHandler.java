@@ -203,7 +203,8 @@ public final class SealHandler {
         } else {
             lane = ((BatchObjected) response).objection().batch().lane();
         }
-        Future<Void> stored = store.updateDeferred(session -> new UncommittedMessageRepository(session).putBatchEvent(response));
+        Future<Void> stored =
+                store.updateDeferred(session -> new UncommittedMessageRepository(session).putBatchEvent(response));
         return log.append(Topic.SEALS, lane, self.id().value(), List.of(response))
                 .compose(appended -> stored);
     }

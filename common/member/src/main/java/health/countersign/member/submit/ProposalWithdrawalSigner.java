@@ -2,8 +2,8 @@ package health.countersign.member.submit;
 
 import health.countersign.consortium.keys.OrganizationKeys;
 import health.countersign.domain.ChangeId;
-import health.countersign.domain.ReviewFinding;
 import health.countersign.domain.OrganizationId;
+import health.countersign.domain.ReviewFinding;
 import health.countersign.domain.ReviewResponse;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.platform.http.ProblemException;
@@ -28,7 +28,8 @@ public record ProposalWithdrawalSigner(LocalMember self, SqlSession session) {
                 409,
                 "already-approved",
                 "Proposal already approved",
-                "The proposal is already approved and can no longer be withdrawn." + " Submit another change to correct the entry.");
+                "The proposal is already approved and can no longer be withdrawn."
+                        + " Submit another change to correct the entry.");
     }
 
     /** The withdrawn proposal, and the refusal to append to the event log. */

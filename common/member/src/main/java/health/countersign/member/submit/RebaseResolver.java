@@ -41,8 +41,8 @@ record RebaseResolver(SqlSession session, Header header) {
         }
         for (String name : opened.content().names().toList()) {
             Optional<ChangeId> base = bases.getOrDefault(opened.keys().touch(name), Optional.empty());
-            Optional<ChangeId> latest =
-                    new TouchVersionTable(session).latest(header.card(), keys.get().touch(name));
+            Optional<ChangeId> latest = new TouchVersionTable(session)
+                    .latest(header.card(), keys.get().touch(name));
             if (!isValidBase(base, latest)) {
                 return Optional.empty();
             }

@@ -7,10 +7,10 @@ import health.countersign.domain.Parties;
 import health.countersign.domain.Rejection;
 import health.countersign.domain.Touch;
 import health.countersign.domain.TouchKey;
-import health.countersign.member.card.ConsentAccessEvaluator;
-import health.countersign.member.card.ContentReader;
 import health.countersign.member.card.CardHandoverApplier;
+import health.countersign.member.card.ConsentAccessEvaluator;
 import health.countersign.member.card.ContentDecryptionResult;
+import health.countersign.member.card.ContentReader;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.reviewer.ProposalFailureClassifier;
 import health.countersign.platform.http.ProblemException;
@@ -57,11 +57,12 @@ public record Resubmitter(LocalMember self, ProposalSigner signer, InstantSource
     public List<OutboxRecord> resubmitLater(SqlSession session, ChangeId change) {
         Optional<FailedProposals> failed = findFailed(session, change)
                 .filter(all -> new ResubmissionTable(session).find(change).isPresent())
-                .filter(all ->
-                        ProposalFailureClassifier.endedUndecided(session, all.cause()) || cameTooLate(session, all.cause()));
+                .filter(all -> ProposalFailureClassifier.endedUndecided(session, all.cause())
+                        || cameTooLate(session, all.cause()));
         boolean partlyOpen = new ProposalTable(session)
                 .find(change)
-                .filter(stored -> new ProposalGroupFinder(session).endCause(stored).isEmpty())
+                .filter(stored ->
+                        new ProposalGroupFinder(session).endCause(stored).isEmpty())
                 .isPresent();
         if (failed.isEmpty() && !partlyOpen) {
             new ResubmissionTable(session).remove(change);
@@ -117,7 +118,8 @@ public record Resubmitter(LocalMember self, ProposalSigner signer, InstantSource
         return lostItsKeys(session, stored)
                 || isOvertaken(session, stored)
                 || (stored.isRefused()
-                        && new ConsentAccessEvaluator(self, session, header.card()).hasRevokedReader(header, clock.instant()));
+                        && new ConsentAccessEvaluator(self, session, header.card())
+                                .hasRevokedReader(header, clock.instant()));
     }
 
     /**
@@ -168,13 +170,16 @@ public record Resubmitter(LocalMember self, ProposalSigner signer, InstantSource
         Optional<Duration> repeated = new ResubmissionTable(session).find(last);
         Duration reviewTime = repeated.orElseGet(() -> timeLeft(header));
         ContentDecryptionResult result = new ContentReader(self, session).read(header, stored.ciphertext());
-        if (reviewTime.isNegative() || reviewTime.isZero() || !(result instanceof ContentDecryptionResult.Opened opened)) {
+        if (reviewTime.isNegative()
+                || reviewTime.isZero()
+                || !(result instanceof ContentDecryptionResult.Opened opened)) {
             return Optional.empty();
         }
         Optional<Map<String, Optional<ChangeId>>> bases = new RebaseResolver(session, header).of(opened);
         // Give up if another change has modified the same data. Also give up a change of the card's parties if a
         // competing one was committed first.
-        if (bases.isEmpty() || (header.handover().isPresent() && CardHandoverApplier.hasOutdatedParties(session, header))) {
+        if (bases.isEmpty()
+                || (header.handover().isPresent() && CardHandoverApplier.hasOutdatedParties(session, header))) {
             new ResubmissionTable(session).remove(last);
             return Optional.empty();
         }

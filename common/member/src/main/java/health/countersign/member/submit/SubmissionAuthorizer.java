@@ -36,7 +36,8 @@ public record SubmissionAuthorizer(LocalMember self, Epoch epoch) {
         try {
             epoch.resolve(section, parties, self.id());
         } catch (UnsatisfiablePolicyException e) {
-            throw unsatisfiable("The parties of this card cannot provide the approvals that a change to the " + section + " section needs: " + e.getMessage() + ".");
+            throw unsatisfiable("The parties of this card cannot provide the approvals that a change to the " + section
+                    + " section needs: " + e.getMessage() + ".");
         }
         submission.handover().ifPresent(handover -> require(session, submission.card(), handover));
         return parties;
@@ -49,7 +50,9 @@ public record SubmissionAuthorizer(LocalMember self, Epoch epoch) {
                     422,
                     "amendment-missing",
                     "Protocol feature not enabled",
-                    "This operation requires the protocol feature '" + feature.wire() + "', which is not enabled yet. The members enable it by adopting the first amendment" + " to the consortium document.");
+                    "This operation requires the protocol feature '" + feature.wire()
+                            + "', which is not enabled yet. The members enable it by adopting the first amendment"
+                            + " to the consortium document.");
         }
     }
 
@@ -64,7 +67,8 @@ public record SubmissionAuthorizer(LocalMember self, Epoch epoch) {
     /** Rejects the request if the whole card is erased. */
     public static void requireNotErased(SqlSession session, CardId card) {
         if (new ErasureTable(session).of(card).stream().anyMatch(ErasureTable.LatestErasure::wholeCard)) {
-            throw new ProblemException(410, "card-erased", "Card erased", "The card has been erased. Create a new card.");
+            throw new ProblemException(
+                    410, "card-erased", "Card erased", "The card has been erased. Create a new card.");
         }
     }
 
@@ -75,9 +79,12 @@ public record SubmissionAuthorizer(LocalMember self, Epoch epoch) {
                     422,
                     "card-not-opened",
                     "Card cannot be created",
-                    "To create a card, its first change must contain entries of the identity section," + " and all parties must be consortium members.");
+                    "To create a card, its first change must contain entries of the identity section,"
+                            + " and all parties must be consortium members.");
         }
-        return parties.equals(Parties.ALL) ? DefaultPartySelector.of(epoch, self.id(), submission.resources()) : parties;
+        return parties.equals(Parties.ALL)
+                ? DefaultPartySelector.of(epoch, self.id(), submission.resources())
+                : parties;
     }
 
     private void require(SqlSession session, CardId card, Handover handover) {
@@ -89,7 +96,8 @@ public record SubmissionAuthorizer(LocalMember self, Epoch epoch) {
             throw notHandedOver("All parties must be consortium members.");
         }
         if (!epoch.canBeWritten(Section.IDENTITY, Parties.of(handover.parties()))) {
-            throw unsatisfiable("The new parties could not provide the approvals that a change to the identity section" + " needs, so the card's parties could never be changed again.");
+            throw unsatisfiable("The new parties could not provide the approvals that a change to the identity section"
+                    + " needs, so the card's parties could never be changed again.");
         }
         if (new CardTable(session).parties(card).isEmpty()) {
             throw DependencyPendingException.card();

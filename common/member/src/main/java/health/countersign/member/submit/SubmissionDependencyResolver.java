@@ -2,8 +2,8 @@ package health.countersign.member.submit;
 
 import health.countersign.consortium.keys.SectionKeys;
 import health.countersign.domain.ChangeId;
-import health.countersign.domain.Epoch;
 import health.countersign.domain.DisclosableField;
+import health.countersign.domain.Epoch;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Parties;
 import health.countersign.domain.ProtocolFeature;
@@ -65,8 +65,8 @@ record SubmissionDependencyResolver(LocalMember self, SqlSession session, Stored
     private Optional<String> citedType(FhirReference reference) {
         return submission.citations().stream()
                 .flatMap(citation -> citation.opened().stream()
-                        .filter(leaf ->
-                                citation.value(leaf.entry(), DisclosableField.ID).equals(Optional.of(reference.id())))
+                        .filter(leaf -> citation.value(leaf.entry(), DisclosableField.ID)
+                                .equals(Optional.of(reference.id())))
                         .map(leaf -> citation.value(leaf.entry(), DisclosableField.TYPE))
                         .flatMap(Optional::stream))
                 .findFirst();
@@ -159,7 +159,8 @@ record SubmissionDependencyResolver(LocalMember self, SqlSession session, Stored
                     422,
                     "base-untouched",
                     "'bases' lists an entry outside the change",
-                    "'bases' (the versions that the change replaces) lists an item that the change does" + " not modify. Remove that item from 'bases'.");
+                    "'bases' (the versions that the change replaces) lists an item that the change does"
+                            + " not modify. Remove that item from 'bases'.");
         }
     }
 

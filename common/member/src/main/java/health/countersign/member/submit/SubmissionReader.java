@@ -154,7 +154,8 @@ public final class SubmissionReader {
                         422,
                         "type-unsupported",
                         "Resource type not supported",
-                        "Entry " + i + " has the resource type " + type + ", which cannot be stored in any section of a card.");
+                        "Entry " + i + " has the resource type " + type
+                                + ", which cannot be stored in any section of a card.");
             }
         }
         if (sections.size() > 1) {

@@ -71,7 +71,9 @@ public final class Submitter {
      * @param inTransaction further writes to make in the transaction that stores the signed proposal
      */
     public Future<OutboxRecord> submit(
-            Submission submission, ErasedDataCheckMode registration, BiConsumer<SqlSession, OutboxRecord> inTransaction) {
+            Submission submission,
+            ErasedDataCheckMode registration,
+            BiConsumer<SqlSession, OutboxRecord> inTransaction) {
         return admission.admit(submission.section())
                 ? signAdmitted(List.of(submission), registration, inTransaction, TIMEOUT_MILLIS)
                         .map(records -> records.get(0))
@@ -90,7 +92,8 @@ public final class Submitter {
             return session.inSavepoint(
                     () -> signer.sign(session, List.of(submission), false).get(0));
         } catch (DependencyPendingException pending) {
-            throw Problems.unavailable("This service has not received the card's encryption keys yet. Try again later.");
+            throw Problems.unavailable(
+                    "This service has not received the card's encryption keys yet. Try again later.");
         }
     }
 

@@ -157,8 +157,8 @@ public record CardJsonRenderer(LocalMember self, ProposalStatusRenderer proposal
 
     /** Returns the reports of all pending and failed proposals of a card, in order of arrival. */
     public Optional<ObjectNode> proposals(SqlSession session, CardId card) {
-        Optional<Parties> parties =
-                self.visibleParties(session, card).or(new UnconfirmedEntryRenderer(self, session, proposals, card)::parties);
+        Optional<Parties> parties = self.visibleParties(session, card)
+                .or(new UnconfirmedEntryRenderer(self, session, proposals, card)::parties);
         return parties.map(cardParties -> {
             ObjectNode body = head(session, card, cardParties);
             ArrayNode list = body.putArray("proposals");

@@ -2,9 +2,9 @@ package health.countersign.member.view;
 
 import health.countersign.domain.Header;
 import health.countersign.domain.Proposal;
-import health.countersign.member.card.ConsentAccessUpdater;
-import health.countersign.member.card.CommittedContentApplier;
 import health.countersign.member.card.CardHandoverApplier;
+import health.countersign.member.card.CommittedContentApplier;
+import health.countersign.member.card.ConsentAccessUpdater;
 import health.countersign.member.erasure.ErasureApplier;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.store.engine.SqlSession;

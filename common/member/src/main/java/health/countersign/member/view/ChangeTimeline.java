@@ -21,7 +21,8 @@ record ChangeTimeline(SqlSession session) {
         for (String kind : new String[] {"approvals", "refusals"}) {
             for (JsonNode response : report.path(kind)) {
                 String organization = response.path("organization").asText();
-                ProposalStatusRenderer.putTime((ObjectNode) response, Optional.ofNullable(responseTimes.get(organization)));
+                ProposalStatusRenderer.putTime(
+                        (ObjectNode) response, Optional.ofNullable(responseTimes.get(organization)));
             }
         }
         if (report.path("receipt") instanceof ObjectNode receipt) {

@@ -76,7 +76,8 @@ public record CitationService(LocalMember self, SqlSession session, CitedContent
      *
      * @param entry the entry's name, or its index in the change
      */
-    public Citation cite(CardId card, OrganizationId requester, ChangeId change, String entry, Set<DisclosableField> fields) {
+    public Citation cite(
+            CardId card, OrganizationId requester, ChangeId change, String entry, Set<DisclosableField> fields) {
         StoredProposal proposal = proposal(card, requester, change);
         return cite(proposal, requester, indexOf(change, entry), fields);
     }
@@ -84,7 +85,8 @@ public record CitationService(LocalMember self, SqlSession session, CitedContent
     /**
      * Returns a citation (selected fields with Merkle proofs) of the entry at the given index of a committed change.
      */
-    public Citation cite(CardId card, OrganizationId requester, ChangeId change, int index, Set<DisclosableField> fields) {
+    public Citation cite(
+            CardId card, OrganizationId requester, ChangeId change, int index, Set<DisclosableField> fields) {
         return cite(proposal(card, requester, change), requester, index, fields);
     }
 
@@ -96,8 +98,8 @@ public record CitationService(LocalMember self, SqlSession session, CitedContent
         if (!requester.equals(self.id())
                 && !new HistoryAccessPolicy(self, session, proposal.header().card())
                         .grantsAccess(proposal.proposal(), requester)) {
-            throw Problems.forbidden(
-                    "The requesting organization has no access to this change:" + " it became a party of the card later, without access to the earlier history.");
+            throw Problems.forbidden("The requesting organization has no access to this change:"
+                    + " it became a party of the card later, without access to the earlier history.");
         }
         boolean reader = self.document().reads(requester, proposal.header().section());
         if (fields.contains(DisclosableField.CONTENT) && !reader) {
@@ -144,7 +146,8 @@ public record CitationService(LocalMember self, SqlSession session, CitedContent
      */
     private void requireEntitled(OrganizationId requester, Section section) {
         if (!isEntitled(requester, section)) {
-            throw Problems.forbidden("Only organizations that write claims or have read access to the " + section + " section may request citations (proofs of its entries).");
+            throw Problems.forbidden("Only organizations that write claims or have read access to the " + section
+                    + " section may request citations (proofs of its entries).");
         }
     }
 

@@ -29,7 +29,8 @@ import java.util.Set;
  * Reports the status of the consortium as one organization sees it: the members, which of them are unresponsive, and
  * the pending changes. It never names a card.
  */
-public record ConsortiumStatusRenderer(LocalMember self, ProposalStatusRenderer proposals, SqlSession session, Epoch epoch) {
+public record ConsortiumStatusRenderer(
+        LocalMember self, ProposalStatusRenderer proposals, SqlSession session, Epoch epoch) {
     /** The time after which a member that has not responded to a proposal is reported as unresponsive. */
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 

@@ -3,8 +3,8 @@ package health.countersign.member.view;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import health.countersign.domain.BatchCondition;
-import health.countersign.domain.ReviewFinding;
 import health.countersign.domain.Rejection;
+import health.countersign.domain.ReviewFinding;
 import health.countersign.member.card.RefusalReason;
 import health.countersign.member.reviewer.Reviewer;
 import java.util.LinkedHashMap;
@@ -32,7 +32,8 @@ public final class FindingCatalog {
         descriptions.put("expired", "The proposal did not receive enough approvals before its deadline.");
         descriptions.put(
                 Reviewer.HISTORY_INCOMPLETE,
-                "The reviewing organization checked the change against an incomplete card, because it" + " never received part of the card's history.");
+                "The reviewing organization checked the change against an incomplete card, because it"
+                        + " never received part of the card's history.");
         descriptions.putAll(rules);
     }
 

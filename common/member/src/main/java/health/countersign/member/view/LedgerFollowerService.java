@@ -97,7 +97,8 @@ public final class LedgerFollowerService {
                         return Future.succeededFuture();
                     }
                     return pollsLeft == 0
-                            ? Future.failedFuture("this service's database has not caught up with the ledger on lane " + lane)
+                            ? Future.failedFuture(
+                                    "this service's database has not caught up with the ledger on lane " + lane)
                             : memberContext.store().delay(POLL_MILLIS).compose(v -> catchUp(lane, end, pollsLeft - 1));
                 });
     }

@@ -65,7 +65,10 @@ public final class LostOutcomeHandler {
     private long timer;
 
     public LostOutcomeHandler(
-            LocalMember self, MemberServiceDependencies memberContext, ClockTickResponder time, OutcomeRetentionPolicy retention) {
+            LocalMember self,
+            MemberServiceDependencies memberContext,
+            ClockTickResponder time,
+            OutcomeRetentionPolicy retention) {
         this.self = self;
         this.memberContext = memberContext;
         this.time = time;
@@ -106,7 +109,8 @@ public final class LostOutcomeHandler {
                 .<Void>mapEmpty()
                 .onFailure(failure -> LOG.atInfo()
                         .addKeyValue("failure", failure.getClass().getSimpleName())
-                        .log("failed to check for proposals with a lost outcome, because Kafka or the" + " ledger is unavailable; retrying later"));
+                        .log("failed to check for proposals with a lost outcome, because Kafka or the"
+                                + " ledger is unavailable; retrying later"));
     }
 
     private Future<LogTimes> times(Collection<Integer> lanes) {

@@ -73,11 +73,12 @@ public final class ReadModelReadiness {
      */
     public Future<Void> start(Map<String, Supplier<Future<Boolean>>> checks) {
         checks.keySet().forEach(source -> sources.put(source, SourceState.NOT_READ));
-        return store.read(session -> new InitialSyncTracker(session).isComplete()).compose(filled -> {
-            initialSyncDone = filled;
-            checks.forEach(this::poll);
-            return ready.future();
-        });
+        return store.read(session -> new InitialSyncTracker(session).isComplete())
+                .compose(filled -> {
+                    initialSyncDone = filled;
+                    checks.forEach(this::poll);
+                    return ready.future();
+                });
     }
 
     public void stop() {

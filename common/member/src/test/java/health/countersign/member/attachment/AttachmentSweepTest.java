@@ -34,8 +34,8 @@ class AttachmentSweepTest {
         try (InMemoryConsortium consortium = new InMemoryConsortium(directory)) {
             StoreExecutor executor = new StoreExecutor(
                     vertx, "sweep", consortium.member("clinic").database());
-            AttachmentFileService files =
-                    new AttachmentFileService(vertx, executor, Optional.of(server.settings()), InstantSource.fixed(NOW));
+            AttachmentFileService files = new AttachmentFileService(
+                    vertx, executor, Optional.of(server.settings()), InstantSource.fixed(NOW));
             List<Digest> erased =
                     List.of(storeDueFile(files, executor, "scan"), storeDueFile(files, executor, "letter"));
 

@@ -99,8 +99,8 @@ class CardAccessTest extends InMemoryConsortiumTestBase {
 
     private List<String> fileReaders() {
         return hospital.read(session -> hospital.self().epoch().members().stream()
-                .filter(member ->
-                        new AttachmentAccessPolicy(hospital.self(), session).mayFetch(member, file, InMemoryConsortium.NOW))
+                .filter(member -> new AttachmentAccessPolicy(hospital.self(), session)
+                        .mayFetch(member, file, InMemoryConsortium.NOW))
                 .map(OrganizationId::value)
                 .sorted()
                 .toList());

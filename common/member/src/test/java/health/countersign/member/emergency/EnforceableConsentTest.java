@@ -169,7 +169,8 @@ class EnforceableConsentTest {
     private static JsonNode consent(String more) {
         String text = "{'status':'active','provision':{%s'type':'permit','actor':[{'reference':{'identifier':"
                 + "{'system':'%s','value':'clinic'}}}]}}";
-        return FhirJson.read(
-                text.formatted(more, MemberReferenceResolver.SYSTEM).replace('\'', '"').getBytes(UTF_8));
+        return FhirJson.read(text.formatted(more, MemberReferenceResolver.SYSTEM)
+                .replace('\'', '"')
+                .getBytes(UTF_8));
     }
 }

@@ -71,7 +71,8 @@ class ErasedDataCheckTest extends InMemoryConsortiumTestBase {
     @Test
     void newRegistrationAllowsUpdatesAndNewCareButNotTheErasedEntries() {
         ErasureFixture.erase(consortium, card, Section.IDENTITY);
-        assertThat(check("hospital-a", opening(PATIENT), ErasedDataCheckMode.NEW)).isEqualTo(ACCEPTED);
+        assertThat(check("hospital-a", opening(PATIENT), ErasedDataCheckMode.NEW))
+                .isEqualTo(ACCEPTED);
         Submission opening = opening(PATIENT);
         hospital.sign(opening);
         CardId second = opening.card();

@@ -118,14 +118,15 @@ class LinkedCardErasureServiceTest extends InMemoryConsortiumTestBase {
 
     private CardId link(CardId other) {
         MemberNode linker = consortium.member("hospital-b");
-        linker.read(session -> new SamePatientDecisionPlanner(linker.self(), session).decide(first, other, SamePatientDecision.SAME))
+        linker.read(session -> new SamePatientDecisionPlanner(linker.self(), session)
+                        .decide(first, other, SamePatientDecision.SAME))
                 .forEach(change -> consortium.write("hospital-b", change));
         return other;
     }
 
     private ErasureProposals propose(CardId card, Section section) {
-        return hospital.write(
-                session -> new LinkedCardErasureService(hospital.self(), session).propose(card, section, InMemoryConsortium.NOW));
+        return hospital.write(session ->
+                new LinkedCardErasureService(hospital.self(), session).propose(card, section, InMemoryConsortium.NOW));
     }
 
     private void commit(OutboxRecord erasure) {

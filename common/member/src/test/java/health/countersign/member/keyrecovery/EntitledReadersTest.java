@@ -104,7 +104,8 @@ class EntitledReadersTest extends InMemoryConsortiumTestBase {
         assertThat(names(LAB, card)).contains("Patient/p1", "Observation/old", "Observation/under-the-second-key");
         assertThat(consortium
                         .member(LAB)
-                        .<List<MissingContentTable.MissingContent>>write(session -> new MissingContentTable(session).of(card)))
+                        .<List<MissingContentTable.MissingContent>>write(
+                                session -> new MissingContentTable(session).of(card)))
                 .isEmpty();
     }
 
@@ -410,7 +411,8 @@ class EntitledReadersTest extends InMemoryConsortiumTestBase {
 
     private List<String> flags(String organization) {
         MemberNode node = consortium.member(organization);
-        CardJsonRenderer report = new CardJsonRenderer(node.self(), new ProposalStatusRenderer(node.self(), new FindingCatalog(Map.of())));
+        CardJsonRenderer report = new CardJsonRenderer(
+                node.self(), new ProposalStatusRenderer(node.self(), new FindingCatalog(Map.of())));
         return node.write(session ->
                 report.card(session, card).orElseThrow().path("flags").findValuesAsText("code"));
     }

@@ -4,11 +4,11 @@ import static health.countersign.member.InMemoryConsortium.change;
 import static health.countersign.member.InMemoryConsortium.observation;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import health.countersign.domain.ReviewScope;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Event.ProposalSubmitted;
 import health.countersign.domain.ReviewResponse;
+import health.countersign.domain.ReviewScope;
 import health.countersign.domain.Touch;
 import health.countersign.domain.TouchKey;
 import health.countersign.member.InMemoryConsortium;

@@ -90,7 +90,8 @@ class OvertakenProposalTest extends InMemoryConsortiumTestBase {
         ProposalSubmitted open = propose();
         byte[] body = "{\"parties\":[\"clinic\",\"hospital-a\"],\"history\":true}".getBytes(UTF_8);
         consortium.write(
-                "clinic", CardHandoverRequestParser.read(consortium.member("clinic").self(), card, body));
+                "clinic",
+                CardHandoverRequestParser.read(consortium.member("clinic").self(), card, body));
 
         assertThat(consortium.deliver(open)).isEmpty();
         ProposalSubmitted again = reject(open, new Rejection.Unsealable(BatchCondition.PARTIES, List.of()))

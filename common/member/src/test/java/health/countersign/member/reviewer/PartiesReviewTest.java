@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.domain.CardId;
 import health.countersign.domain.Event.ProposalSubmitted;
-import health.countersign.domain.ReviewFinding;
 import health.countersign.domain.Organization;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Parties;
+import health.countersign.domain.ReviewFinding;
 import health.countersign.domain.ReviewResponse;
 import health.countersign.domain.ReviewResponse.Refusal;
 import health.countersign.member.InMemoryConsortium;

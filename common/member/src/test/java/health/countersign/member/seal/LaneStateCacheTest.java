@@ -58,7 +58,8 @@ class LaneStateCacheTest extends InMemoryConsortiumTestBase {
         }
     }
 
-    private static <T> T latest(InMemoryConsortium.MemberNode node, LaneStateCache lane, Function<LaneState, T> action) {
+    private static <T> T latest(
+            InMemoryConsortium.MemberNode node, LaneStateCache lane, Function<LaneState, T> action) {
         return node.read(session -> lane.withState(session, true, action));
     }
 

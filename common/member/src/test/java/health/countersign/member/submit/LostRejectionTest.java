@@ -87,7 +87,8 @@ class LostRejectionTest extends InMemoryConsortiumTestBase {
         assertThat(messages(hospital, change)).isEmpty();
     }
 
-    private static List<UncommittedMessageRepository.SignedMessage> messages(MemberNode node, ProposalSubmitted change) {
+    private static List<UncommittedMessageRepository.SignedMessage> messages(
+            MemberNode node, ProposalSubmitted change) {
         return node.write(session -> new UncommittedMessageRepository(session).all(card -> 0)).stream()
                 .filter(signedMessage ->
                         signedMessage.id().equals(change.proposal().id().hex()))

@@ -5,11 +5,11 @@ import static health.countersign.member.InMemoryConsortium.observation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import health.countersign.domain.ReviewScope;
 import health.countersign.domain.CardId;
 import health.countersign.domain.Event.ProposalSubmitted;
 import health.countersign.domain.ReviewFinding;
 import health.countersign.domain.ReviewResponse.Approval;
+import health.countersign.domain.ReviewScope;
 import health.countersign.domain.Signature;
 import health.countersign.member.InMemoryConsortiumTestBase;
 import health.countersign.store.proposal.ReviewResponseTable;
@@ -22,7 +22,8 @@ import org.junit.jupiter.api.Test;
 
 /** Checks that a card shows the reviewers' remarks on its entries. */
 class CardRemarksTest extends InMemoryConsortiumTestBase {
-    private static final ReviewFinding ENTRY_REMARK = new ReviewFinding("outside-visit", "/entries/1/effectiveDateTime");
+    private static final ReviewFinding ENTRY_REMARK =
+            new ReviewFinding("outside-visit", "/entries/1/effectiveDateTime");
     private static final ReviewFinding CHANGE_REMARK = ReviewFinding.of("claim-period-differs");
 
     private CardId card;
@@ -73,7 +74,8 @@ class CardRemarksTest extends InMemoryConsortiumTestBase {
     private Approval approval(String organization, List<ReviewFinding> remarks) {
         var self = consortium.member(organization).self();
         var change = submitted.proposal().id();
-        byte[] signed = Approval.signedBytes(self.document().version(), change, self.id(), ReviewScope.CONTENT, remarks);
+        byte[] signed =
+                Approval.signedBytes(self.document().version(), change, self.id(), ReviewScope.CONTENT, remarks);
         return new Approval(
                 change,
                 self.id(),
@@ -88,7 +90,8 @@ class CardRemarksTest extends InMemoryConsortiumTestBase {
 
     private List<String> remarks(String list, String id) {
         FindingCatalog catalog = new FindingCatalog(Map.of("outside-visit", "It began at another time."));
-        CardJsonRenderer report = new CardJsonRenderer(hospital.self(), new ProposalStatusRenderer(hospital.self(), catalog));
+        CardJsonRenderer report =
+                new CardJsonRenderer(hospital.self(), new ProposalStatusRenderer(hospital.self(), catalog));
         JsonNode body = hospital.write(session -> report.card(session, card)).orElseThrow();
         for (JsonNode entry : body.path("sections").path("medical").path(list)) {
             if (entry.path("id").textValue().equals(id)) {

@@ -72,7 +72,8 @@ class LaneApplierTest extends InMemoryConsortiumTestBase {
 
     private LaneApplier replica(ChangeUpdateNotifier waiters, int lane) {
         StoreExecutor executor = new StoreExecutor(vertx, "clinic", clinic.database());
-        LaneStateProvider lanes = new LaneStateProvider(executor, clinic.self().document().lanes());
+        LaneStateProvider lanes =
+                new LaneStateProvider(executor, clinic.self().document().lanes());
         return new LaneApplier(clinic.self(), executor, lanes, waiters, new RecordingEpochListener(), lane);
     }
 

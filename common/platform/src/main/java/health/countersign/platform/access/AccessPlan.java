@@ -130,7 +130,8 @@ public record AccessPlan(List<KafkaAclGrant> grants, String application) {
             if (writes.contains(topic)) {
                 operations.add(WRITE);
             }
-            return KafkaAclGrant.literal(principal, ResourceType.TOPIC, topic.wire(), operations.toArray(AclOperation[]::new));
+            return KafkaAclGrant.literal(
+                    principal, ResourceType.TOPIC, topic.wire(), operations.toArray(AclOperation[]::new));
         });
     }
 
@@ -143,7 +144,8 @@ public record AccessPlan(List<KafkaAclGrant> grants, String application) {
         return Stream.of(
                 KafkaAclGrant.literal(principal, ResourceType.GROUP, name, READ, DESCRIBE),
                 KafkaAclGrant.literal(principal, ResourceType.TRANSACTIONAL_ID, name, WRITE, DESCRIBE),
-                KafkaAclGrant.literal(principal, ResourceType.TOPIC, name, CREATE, READ, WRITE, DESCRIBE, DESCRIBE_CONFIGS));
+                KafkaAclGrant.literal(
+                        principal, ResourceType.TOPIC, name, CREATE, READ, WRITE, DESCRIBE, DESCRIBE_CONFIGS));
     }
 
     /**
@@ -156,6 +158,7 @@ public record AccessPlan(List<KafkaAclGrant> grants, String application) {
                 KafkaAclGrant.literal(principal, ResourceType.GROUP, application, READ, DESCRIBE),
                 KafkaAclGrant.prefixed(principal, ResourceType.GROUP, prefix, READ, DESCRIBE),
                 KafkaAclGrant.prefixed(principal, ResourceType.TRANSACTIONAL_ID, prefix, WRITE, DESCRIBE),
-                KafkaAclGrant.prefixed(principal, ResourceType.TOPIC, prefix, CREATE, READ, WRITE, DESCRIBE, DESCRIBE_CONFIGS));
+                KafkaAclGrant.prefixed(
+                        principal, ResourceType.TOPIC, prefix, CREATE, READ, WRITE, DESCRIBE, DESCRIBE_CONFIGS));
     }
 }

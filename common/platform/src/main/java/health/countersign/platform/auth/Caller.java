@@ -46,8 +46,8 @@ public record Caller(OrganizationId organization, Set<String> scopes, String sub
     }
 
     /**
-     * Returns the extent of the token's access to a resource type. If the result is {@link FhirAccessLevel#PATIENT}, then
-     * {@link #patient} is present and the request must be restricted to that patient.
+     * Returns the extent of the token's access to a resource type. If the result is {@link FhirAccessLevel#PATIENT},
+     * then {@link #patient} is present and the request must be restricted to that patient.
      *
      * @param type the resource type, such as {@code Observation}
      */

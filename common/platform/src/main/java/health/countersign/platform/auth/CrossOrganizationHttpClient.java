@@ -88,7 +88,8 @@ public final class CrossOrganizationHttpClient {
 
     private Future<String> token(OrganizationId service) {
         return tokens.tokenFor(service)
-                .recover(failure -> failed("cannot get an access token to call another organization's service", failure));
+                .recover(failure ->
+                        failed("cannot get an access token to call another organization's service", failure));
     }
 
     private void onStatus(OrganizationId service, int status) {

@@ -114,7 +114,11 @@ public final class Problems {
                         "Not acceptable",
                         "This endpoint cannot return any of the media types in the Accept header.");
             case 408 ->
-                new ProblemException(408, "too-slow", "Request timeout", "The server did not receive the complete request in time. Send it again.")
+                new ProblemException(
+                                408,
+                                "too-slow",
+                                "Request timeout",
+                                "The server did not receive the complete request in time. Send it again.")
                         .asRetryable();
             case 413 -> tooLarge("The request body is too large.");
             case 414, 431 ->

@@ -23,8 +23,8 @@ public final class PurposeOfUseParser {
     private PurposeOfUseParser() {}
 
     /**
-     * Returns the stated purpose: an HL7 PurposeOfUseParser code such as {@code TREAT}, or free text. Fails with 400 if it is
-     * too long.
+     * Returns the stated purpose: an HL7 PurposeOfUseParser code such as {@code TREAT}, or free text. Fails with 400 if
+     * it is too long.
      */
     public static Optional<String> of(HttpServerRequest request) {
         String purpose = request.getHeader("x-purpose-of-use");

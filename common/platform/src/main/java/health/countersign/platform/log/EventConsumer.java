@@ -223,7 +223,8 @@ public final class EventConsumer {
                 }
             } catch (TimeoutException e) {
                 LOG.atWarn()
-                        .log("a record handler did not finish in time during a Kafka rebalance;" + " another consumer will process its records again");
+                        .log("a record handler did not finish in time during a Kafka rebalance;"
+                                + " another consumer will process its records again");
             } catch (ExecutionException e) {
                 throw new IllegalStateException("failed to release revoked partitions", e.getCause());
             } catch (InterruptedException e) {

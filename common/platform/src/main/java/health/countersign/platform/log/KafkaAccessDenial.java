@@ -25,8 +25,8 @@ public record KafkaAccessDenial(String sentence) {
     public static Optional<KafkaAccessDenial> of(Throwable failure, KafkaSettings settings) {
         Optional<AuthenticationException> unauthenticated = findCause(failure, AuthenticationException.class);
         if (unauthenticated.isPresent()) {
-            return Optional.of(
-                    new KafkaAccessDenial(authenticationMessage(unauthenticated.get(), ClientCertificate.of(settings))));
+            return Optional.of(new KafkaAccessDenial(
+                    authenticationMessage(unauthenticated.get(), ClientCertificate.of(settings))));
         }
         Optional<AuthorizationException> unauthorized = findCause(failure, AuthorizationException.class);
         if (unauthorized.isPresent()) {

@@ -129,8 +129,10 @@ public final class Topics {
     }
 
     private static IllegalStateException forbidden(List<TopicPlan> missing) {
-        return new IllegalStateException(
-                "Kafka topics are missing or not visible to this client: " + missing.stream().map(topic -> topic.topic().wire()).collect(Collectors.joining(", ")) + ". This client may not create them; ask the consortium's operator to run './countersign" + " topics create --rights'");
+        return new IllegalStateException("Kafka topics are missing or not visible to this client: "
+                + missing.stream().map(topic -> topic.topic().wire()).collect(Collectors.joining(", "))
+                + ". This client may not create them; ask the consortium's operator to run './countersign"
+                + " topics create --rights'");
     }
 
     private Future<Void> createdByAnyone(KafkaFuture<Void> creation) {
@@ -173,7 +175,8 @@ public final class Topics {
                             return partitions(found).allMatch(partition -> partition.leader() != null)
                                     ? requireNone(mismatches(found, byName::get))
                                             .compose(v -> amend(byName::get))
-                                    : Future.failedFuture(new LeaderNotAvailableException("a Kafka partition has no leader yet"));
+                                    : Future.failedFuture(
+                                            new LeaderNotAvailableException("a Kafka partition has no leader yet"));
                         }));
     }
 

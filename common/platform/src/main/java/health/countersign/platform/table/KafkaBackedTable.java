@@ -73,7 +73,8 @@ public final class KafkaBackedTable {
         return topic.create(settings).compose(v -> {
             pollers = List.of(
                     new KafkaPollingThread(context, settings.reader(), this::fromBeginning, this::onRecords),
-                    new KafkaPollingThread(context, settings.consumer(topic.name()), this::joinElection, (kafka, nothing) -> {}));
+                    new KafkaPollingThread(
+                            context, settings.consumer(topic.name()), this::joinElection, (kafka, nothing) -> {}));
             pollers.forEach(poller -> poller.ended().onFailure(this::fail));
             return refresh();
         });
@@ -117,7 +118,8 @@ public final class KafkaBackedTable {
             @Override
             public void onPartitionsRevoked(Collection<TopicPartition> partitions) {
                 if (partitions.contains(topic.partition())) {
-                    context.runOnContext(v -> fail(new IllegalStateException("this service replica is no longer the leader that writes to the shared Kafka table")));
+                    context.runOnContext(v -> fail(new IllegalStateException(
+                            "this service replica is no longer the leader that writes to the shared Kafka table")));
                 }
             }
         });

@@ -182,7 +182,8 @@ class MemberEndpointRegistryTest {
                 services, Optional.empty(), Optional.empty(), Optional.of(local), Duration.ofSeconds(30));
         return new CrossOrganizationHttpClient(
                 vertx,
-                new OutboundClientDependencies(settings, new MemberEndpointRegistry(self, epoch::get), InstantSource.system()),
+                new OutboundClientDependencies(
+                        settings, new MemberEndpointRegistry(self, epoch::get), InstantSource.system()),
                 "reads:read",
                 100);
     }

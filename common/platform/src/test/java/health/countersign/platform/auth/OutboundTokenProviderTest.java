@@ -58,7 +58,8 @@ class OutboundTokenProviderTest {
                 Duration.ofSeconds(3));
         MemberEndpointRegistry endpoints =
                 new MemberEndpointRegistry(BILLING, () -> SampleEpochs.first(BILLING.value(), HOSPITAL.value()));
-        return new OutboundTokenProvider(vertx, new OutboundClientDependencies(settings, endpoints, now::get), "citations:read");
+        return new OutboundTokenProvider(
+                vertx, new OutboundClientDependencies(settings, endpoints, now::get), "citations:read");
     }
 
     private void respond(HttpServerRequest request) {

@@ -44,7 +44,12 @@ class ScopesTest extends TokenFixture {
             SYSTEM/*.read system/observation.read         |            | NONE    | NONE    | NONE    | NONE
             """)
     void scopesGrantTheExpectedAccess(
-            String scopes, String cards, FhirAccessLevel read, FhirAccessLevel search, FhirAccessLevel create, FhirAccessLevel delete) {
+            String scopes,
+            String cards,
+            FhirAccessLevel read,
+            FhirAccessLevel search,
+            FhirAccessLevel create,
+            FhirAccessLevel delete) {
         Caller caller = new Caller(LAB, Set.copyOf(Arrays.asList(scopes.split(" "))), "x", Optional.of("patient-1"));
 
         assertThat(List.of(

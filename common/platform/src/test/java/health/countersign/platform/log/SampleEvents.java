@@ -1,7 +1,6 @@
 package health.countersign.platform.log;
 
 import health.countersign.domain.Amendment;
-import health.countersign.domain.ReviewScope;
 import health.countersign.domain.BatchCondition;
 import health.countersign.domain.BatchDraftId;
 import health.countersign.domain.Bytes;
@@ -16,7 +15,6 @@ import health.countersign.domain.Digest;
 import health.countersign.domain.EpochStartAttestation;
 import health.countersign.domain.ErasureReceipt;
 import health.countersign.domain.Event;
-import health.countersign.domain.ReviewFinding;
 import health.countersign.domain.Header;
 import health.countersign.domain.HeaderExtensions;
 import health.countersign.domain.KeyId;
@@ -31,9 +29,11 @@ import health.countersign.domain.PolicyParser;
 import health.countersign.domain.Proposal;
 import health.countersign.domain.PublicKey;
 import health.countersign.domain.Rejection;
+import health.countersign.domain.ReviewFinding;
 import health.countersign.domain.ReviewResponse;
 import health.countersign.domain.ReviewResponse.Approval;
 import health.countersign.domain.ReviewResponse.Refusal;
+import health.countersign.domain.ReviewScope;
 import health.countersign.domain.Role;
 import health.countersign.domain.Seal;
 import health.countersign.domain.Section;
@@ -78,7 +78,8 @@ final class SampleEvents {
 
     /** Returns a large event: a reviewer's refusal of a change, with the maximum number of reasons. */
     static Event longRefusal(int number) {
-        ReviewFinding finding = new ReviewFinding("outside-encounter", "/entries/0/" + "element-with-a-name/".repeat(8) + "x");
+        ReviewFinding finding =
+                new ReviewFinding("outside-encounter", "/entries/0/" + "element-with-a-name/".repeat(8) + "x");
         return new Event.ApprovalRefused(new Refusal(
                 new ChangeId("%064x".formatted(number)),
                 INSURER,

@@ -6,8 +6,9 @@ import java.util.stream.Collectors;
 
 /** The field paths at which resources of one FHIR type store their patient, encounter, code and time. */
 public record EntryFieldPaths(FieldPath patient, FieldPath encounter, FieldPath code, FieldPath when) {
-    private static final Map<String, EntryFieldPaths> CONTENT_VERSION_1 = TableFileReader.rows("content-v1.txt").stream()
-            .collect(Collectors.toUnmodifiableMap(cells -> cells[0], cells -> of(cells, 1)));
+    private static final Map<String, EntryFieldPaths> CONTENT_VERSION_1 =
+            TableFileReader.rows("content-v1.txt").stream()
+                    .collect(Collectors.toUnmodifiableMap(cells -> cells[0], cells -> of(cells, 1)));
 
     /** Parses four consecutive cells of a table row, starting at index {@code first}. */
     static EntryFieldPaths of(String[] cells, int first) {

@@ -111,6 +111,8 @@ public final class EntryVersionMatcher {
     }
 
     private static EntryFieldPaths paths(JsonNode resource) {
-        return ResourceSectionTable.r4().row(resource.path("resourceType").asText("")).paths();
+        return ResourceSectionTable.r4()
+                .row(resource.path("resourceType").asText(""))
+                .paths();
     }
 }

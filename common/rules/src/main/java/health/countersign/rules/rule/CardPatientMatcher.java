@@ -7,8 +7,8 @@ import health.countersign.fhir.value.FhirReference;
 import health.countersign.fhir.value.FieldPath;
 import health.countersign.fhir.value.Identifier;
 import health.countersign.rules.CardEntry;
-import health.countersign.rules.ReviewerCardView;
 import health.countersign.rules.ProposedChange;
+import health.countersign.rules.ReviewerCardView;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -86,11 +86,13 @@ record CardPatientMatcher(List<JsonNode> patients) {
     /** Determines whether a Patient contained in an entry is the card's patient. */
     Referent classifyContained(JsonNode contained) {
         if (patients.stream()
-                .anyMatch(patient -> PatientIdentityComparator.compare(patient, contained).isSame())) {
+                .anyMatch(patient ->
+                        PatientIdentityComparator.compare(patient, contained).isSame())) {
             return Referent.THIS_PERSON;
         }
         boolean other = patients.stream()
-                .anyMatch(patient -> PatientIdentityComparator.compare(patient, contained).contradicts());
+                .anyMatch(patient ->
+                        PatientIdentityComparator.compare(patient, contained).contradicts());
         return other ? Referent.ANOTHER : Referent.UNKNOWN;
     }
 

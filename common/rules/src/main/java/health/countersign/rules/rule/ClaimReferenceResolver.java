@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.fhir.value.FhirReference;
 import health.countersign.fhir.value.Identifier;
 import health.countersign.rules.CardEntry;
-import health.countersign.rules.ReviewerCardView;
 import health.countersign.rules.ProposedChange;
+import health.countersign.rules.ReviewerCardView;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -62,7 +62,8 @@ final class ClaimReferenceResolver {
      * Finds a Claim, Invoice, Account or ChargeItem by identifier. Prefers one that is not canceled or entered in
      * error, because a resubmitted claim may keep its identifier.
      */
-    private static Optional<CardEntry> findByIdentifier(JsonNode reference, ProposedChange change, ReviewerCardView card) {
+    private static Optional<CardEntry> findByIdentifier(
+            JsonNode reference, ProposedChange change, ReviewerCardView card) {
         return !reference.has("identifier")
                 ? Optional.empty()
                 : PAYABLE.stream()

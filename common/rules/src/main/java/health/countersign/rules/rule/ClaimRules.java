@@ -9,11 +9,11 @@ import health.countersign.fhir.value.FieldPath;
 import health.countersign.fhir.value.FoundReference;
 import health.countersign.fhir.value.TimeRange;
 import health.countersign.rules.CardEntry;
-import health.countersign.rules.ReviewerCardView;
 import health.countersign.rules.ProposedChange;
 import health.countersign.rules.ReviewRule;
-import health.countersign.rules.resource.RequiredCitationFinder;
+import health.countersign.rules.ReviewerCardView;
 import health.countersign.rules.resource.CitedEntry;
+import health.countersign.rules.resource.RequiredCitationFinder;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -163,7 +163,8 @@ public final class ClaimRules {
                 "The claim replaces a claim from a different provider.",
                 (claim, change, card) -> ClaimReplacementFinder.priors(claim.resource())
                         .filter(prior -> ClaimReferenceResolver.find(prior.node(), change, card)
-                                .filter(earlier -> !ClaimReplacementFinder.sameProvider(claim.resource(), earlier.resource()))
+                                .filter(earlier ->
+                                        !ClaimReplacementFinder.sameProvider(claim.resource(), earlier.resource()))
                                 .isPresent())
                         .map(FieldPath.LocatedNode::pointer));
     }
@@ -190,7 +191,10 @@ public final class ClaimRules {
     private static boolean isBilled(FoundReference found, CardEntry claim) {
         return DuplicateClaimDetector.isBill(claim.resource())
                 && !found.pointer().startsWith("/diagnosis")
-                && found.reference().type().map(UniquenessKeyBuilder::isBillable).orElse(true);
+                && found.reference()
+                        .type()
+                        .map(UniquenessKeyBuilder::isBillable)
+                        .orElse(true);
     }
 
     /**

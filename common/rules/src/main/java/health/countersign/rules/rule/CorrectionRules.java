@@ -4,8 +4,8 @@ import static health.countersign.rules.ReviewRule.perEntry;
 
 import health.countersign.fhir.value.FhirReference;
 import health.countersign.rules.CardEntry;
-import health.countersign.rules.ReviewerCardView;
 import health.countersign.rules.ReviewRule;
+import health.countersign.rules.ReviewerCardView;
 import java.util.stream.Stream;
 
 /** Review rules that check that an update names the version that it replaces, and that the updated resource exists. */

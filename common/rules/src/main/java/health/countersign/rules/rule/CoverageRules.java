@@ -9,9 +9,9 @@ import health.countersign.fhir.value.FieldPath;
 import health.countersign.fhir.value.FoundReference;
 import health.countersign.fhir.value.TimeRange;
 import health.countersign.rules.CardEntry;
-import health.countersign.rules.ReviewerCardView;
 import health.countersign.rules.ProposedChange;
 import health.countersign.rules.ReviewRule;
+import health.countersign.rules.ReviewerCardView;
 import health.countersign.rules.rule.CardPatientMatcher.Referent;
 import java.util.Optional;
 import java.util.Set;
@@ -89,7 +89,8 @@ public final class CoverageRules {
                                         covered.get().distance(serviceDate).isZero()));
     }
 
-    private static boolean isOtherPerson(JsonNode beneficiary, CardEntry entry, ProposedChange change, ReviewerCardView card) {
+    private static boolean isOtherPerson(
+            JsonNode beneficiary, CardEntry entry, ProposedChange change, ReviewerCardView card) {
         boolean asInEntry = beneficiary
                 .path("reference")
                 .equals(entry.resource().path("patient").path("reference"));

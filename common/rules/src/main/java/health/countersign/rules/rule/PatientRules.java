@@ -9,9 +9,9 @@ import health.countersign.fhir.value.FhirReference;
 import health.countersign.fhir.value.FieldPath;
 import health.countersign.fhir.value.FoundReference;
 import health.countersign.rules.CardEntry;
-import health.countersign.rules.ReviewerCardView;
 import health.countersign.rules.ProposedChange;
 import health.countersign.rules.ReviewRule;
+import health.countersign.rules.ReviewerCardView;
 import health.countersign.rules.resource.CitedEntry;
 import health.countersign.rules.resource.ResourceSectionTable;
 import health.countersign.rules.rule.CardPatientMatcher.Referent;
@@ -22,7 +22,8 @@ import java.util.stream.Stream;
 
 /**
  * Review rules that check that a card is about a single patient. Only a resource's subject reference, as defined in
- * {@code ResourceSectionTable}, must point to that patient. Other references may point to a mother, a donor or a policy holder.
+ * {@code ResourceSectionTable}, must point to that patient. Other references may point to a mother, a donor or a policy
+ * holder.
  */
 final class PatientRules {
     private static final String PATIENT = "Patient";
@@ -90,15 +91,15 @@ final class PatientRules {
         boolean fits = witness.name().equals(entry.name())
                 ? PatientUpdatePolicy.isNextVersion(witness.resource(), patient)
                 : PatientIdentityComparator.compare(witness.resource(), patient).isSame();
-        boolean anonymous =
-                PatientIdentityComparator.isBlank(witness.resource()) || PatientIdentityComparator.isUnidentified(witness.resource());
+        boolean anonymous = PatientIdentityComparator.isBlank(witness.resource())
+                || PatientIdentityComparator.isUnidentified(witness.resource());
         return fits
                 && (!anonymous
                         || known.stream()
                                 .map(CardEntry::resource)
                                 .filter(other -> !PatientIdentityComparator.isUnidentified(other))
-                                .noneMatch(other ->
-                                        PatientIdentityComparator.compare(other, patient).contradicts()));
+                                .noneMatch(other -> PatientIdentityComparator.compare(other, patient)
+                                        .contradicts()));
     }
 
     /**
@@ -106,7 +107,11 @@ final class PatientRules {
      * person" or "unknown".
      */
     private static Stream<String> subjects(
-            CardEntry entry, ProposedChange change, ReviewerCardView card, CardPatientMatcher person, Referent referent) {
+            CardEntry entry,
+            ProposedChange change,
+            ReviewerCardView card,
+            CardPatientMatcher person,
+            Referent referent) {
         return ResourceSectionTable.r4()
                 .row(entry.type())
                 .paths()
@@ -122,7 +127,11 @@ final class PatientRules {
      * location or a device.
      */
     private static Optional<Referent> classify(
-            JsonNode subject, CardEntry entry, ProposedChange change, ReviewerCardView card, CardPatientMatcher person) {
+            JsonNode subject,
+            CardEntry entry,
+            ProposedChange change,
+            ReviewerCardView card,
+            CardPatientMatcher person) {
         FhirReference reference = FhirReference.of(subject.path("reference").asText(""));
         if (reference.kind() == FhirReference.Kind.FRAGMENT) {
             return FieldPath.contained(entry.resource(), reference.id()).flatMap(target -> classify(target, person));

@@ -7,9 +7,9 @@ import health.countersign.fhir.value.FieldPath;
 import health.countersign.fhir.value.Money;
 import health.countersign.fhir.value.TimeRange;
 import health.countersign.rules.CardEntry;
-import health.countersign.rules.ReviewerCardView;
 import health.countersign.rules.ProposedChange;
 import health.countersign.rules.ReviewRule;
+import health.countersign.rules.ReviewerCardView;
 import health.countersign.rules.RuleSettings;
 import java.math.BigDecimal;
 import java.util.Collections;
@@ -189,7 +189,8 @@ public final class PaymentRules {
                 && one.resource().path("paymentDate").equals(other.resource().path("paymentDate"));
     }
 
-    private static boolean exceeds(CardEntry notice, ProposedChange change, ReviewerCardView card, RuleSettings settings) {
+    private static boolean exceeds(
+            CardEntry notice, ProposedChange change, ReviewerCardView card, RuleSettings settings) {
         Optional<Money> total = total(notice, change, card);
         Optional<Money> own = amount(notice).filter(paid -> paid.value().signum() > 0);
         if (total.isEmpty() || own.filter(total.get()::isComparable).isEmpty()) {

@@ -9,9 +9,9 @@ import health.countersign.fhir.value.FhirReference.Kind;
 import health.countersign.fhir.value.FieldPath;
 import health.countersign.fhir.value.FoundReference;
 import health.countersign.rules.CardEntry;
-import health.countersign.rules.ReviewerCardView;
 import health.countersign.rules.ProposedChange;
 import health.countersign.rules.ReviewRule;
+import health.countersign.rules.ReviewerCardView;
 import health.countersign.rules.resource.ResourceSectionTable;
 import java.util.HashMap;
 import java.util.Map;
@@ -66,7 +66,8 @@ public final class ReferenceRules {
                         .map(FoundReference::pointer));
     }
 
-    private static boolean isDangling(FhirReference reference, CardEntry entry, ProposedChange change, ReviewerCardView card) {
+    private static boolean isDangling(
+            FhirReference reference, CardEntry entry, ProposedChange change, ReviewerCardView card) {
         if (reference.kind() == Kind.FRAGMENT) {
             return !reference.id().isEmpty() && !contains(entry, reference.id());
         }

@@ -5,9 +5,9 @@ import static health.countersign.rules.ReviewRule.perEntry;
 import health.countersign.domain.ReviewFinding;
 import health.countersign.domain.TouchKey;
 import health.countersign.rules.CardEntry;
-import health.countersign.rules.ReviewerCardView;
 import health.countersign.rules.ProposedChange;
 import health.countersign.rules.ReviewRule;
+import health.countersign.rules.ReviewerCardView;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -81,7 +81,8 @@ public final class UniquenessRules {
                 (entry, change, card) -> entry.type().equals(TYPE_BY_FACT.get(kind))
                                 && !entry.isWithdrawn()
                                 && !DuplicateClaimDetector.isRefund(entry)
-                                && ClaimReplacementFinder.of(entry, change, card).isEmpty()
+                                && ClaimReplacementFinder.of(entry, change, card)
+                                        .isEmpty()
                                 && isDuplicate(entry, change, card)
                         ? Stream.of("")
                         : Stream.empty());

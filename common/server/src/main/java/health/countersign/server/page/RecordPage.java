@@ -73,7 +73,9 @@ public final class RecordPage {
      */
     public RecordPage(OrganizationId organization, Optional<SmartConfiguration> smart) {
         Optional<BrowserSignInConfiguration> signIn = BrowserSignInConfiguration.of(smart);
-        this.files = signIn.map(BrowserSignInConfiguration::tokenOrigin).map(FILES::allowOrigin).orElse(FILES);
+        this.files = signIn.map(BrowserSignInConfiguration::tokenOrigin)
+                .map(FILES::allowOrigin)
+                .orElse(FILES);
         this.settings = new JsonObject()
                 .put("organization", organization.value())
                 .put("signIn", signIn.map(BrowserSignInConfiguration::toJson).orElseGet(JsonObject::new));

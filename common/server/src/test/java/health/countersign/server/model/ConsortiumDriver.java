@@ -69,7 +69,14 @@ record ConsortiumDriver(InMemoryConsortium consortium) {
     int sendBundle(String organization, List<JsonNode> resources) {
         MemberNode node = consortium.member(organization);
         Sender sender = new Sender(
-                staff(organization), BASE_URL, Optional.empty(), 0, Optional.empty(), "", false, ErasedDataCheckMode.EXISTING);
+                staff(organization),
+                BASE_URL,
+                Optional.empty(),
+                0,
+                Optional.empty(),
+                "",
+                false,
+                ErasedDataCheckMode.EXISTING);
         BundleRequest request = BundleRequest.read(sender, batch(resources));
         BundlePlan plan = node.read(session -> new BundlePlanner(session, request, type -> true).plan());
         Set<CardId> notOpened = new HashSet<>();

@@ -16,8 +16,8 @@ import health.countersign.member.InMemoryConsortium;
 import health.countersign.member.InMemoryConsortium.MemberNode;
 import health.countersign.member.emergency.EmergencyAccessGrant;
 import health.countersign.member.erasure.LinkedCardErasureService;
-import health.countersign.member.link.SamePatientDecisionPlanner;
 import health.countersign.member.link.LinkedCardHandoverPlanner;
+import health.countersign.member.link.SamePatientDecisionPlanner;
 import health.countersign.member.submit.CardHandoverRequestParser;
 import health.countersign.member.submit.Submission;
 import health.countersign.platform.http.ProblemException;
@@ -101,8 +101,8 @@ record RandomOperationRunner(Random random, ReadAccessReferenceModel model, Cons
         MemberNode node = driver.consortium().member(organization);
         String step = "%s decides %s about %s and %s".formatted(organization, decision, link.one, link.other);
         try {
-            node.read(session ->
-                            new SamePatientDecisionPlanner(node.self(), session).decide(link.one.id, link.other.id, decision))
+            node.read(session -> new SamePatientDecisionPlanner(node.self(), session)
+                            .decide(link.one.id, link.other.id, decision))
                     .forEach(change -> driver.commit(organization, change));
         } catch (ProblemException refused) {
             assertThat(refused.problem().code()).isIn("card-erased", "link-needs-another-party");
@@ -187,8 +187,8 @@ record RandomOperationRunner(Random random, ReadAccessReferenceModel model, Cons
         String author = pick(card.parties);
         MemberNode node = driver.consortium().member(author);
         Set<Card> person = model.linked(card);
-        LinkedCardErasureService.ErasureProposals erasureProposals = node.write(
-                session -> new LinkedCardErasureService(node.self(), session).propose(card.id, section, InMemoryConsortium.NOW));
+        LinkedCardErasureService.ErasureProposals erasureProposals = node.write(session ->
+                new LinkedCardErasureService(node.self(), session).propose(card.id, section, InMemoryConsortium.NOW));
         List<Card> erased = erasureProposals.erasures().stream()
                 .map(erasure -> card(erasure.card()))
                 .toList();

@@ -18,9 +18,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Applies random operations and compares every organization's FHIR searches with {@link ReadAccessReferenceModel} after each one.
- * The operations link and unlink cards, grant consents and emergency access, change parties, erase and re-import. Run
- * more seeds with {@code -Dmodel.seeds=100}.
+ * Applies random operations and compares every organization's FHIR searches with {@link ReadAccessReferenceModel} after
+ * each one. The operations link and unlink cards, grant consents and emergency access, change parties, erase and
+ * re-import. Run more seeds with {@code -Dmodel.seeds=100}.
  */
 class ReadAccessReferenceModelTest extends InMemoryConsortiumTestBase {
     private static final int STEPS = 40;

@@ -101,7 +101,8 @@ class AmendedRecordTest {
      * is in the medical section. The fifth is a handover, which gives the card different parties.
      */
     private TestLaneBuilder handedOver(boolean history) {
-        TestLaneBuilder lane = new TestLaneBuilder(FIRST, 1).add(FIRST.endorsed(opening)).add(FIRST.endorsed(medical()));
+        TestLaneBuilder lane =
+                new TestLaneBuilder(FIRST, 1).add(FIRST.endorsed(opening)).add(FIRST.endorsed(medical()));
         lane.enter(SECOND.amendment()).add(addition(SECOND, HOSPITAL_B)).enter(THIRD.amendment());
         Batch waited = lane.batch(THIRD.endorsed(FIRST.addition(card, Parties.ALL, CLINIC)));
         lane.add(lane.batch(waited.changes(), List.of(THIRD.refusal(opening, CLINIC)), waited.numbers(), null));

@@ -52,7 +52,9 @@ public record Content(Bytes seed, String reason, List<Entry> entries, List<Strin
             throw new InvalidChangeException("a change must have 1 to " + MAX_ENTRIES + " entries");
         }
         if (names.size() != entries.size() + facts.size()) {
-            throw new InvalidChangeException("a change must not list the same entry or the same fact (a one-time business event," + " such as a payment) twice");
+            throw new InvalidChangeException(
+                    "a change must not list the same entry or the same fact (a one-time business event,"
+                            + " such as a payment) twice");
         }
     }
 

@@ -2,9 +2,9 @@ package health.countersign.store.entry;
 
 import health.countersign.domain.Bytes;
 import health.countersign.domain.Digest;
-import health.countersign.fhir.identity.PatientBlockingKeyBuilder;
 import health.countersign.fhir.identity.MatchGrade;
 import health.countersign.fhir.identity.NormalizedPatientProfile;
+import health.countersign.fhir.identity.PatientBlockingKeyBuilder;
 import health.countersign.fhir.identity.PatientMatch;
 import health.countersign.fhir.identity.PatientMatcher;
 import health.countersign.store.engine.SqlSession;
@@ -19,8 +19,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Finds similar Patients by their {@link PatientBlockingKeyBuilder}, and keeps {@link DuplicateCandidateTable} current. A lookup
- * compares a bounded number of Patients, regardless of how many are stored.
+ * Finds similar Patients by their {@link PatientBlockingKeyBuilder}, and keeps {@link DuplicateCandidateTable} current.
+ * A lookup compares a bounded number of Patients, regardless of how many are stored.
  */
 public record MatchIndex(SqlSession session) {
     /**

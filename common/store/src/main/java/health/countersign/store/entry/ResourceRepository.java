@@ -57,8 +57,8 @@ public record ResourceRepository(SqlSession session) {
     public boolean isReadOnly(CardId card) {
         return new PartialCardTable(session)
                 .of(card).stream()
-                        .anyMatch(cause ->
-                                cause == PartialCardTable.Cause.READER_ONLY || cause == PartialCardTable.Cause.NO_LONGER_PARTY);
+                        .anyMatch(cause -> cause == PartialCardTable.Cause.READER_ONLY
+                                || cause == PartialCardTable.Cause.NO_LONGER_PARTY);
     }
 
     /**

@@ -2,8 +2,8 @@ package health.countersign.store.entry;
 
 import health.countersign.domain.CardId;
 import health.countersign.fhir.search.Criterion;
-import health.countersign.fhir.search.SearchParameter;
 import health.countersign.fhir.search.IndexedSearchValues;
+import health.countersign.fhir.search.SearchParameter;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 

@@ -61,7 +61,9 @@ public final class ErasedDataRegistry {
     /** Remembers an erased entry other than a Patient. */
     public void addEntry(CardId card, JsonNode resource) {
         if (describesPatient(resource)) {
-            table.add(card, ErasedResourceFingerprints.ofEntry(resource).scopedTo(card).stored());
+            table.add(
+                    card,
+                    ErasedResourceFingerprints.ofEntry(resource).scopedTo(card).stored());
         }
     }
 
@@ -76,14 +78,15 @@ public final class ErasedDataRegistry {
 
     /** Returns the cards from which this exact Patient resource was erased. */
     public Set<CardId> cardsWithPatient(JsonNode patient) {
-        return table.cardsWith(
-                ErasedResourceFingerprints.ofPatientId(new NormalizedPatientDemographics(patient)).probes());
+        return table.cardsWith(ErasedResourceFingerprints.ofPatientId(new NormalizedPatientDemographics(patient))
+                .probes());
     }
 
     /** Returns the cards that belong to the person described by this Patient and from which data was erased. */
     public Set<CardId> cardsOfPerson(JsonNode patient) {
-        Set<CardId> byTraits = table.cardsWith(
-                ErasedResourceFingerprints.ofPerson(new NormalizedPatientDemographics(patient)).probes());
+        Set<CardId> byTraits =
+                table.cardsWith(ErasedResourceFingerprints.ofPerson(new NormalizedPatientDemographics(patient))
+                        .probes());
         return Stream.concat(byTraits.stream(), cardsWithPatient(patient).stream())
                 .collect(Collectors.toSet());
     }

@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.domain.CardId;
 import health.countersign.fhir.value.Identifier;
 import health.countersign.platform.http.PurposeOfUseParser;
-import health.countersign.store.audit.AuditLogTable.AccessEvent;
 import health.countersign.store.audit.AuditLogRedactor;
+import health.countersign.store.audit.AuditLogTable.AccessEvent;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
@@ -66,7 +66,8 @@ public final class ErasedPatientQueryRedactor {
 
     private void collectTraits(NormalizedPatientDemographics patient) {
         patient.strings("name.family", "name.given", "name.text")
-                .flatMap(name -> Stream.concat(NormalizedPatientDemographics.words(name).stream(), Stream.of(normalize(name))))
+                .flatMap(name ->
+                        Stream.concat(NormalizedPatientDemographics.words(name).stream(), Stream.of(normalize(name))))
                 .filter(word -> word.length() > 1 || word.codePoints().anyMatch(Character::isIdeographic))
                 .forEach(nameWords::add);
         patient.identifiers().stream().map(Identifier::value).forEach(values::add);
@@ -106,7 +107,9 @@ public final class ErasedPatientQueryRedactor {
                 !query.group(2).isEmpty() && (ownCard || parameters.stream().anyMatch(this::namesPerson));
         return redactPath(query.group(1), ownCard)
                 + (redact
-                        ? parameters.stream().map(ErasedPatientQueryRedactor::withoutValue).collect(Collectors.joining("&"))
+                        ? parameters.stream()
+                                .map(ErasedPatientQueryRedactor::withoutValue)
+                                .collect(Collectors.joining("&"))
                         : query.group(2));
     }
 
@@ -130,7 +133,8 @@ public final class ErasedPatientQueryRedactor {
         }
         boolean takesNames = name.isEmpty() || NAME_PARAMETER.matcher(name).find();
         return hasValue(value)
-                || (takesNames && NormalizedPatientDemographics.words(value).stream().anyMatch(this::isPartOfName));
+                || (takesNames
+                        && NormalizedPatientDemographics.words(value).stream().anyMatch(this::isPartOfName));
     }
 
     /**

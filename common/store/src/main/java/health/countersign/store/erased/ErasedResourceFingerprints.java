@@ -88,8 +88,14 @@ record ErasedResourceFingerprints(List<String> stored, List<String> probes) {
         String type = resource.path("resourceType").asText();
         String id = resource.path("id").asText();
         EntryFieldPaths paths = ResourceSectionTable.r4().row(type).paths();
-        String code = paths.code().all(resource).map(ErasedResourceFingerprints::canonical).collect(Collectors.joining());
-        String day = paths.when().first(resource).map(ErasedResourceFingerprints::day).orElse("");
+        String code = paths.code()
+                .all(resource)
+                .map(ErasedResourceFingerprints::canonical)
+                .collect(Collectors.joining());
+        String day = paths.when()
+                .first(resource)
+                .map(ErasedResourceFingerprints::day)
+                .orElse("");
         boolean unique = FhirReference.isUuid(id);
         ErasedResourceFingerprints result = new ErasedResourceFingerprints();
         if (!unique) {
@@ -101,7 +107,10 @@ record ErasedResourceFingerprints(List<String> stored, List<String> probes) {
                     type,
                     "id",
                     id,
-                    paths.when().first(resource).map(ErasedResourceFingerprints::canonical).orElse("")));
+                    paths.when()
+                            .first(resource)
+                            .map(ErasedResourceFingerprints::canonical)
+                            .orElse("")));
         } else {
             result.add(join(type, "id", id.toLowerCase(Locale.ROOT)));
         }
@@ -144,7 +153,9 @@ record ErasedResourceFingerprints(List<String> stored, List<String> probes) {
     /** Serializes JSON with sorted fields and without volatile elements. An attachment is represented by its hash. */
     private static String canonical(JsonNode node) {
         if (node.isArray()) {
-            return node.valueStream().map(ErasedResourceFingerprints::canonical).collect(Collectors.joining(",", "[", "]"));
+            return node.valueStream()
+                    .map(ErasedResourceFingerprints::canonical)
+                    .collect(Collectors.joining(",", "[", "]"));
         }
         if (node.isObject()) {
             return node.propertyStream()

@@ -19,7 +19,9 @@ public record CardTable(SqlSession session) {
     /** Returns the parties of a card, or empty if the card has not been created on the ledger. */
     public Optional<Parties> parties(CardId card) {
         return session.one(
-                "SELECT parties FROM cards WHERE card = ?", row -> JsonColumnCodec.parties(row.getBytes(1)), card.value());
+                "SELECT parties FROM cards WHERE card = ?",
+                row -> JsonColumnCodec.parties(row.getBytes(1)),
+                card.value());
     }
 
     /**

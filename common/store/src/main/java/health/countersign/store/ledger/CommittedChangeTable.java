@@ -196,7 +196,8 @@ public record CommittedChangeTable(SqlSession session) {
     }
 
     private static CommittedChange row(ResultSet row) throws SQLException {
-        return new CommittedChange(EndorsedChange.of(JsonColumnCodec.read(row.getBytes(1))), position(row), row.getInt(6));
+        return new CommittedChange(
+                EndorsedChange.of(JsonColumnCodec.read(row.getBytes(1))), position(row), row.getInt(6));
     }
 
     private static Receipt receipt(ResultSet row) throws SQLException {

@@ -15,9 +15,11 @@ class ContentCipherTest {
 
     @Test
     void ciphertextMatchesTestVector() {
-        Bytes blob = ContentCipher.encrypt(KEY, ChangeContentFixtures.header(NONCE), new byte[] {1, 2, 3}, new byte[32]);
+        Bytes blob =
+                ContentCipher.encrypt(KEY, ChangeContentFixtures.header(NONCE), new byte[] {1, 2, 3}, new byte[32]);
 
-        assertThat(HexFormat.of().formatHex(blob.array())).isEqualTo("0".repeat(64) + ContentCryptoTestVectors.CIPHER_TEXT_OF_010203);
+        assertThat(HexFormat.of().formatHex(blob.array()))
+                .isEqualTo("0".repeat(64) + ContentCryptoTestVectors.CIPHER_TEXT_OF_010203);
     }
 
     @Test
@@ -25,7 +27,8 @@ class ContentCipherTest {
         byte[] plain = ChangeContentFixtures.one().bytes();
         Bytes blob = ContentCipher.encrypt(KEY, ChangeContentFixtures.header(NONCE), plain);
 
-        assertThat(ContentCipher.decrypt(KEY, ChangeContentFixtures.header(NONCE), blob)).contains(plain);
+        assertThat(ContentCipher.decrypt(KEY, ChangeContentFixtures.header(NONCE), blob))
+                .contains(plain);
     }
 
     @Test

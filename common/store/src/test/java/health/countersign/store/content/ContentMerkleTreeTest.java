@@ -24,15 +24,17 @@ class ContentMerkleTreeTest {
 
     @Test
     void commitmentMatchesTestVector() {
-        assertThat(leaves(ChangeContentFixtures.one()).commitment().hex()).isEqualTo(ContentCryptoTestVectors.COMMITMENT_OF_ONE);
+        assertThat(leaves(ChangeContentFixtures.one()).commitment().hex())
+                .isEqualTo(ContentCryptoTestVectors.COMMITMENT_OF_ONE);
     }
 
     @Test
     void citationDisclosesOnlyRequestedFields() {
-        Citation citation =
-                leaves(ChangeContentFixtures.one()).cite(CHANGE, 0, EnumSet.of(DisclosableField.TYPE, DisclosableField.ID, DisclosableField.CODE));
+        Citation citation = leaves(ChangeContentFixtures.one())
+                .cite(CHANGE, 0, EnumSet.of(DisclosableField.TYPE, DisclosableField.ID, DisclosableField.CODE));
 
-        assertThat(citation.matches(leaves(ChangeContentFixtures.one()).commitment())).isTrue();
+        assertThat(citation.matches(leaves(ChangeContentFixtures.one()).commitment()))
+                .isTrue();
         assertThat(citation.value(0, DisclosableField.TYPE)).contains("Observation");
         assertThat(citation.value(0, DisclosableField.CODE)).contains("http://loinc.org|8302-2");
         assertThat(citation.value(0, DisclosableField.CONTENT)).isEmpty();

@@ -26,7 +26,8 @@ class ContentTest {
                 "{ \"resourceType\" : \"Patient\",\n\t\"id\":\"p\", \"multipleBirthInteger\": 1.00 }".getBytes(UTF_8);
         Content.Entry entry = new Content.Entry("Patient", "p", Bytes.of(body));
 
-        Content read = Content.of(new Content(ChangeContentFixtures.SEED, "", List.of(entry), List.of(), List.of()).bytes());
+        Content read =
+                Content.of(new Content(ChangeContentFixtures.SEED, "", List.of(entry), List.of(), List.of()).bytes());
 
         assertThat(read.entries().get(0).body().array()).isEqualTo(body);
     }
@@ -43,7 +44,8 @@ class ContentTest {
     void theSameEntryTwiceIsRefused() {
         Content.Entry entry = ChangeContentFixtures.observation("o1", "1");
 
-        assertThatThrownBy(() -> new Content(ChangeContentFixtures.SEED, "", List.of(entry, entry), List.of(), List.of()))
+        assertThatThrownBy(
+                        () -> new Content(ChangeContentFixtures.SEED, "", List.of(entry, entry), List.of(), List.of()))
                 .isInstanceOf(IllegalArgumentException.class);
     }
 

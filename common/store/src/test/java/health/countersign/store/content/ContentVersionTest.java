@@ -55,7 +55,8 @@ class ContentVersionTest {
 
         Content content = new Content(ChangeContentFixtures.SEED, "all types", entries, List.of(), List.of());
 
-        assertThat(ContentMerkleTree.of(content, resources).commitment().hex()).isEqualTo(ContentCryptoTestVectors.COMMITMENT_OF_ALL_TYPES);
+        assertThat(ContentMerkleTree.of(content, resources).commitment().hex())
+                .isEqualTo(ContentCryptoTestVectors.COMMITMENT_OF_ALL_TYPES);
     }
 
     /**

@@ -2,8 +2,8 @@ package health.countersign.store.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import health.countersign.store.Database;
 import health.countersign.store.ChangeContentEraser;
+import health.countersign.store.Database;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -55,7 +55,7 @@ class ErasableTablesTest {
                     session.list("SELECT name FROM sqlite_master WHERE type = 'table'", row -> row.getString(1)));
 
             assertThat(tables)
-                    .as("a new table needs a statement in ErasableTables, unless it holds nothing of any entry")
+                    .as("a new table needs a statement in ChangeContentEraser, unless it holds nothing of any entry")
                     .containsExactlyInAnyOrderElementsOf(
                             Stream.concat(WITHOUT_CONTENT.stream(), ChangeContentEraser.tables().stream())
                                     .toList());

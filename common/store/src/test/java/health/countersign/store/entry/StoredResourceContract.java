@@ -219,8 +219,8 @@ public abstract class StoredResourceContract extends MatchIndexContract {
     private List<String> sorted(boolean descending, Optional<StoredResource> after) {
         SearchParameter date =
                 SearchParameterRegistry.r4().find("Condition", "recorded-date").orElseThrow();
-        GlobalIndexKeyBuilder.Range range =
-                PatientIndexKeyBuilder.sortRange(CARD.value(), "Condition", date).orElseThrow();
+        GlobalIndexKeyBuilder.Range range = PatientIndexKeyBuilder.sortRange(CARD.value(), "Condition", date)
+                .orElseThrow();
         String startKey = after.map(resource -> range.keyPrefix() + resource.sortKey(date))
                 .orElse(descending ? range.end() : range.keyPrefix());
         Version version = after.map(StoredResource::version).orElse(new Version(-1, 0));

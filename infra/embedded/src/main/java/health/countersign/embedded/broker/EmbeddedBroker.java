@@ -2,8 +2,8 @@ package health.countersign.embedded.broker;
 
 import health.countersign.embedded.DirectoryLock;
 import health.countersign.embedded.EmbeddedStartException;
-import health.countersign.embedded.PersistentProperties;
 import health.countersign.embedded.LoopbackPortChooser;
+import health.countersign.embedded.PersistentProperties;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;

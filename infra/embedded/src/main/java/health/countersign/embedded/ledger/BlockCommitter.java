@@ -1,9 +1,9 @@
 package health.countersign.embedded.ledger;
 
 import health.countersign.domain.SignatureVerifier;
+import health.countersign.ledger.BigchainDbTransactionValidator;
 import health.countersign.ledger.InvalidTransactionException;
 import health.countersign.ledger.Transaction;
-import health.countersign.ledger.BigchainDbTransactionValidator;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -50,7 +50,8 @@ public final class EmbeddedLedgerMain implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        LedgerSettings settings = CommandLineLauncher.settings(spec, () -> new LedgerSettings(directory, port, eventsPort));
+        LedgerSettings settings =
+                CommandLineLauncher.settings(spec, () -> new LedgerSettings(directory, port, eventsPort));
         Vertx vertx = Vertx.vertx();
         try {
             EmbeddedLedgerNode node = EmbeddedLedgerNode.start(vertx, settings, Ed25519.preferred())

@@ -81,10 +81,11 @@ final class LedgerApi {
                 ? new byte[0]
                 : context.body().buffer().getBytes();
         workers.executeBlocking(() -> admission.accept(body), false)
-                .compose(pending ->
-                        mode == QueryParameterParser.Mode.COMMIT ? awaitCommit(pending) : Future.succeededFuture(pending))
-                .onSuccess(pending ->
-                        HttpResponseWriter.json(context, 202, pending.transaction().bytes()))
+                .compose(pending -> mode == QueryParameterParser.Mode.COMMIT
+                        ? awaitCommit(pending)
+                        : Future.succeededFuture(pending))
+                .onSuccess(pending -> HttpResponseWriter.json(
+                        context, 202, pending.transaction().bytes()))
                 .onFailure(context::fail);
     }
 
@@ -149,7 +150,10 @@ final class LedgerApi {
 
     private void blocksOf(RoutingContext context) {
         String id = new QueryParameterParser(context).transactionId();
-        read(context, () -> store.heightOf(id).stream().boxed().toList(), found -> HttpResponseWriter.json(context, found));
+        read(
+                context,
+                () -> store.heightOf(id).stream().boxed().toList(),
+                found -> HttpResponseWriter.json(context, found));
     }
 
     private void block(RoutingContext context) {

@@ -118,7 +118,8 @@ final class LedgerStore implements CommittedTransactionLookup, AutoCloseable {
 
     /** Returns the ids of a block's transactions in order, or an empty list if there is no such block. */
     List<String> block(long blockHeight) {
-        byte[] ids = files.get(Table.BLOCKS, RocksDbKeyEncoder.height(blockHeight)).orElseGet(() -> new byte[0]);
+        byte[] ids =
+                files.get(Table.BLOCKS, RocksDbKeyEncoder.height(blockHeight)).orElseGet(() -> new byte[0]);
         List<String> block = new ArrayList<>();
         for (int i = 0; i < ids.length; i += RocksDbKeyEncoder.ID_BYTES) {
             block.add(RocksDbKeyEncoder.id(ids, i));

@@ -1,8 +1,8 @@
 package health.countersign.embedded.ledger;
 
 import health.countersign.domain.SignatureVerifier;
-import health.countersign.ledger.Transaction;
 import health.countersign.ledger.BigchainDbTransactionValidator;
+import health.countersign.ledger.Transaction;
 import java.util.List;
 
 /** Validates incoming transactions against the committed state and queues them for the next block. */

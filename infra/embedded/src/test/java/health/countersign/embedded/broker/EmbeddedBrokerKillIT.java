@@ -73,7 +73,8 @@ class EmbeddedBrokerKillIT {
         String bootstrap = broker.awaitOutput(READY).group(1);
         KafkaTestClients.createTopic(bootstrap, 1);
         try (KafkaProducer<String, String> producer = KafkaTestClients.producer(bootstrap, Map.of())) {
-            producer.send(new ProducerRecord<>(KafkaTestClients.TOPIC, "before")).get();
+            producer.send(new ProducerRecord<>(KafkaTestClients.TOPIC, "before"))
+                    .get();
             try (KafkaConsumer<String, String> consumer = KafkaTestClients.consumer(bootstrap, "g")) {
                 assertThat(KafkaTestClients.read(consumer, 1)).containsExactly("before");
                 consumer.commitSync();
@@ -98,7 +99,8 @@ class EmbeddedBrokerKillIT {
         try (KafkaProducer<String, String> producer = KafkaTestClients.producer(bootstrap, transactional)) {
             producer.initTransactions();
             producer.beginTransaction();
-            producer.send(new ProducerRecord<>(KafkaTestClients.TOPIC, "committed")).get();
+            producer.send(new ProducerRecord<>(KafkaTestClients.TOPIC, "committed"))
+                    .get();
             producer.commitTransaction();
             producer.beginTransaction();
             producer.send(new ProducerRecord<>(KafkaTestClients.TOPIC, "open")).get();
@@ -109,7 +111,9 @@ class EmbeddedBrokerKillIT {
             try (KafkaProducer<String, String> successor = KafkaTestClients.producer(bootstrap, transactional)) {
                 successor.initTransactions();
                 successor.beginTransaction();
-                successor.send(new ProducerRecord<>(KafkaTestClients.TOPIC, "next")).get();
+                successor
+                        .send(new ProducerRecord<>(KafkaTestClients.TOPIC, "next"))
+                        .get();
                 successor.commitTransaction();
             }
             assertThat(KafkaTestClients.read(bootstrap, "g", 2)).containsExactly("committed", "next");

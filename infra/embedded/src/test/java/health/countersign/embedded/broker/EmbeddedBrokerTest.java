@@ -48,7 +48,8 @@ class EmbeddedBrokerTest {
                         .get();
                 producer.abortTransaction();
                 producer.beginTransaction();
-                producer.send(new ProducerRecord<>(KafkaTestClients.TOPIC, "kept")).get();
+                producer.send(new ProducerRecord<>(KafkaTestClients.TOPIC, "kept"))
+                        .get();
                 producer.commitTransaction();
             }
 

@@ -4,8 +4,8 @@ import static health.countersign.processes.Eventually.await;
 import static health.countersign.processes.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import health.countersign.ledger.Transaction;
 import health.countersign.ledger.SingleKeyTransactionFactory;
+import health.countersign.ledger.Transaction;
 import health.countersign.processes.ChildJvmProcess;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import health.countersign.embedded.EmbeddedStartException;
-import health.countersign.ledger.Transaction;
 import health.countersign.ledger.SingleKeyTransactionFactory;
+import health.countersign.ledger.Transaction;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.ext.web.client.HttpResponse;
@@ -112,6 +112,7 @@ class EmbeddedLedgerNodeTest {
     }
 
     private void start(LedgerSettings settings) throws Exception {
-        EmbeddedLedgerNode.start(running.vertx(), settings, SingleKeyTransactionFactory.ED25519).await(120, TimeUnit.SECONDS);
+        EmbeddedLedgerNode.start(running.vertx(), settings, SingleKeyTransactionFactory.ED25519)
+                .await(120, TimeUnit.SECONDS);
     }
 }

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import health.countersign.embedded.LoopbackPortChooser;
-import health.countersign.ledger.Transaction;
 import health.countersign.ledger.SingleKeyTransactionFactory;
+import health.countersign.ledger.Transaction;
 import io.vertx.core.http.UpgradeRejectedException;
 import io.vertx.core.http.WebSocket;
 import io.vertx.core.http.WebSocketClient;

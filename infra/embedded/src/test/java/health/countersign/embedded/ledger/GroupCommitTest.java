@@ -3,8 +3,8 @@ package health.countersign.embedded.ledger;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.ledger.BigchainDbError;
-import health.countersign.ledger.Transaction;
 import health.countersign.ledger.SingleKeyTransactionFactory;
+import health.countersign.ledger.Transaction;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -2,8 +2,8 @@ package health.countersign.embedded.ledger;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import health.countersign.ledger.Transaction;
 import health.countersign.ledger.SingleKeyTransactionFactory;
+import health.countersign.ledger.Transaction;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.stream.Stream;

@@ -3,8 +3,8 @@ package health.countersign.embedded.ledger;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.domain.CanonicalJson;
-import health.countersign.ledger.TransactionTestVector;
 import health.countersign.ledger.Transaction;
+import health.countersign.ledger.TransactionTestVector;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.client.HttpResponse;

@@ -28,7 +28,8 @@ final class NodeExtension implements BeforeEachCallback, AfterEachCallback {
     }
 
     private void start() throws Exception {
-        node = await(EmbeddedLedgerNode.start(vertx, LedgerSettings.in(directory), SingleKeyTransactionFactory.ED25519));
+        node = await(
+                EmbeddedLedgerNode.start(vertx, LedgerSettings.in(directory), SingleKeyTransactionFactory.ED25519));
         client = new NodeClient(vertx, node.uri());
     }
 

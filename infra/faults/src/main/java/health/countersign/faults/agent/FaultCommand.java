@@ -15,7 +15,8 @@ public record FaultCommand(Optional<KillPoint> point, int pass, long clockMillis
 
     public FaultCommand {
         if (pass < 1) {
-            throw new IllegalArgumentException("'pass' (the pass through the crash location on which to halt) must be at least 1");
+            throw new IllegalArgumentException(
+                    "'pass' (the pass through the crash location on which to halt) must be at least 1");
         }
     }
 

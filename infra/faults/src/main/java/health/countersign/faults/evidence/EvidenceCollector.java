@@ -11,9 +11,9 @@ import health.countersign.client.RestClient;
 import health.countersign.domain.OrganizationId;
 import health.countersign.faults.harness.SystemUnderTest;
 import health.countersign.faults.load.CommittedMarker;
+import health.countersign.faults.load.RecordingEventSubscriber;
 import health.countersign.faults.load.ReplicaFailoverClient;
 import health.countersign.faults.load.SentChange;
-import health.countersign.faults.load.RecordingEventSubscriber;
 import io.vertx.core.Future;
 import java.io.IOException;
 import java.net.URI;
@@ -176,7 +176,8 @@ public final class EvidenceCollector {
     public void writeStreams(List<RecordingEventSubscriber> subscribers) throws IOException {
         for (int n = 0; n < subscribers.size(); n++) {
             List<ObjectNode> lines = new ArrayList<>();
-            for (RecordingEventSubscriber.Observation observation : subscribers.get(n).observations()) {
+            for (RecordingEventSubscriber.Observation observation :
+                    subscribers.get(n).observations()) {
                 lines.add(NODES.objectNode()
                         .put("organization", subscribers.get(n).organization().value())
                         .put("what", observation.type())

@@ -1,8 +1,8 @@
 package health.countersign.faults.harness;
 
 import health.countersign.app.consortium.ConsortiumSettingsWriter;
-import health.countersign.faults.plan.FaultKind;
 import health.countersign.faults.plan.DataLossKind;
+import health.countersign.faults.plan.FaultKind;
 import health.countersign.faults.proxy.LedgerProxy;
 import health.countersign.faults.proxy.TcpProxy;
 import java.net.URI;

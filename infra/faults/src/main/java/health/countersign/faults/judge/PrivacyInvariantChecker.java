@@ -128,7 +128,8 @@ final class PrivacyInvariantChecker {
         if (shown && since.stream().noneMatch(later -> later.isFor(organization))) {
             addViolation(
                     "I12",
-                    ("%s shows the content of change %s, although it is not a party of the card and no" + " patient consent gives it access")
+                    ("%s shows the content of change %s, although it is not a party of the card and no"
+                                    + " patient consent gives it access")
                             .formatted(organization, change.id()));
         }
         if (shown && erased) {
@@ -155,7 +156,8 @@ final class PrivacyInvariantChecker {
         if (!missing.isEmpty()) {
             addViolation(
                     "I14",
-                    "%s is missing confirmations from %s that they carried out erasure %s".formatted(organization, missing, erasure.id()));
+                    "%s is missing confirmations from %s that they carried out erasure %s"
+                            .formatted(organization, missing, erasure.id()));
         }
     }
 }

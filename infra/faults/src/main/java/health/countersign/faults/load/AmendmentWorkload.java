@@ -80,7 +80,11 @@ public final class AmendmentWorkload implements AutoCloseable {
      * @param author the organization that rotates its keys and adds the new member to its cards
      */
     public AmendmentWorkload(
-            SystemUnderTest system, ReplicaFailoverClient replicas, OrganizationId author, long seed, Consumer<String> progress) {
+            SystemUnderTest system,
+            ReplicaFailoverClient replicas,
+            OrganizationId author,
+            long seed,
+            Consumer<String> progress) {
         this.system = system;
         this.files = system.files();
         this.replicas = replicas;
@@ -136,7 +140,8 @@ public final class AmendmentWorkload implements AutoCloseable {
         Map<OrganizationId, Organization> members = members();
         Organization.Keys keys = new KeyDirectory(offline(laboratory), ED25519).generate(offline(laboratory));
         members.put(laboratory, new Organization(laboratory, "Laboratory", Set.of(new Role("medical")), keys));
-        Map<Section, SectionAccessRules> sections = new EnumMap<>(epoch.document().sections());
+        Map<Section, SectionAccessRules> sections =
+                new EnumMap<>(epoch.document().sections());
         sections.compute(
                 Section.MEDICAL,
                 (section, terms) -> new SectionAccessRules(

@@ -40,7 +40,8 @@ public final class PostLossWorkload implements BlockingChangeSender {
     private final List<SentChange> submissions = new ArrayList<>();
     private final List<Addition> inFlight = new ArrayList<>();
 
-    private PostLossWorkload(Vertx vertx, ReplicaFailoverClient replicas, List<OrganizationId> authors, List<Card> cards) {
+    private PostLossWorkload(
+            Vertx vertx, ReplicaFailoverClient replicas, List<OrganizationId> authors, List<Card> cards) {
         this.vertx = vertx;
         this.replicas = replicas;
         this.authors = List.copyOf(authors);
@@ -163,7 +164,8 @@ public final class PostLossWorkload implements BlockingChangeSender {
         return FhirSamples.observation(id, card.patient(), 50 + submissions.size() % 100);
     }
 
-    private Future<SentChange> send(Card card, String kind, OrganizationId author, Change body, Optional<DataLossKind> after) {
+    private Future<SentChange> send(
+            Card card, String kind, OrganizationId author, Change body, Optional<DataLossKind> after) {
         int number = submissions.size();
         String key = UUID.randomUUID().toString();
         return replicas.post(author, "/v1/cards/%s/changes".formatted(card.id()), body, key, number)

@@ -50,7 +50,8 @@ public final class PrivacyWorkload implements AutoCloseable {
      * @param medical the medical organizations; the first gets access through patient consent, and the next two are the
      *     parties of the cards
      */
-    public PrivacyWorkload(Vertx vertx, ReplicaFailoverClient replicas, List<OrganizationId> medical, Consumer<String> progress) {
+    public PrivacyWorkload(
+            Vertx vertx, ReplicaFailoverClient replicas, List<OrganizationId> medical, Consumer<String> progress) {
         this.reader = new RetryingClient(vertx, replicas, medical.get(0));
         this.author = new RetryingClient(vertx, replicas, medical.get(1));
         this.party = new RetryingClient(vertx, replicas, medical.get(2));

@@ -1,7 +1,7 @@
 package health.countersign.faults.load;
 
-import health.countersign.app.consortium.LocalTokenScopes;
 import health.countersign.app.consortium.DirectoryTokenIssuer;
+import health.countersign.app.consortium.LocalTokenScopes;
 import health.countersign.app.consortium.ProgramKind;
 import health.countersign.client.Change;
 import health.countersign.client.Response;
@@ -34,7 +34,8 @@ public final class ReplicaFailoverClient implements AutoCloseable {
     public ReplicaFailoverClient(SystemUnderTest system) {
         this.vertx = system.vertx();
         DirectoryTokenIssuer issuer = DirectoryTokenIssuer.of(system.files());
-        this.tokens = new AccessTokenCache((organization, service) -> issuer.token(organization, "faults", LocalTokenScopes.ALL));
+        this.tokens = new AccessTokenCache(
+                (organization, service) -> issuer.token(organization, "faults", LocalTokenScopes.ALL));
         for (RunningProcess service : system.programs().of(ProgramKind.SERVICE)) {
             OrganizationId id = service.organization();
             services.computeIfAbsent(id, first -> new ArrayList<>())

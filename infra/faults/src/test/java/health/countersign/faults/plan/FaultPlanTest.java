@@ -79,6 +79,7 @@ class FaultPlanTest {
     @Test
     void plansOnlySupportedLosses() {
         assertThat(FaultPlan.of(1, 500, ALL, Set.of()).losses()).isEmpty();
-        assertThat(FaultPlan.of(1, 500, ALL, Set.of(DataLossKind.LOSE_VIEW)).losses()).containsExactly(DataLossKind.LOSE_VIEW);
+        assertThat(FaultPlan.of(1, 500, ALL, Set.of(DataLossKind.LOSE_VIEW)).losses())
+                .containsExactly(DataLossKind.LOSE_VIEW);
     }
 }

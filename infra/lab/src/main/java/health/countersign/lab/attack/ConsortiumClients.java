@@ -1,7 +1,7 @@
 package health.countersign.lab.attack;
 
-import health.countersign.app.consortium.ProgramAddresses;
 import health.countersign.app.consortium.ConsortiumDirectoryLayout;
+import health.countersign.app.consortium.ProgramAddresses;
 import health.countersign.app.verify.LedgerReport;
 import health.countersign.app.verify.LedgerVerification;
 import health.countersign.client.Change;

@@ -4,12 +4,12 @@ import health.countersign.domain.EndorsedChange;
 import health.countersign.domain.Signature;
 import health.countersign.ledger.Asset;
 import health.countersign.ledger.Base58;
-import health.countersign.ledger.SpendingCondition;
 import health.countersign.ledger.Fulfillment;
 import health.countersign.ledger.Input;
 import health.countersign.ledger.Ledger;
 import health.countersign.ledger.Output;
 import health.countersign.ledger.SigningKey;
+import health.countersign.ledger.SpendingCondition;
 import health.countersign.ledger.Transaction;
 import health.countersign.ledger.TransactionBody;
 import health.countersign.ledger.UnsignedTransaction;
@@ -27,7 +27,8 @@ final class DirectLedgerWriteAttack extends Attack {
                 "an unapproved transaction written directly to the ledger",
                 "one member sends a batch with only its own signature, then creates a rogue lane next to"
                         + " the agreed lanes",
-                "the ledger rejects the batch; it stores the rogue lane, but verification reports that" + " the lane is not the consortium's");
+                "the ledger rejects the batch; it stores the rogue lane, but verification reports that"
+                        + " the lane is not the consortium's");
     }
 
     @Override
@@ -47,7 +48,8 @@ final class DirectLedgerWriteAttack extends Attack {
         return context.await(context.clients().audit()).foreign().contains(lane.id())
                 ? Result.blocked("the ledger rejected the batch: %s; verification reports the rogue lane as foreign"
                         .formatted(error.get()))
-                : Result.succeeded("verification failed to report that the attacker's rogue lane does not belong to" + " the consortium");
+                : Result.succeeded("verification failed to report that the attacker's rogue lane does not belong to"
+                        + " the consortium");
     }
 
     /** Returns a transaction that imitates the first transaction of a lane but is signed by only one member. */

@@ -27,7 +27,8 @@ final class DishonestSealsAttack extends Attack {
         super(
                 "a batch signed by dishonest members",
                 "three members sign a batch that contains an unapproved change; the ledger has to accept it",
-                "all members detect that the change lacks the required approvals, none applies it, and" + " later changes still commit");
+                "all members detect that the change lacks the required approvals, none applies it, and"
+                        + " later changes still commit");
     }
 
     /**
@@ -79,6 +80,7 @@ final class DishonestSealsAttack extends Attack {
                 .map(Violation::line)
                 .map(line -> Result.blocked("the change was flagged and not applied, and the lane continues: " + line))
                 .findFirst()
-                .orElseGet(() -> Result.succeeded("ledger verification did not report that the change lacks the required approvals"));
+                .orElseGet(() -> Result.succeeded(
+                        "ledger verification did not report that the change lacks the required approvals"));
     }
 }

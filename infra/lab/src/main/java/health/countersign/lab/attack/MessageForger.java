@@ -2,7 +2,6 @@ package health.countersign.lab.attack;
 
 import health.countersign.consortium.keys.KeyDirectory;
 import health.countersign.consortium.keys.OrganizationKeys;
-import health.countersign.domain.ReviewScope;
 import health.countersign.domain.Batch;
 import health.countersign.domain.Bytes;
 import health.countersign.domain.CardId;
@@ -17,6 +16,7 @@ import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Parties;
 import health.countersign.domain.Proposal;
 import health.countersign.domain.ReviewResponse.Approval;
+import health.countersign.domain.ReviewScope;
 import health.countersign.domain.Section;
 import health.countersign.domain.Touch;
 import health.countersign.domain.TouchKey;
@@ -96,7 +96,8 @@ public final class MessageForger {
 
     /** Returns an approval that claims to come from {@code name} but is signed with the key of {@code signer}. */
     Approval approval(Proposal proposal, OrganizationId name, OrganizationId signer) {
-        ReviewScope basis = document.reads(name, proposal.header().section()) ? ReviewScope.CONTENT : ReviewScope.HEADER;
+        ReviewScope basis =
+                document.reads(name, proposal.header().section()) ? ReviewScope.CONTENT : ReviewScope.HEADER;
         byte[] bytes = Approval.signedBytes(document.version(), proposal.id(), name, basis, List.of());
         return new Approval(
                 proposal.id(), name, basis, List.of(), approvalKey(signer).sign(bytes));

@@ -15,8 +15,10 @@ final class ReplayedProposalAttack extends Attack {
     ReplayedProposalAttack() {
         super(
                 "a replayed proposal",
-                "a committed change is published to Kafka again and put in a new unsigned batch with its" + " old approvals",
-                "every member refuses to sign the new batch, later changes still commit, and the" + " replayed change is committed only once");
+                "a committed change is published to Kafka again and put in a new unsigned batch with its"
+                        + " old approvals",
+                "every member refuses to sign the new batch, later changes still commit, and the"
+                        + " replayed change is committed only once");
     }
 
     @Override

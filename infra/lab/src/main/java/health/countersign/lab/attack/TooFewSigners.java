@@ -10,7 +10,8 @@ final class TooFewSigners extends Attack {
     TooFewSigners() {
         super(
                 "a change with too few approvals",
-                "a batch offered for signing contains a medical change approved by the billing office" + " and the insurer, but by no clinician",
+                "a batch offered for signing contains a medical change approved by the billing office"
+                        + " and the insurer, but by no clinician",
                 "every member rejects the batch with a signed objection, and none signs the batch");
     }
 

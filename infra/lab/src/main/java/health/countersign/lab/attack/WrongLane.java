@@ -13,7 +13,8 @@ final class WrongLane extends Attack {
     WrongLane() {
         super(
                 "a change on the wrong lane",
-                "a batch offered for signing contains a fully approved change to a card that belongs to" + " a different lane",
+                "a batch offered for signing contains a fully approved change to a card that belongs to"
+                        + " a different lane",
                 "every member rejects the batch with a signed objection, and none signs the batch");
     }
 

@@ -82,7 +82,8 @@ public final class ClusterConsortium {
         progress.accept("databases");
         Blocking.run(consortium::createTopicsAndAcls);
         progress.accept("topics and ACLs");
-        GenesisWriter.open(consortium.endpoints().ledger(), LocalConsortiumCreator.readGenesis(files.genesis()), TIMEOUT);
+        GenesisWriter.open(
+                consortium.endpoints().ledger(), LocalConsortiumCreator.readGenesis(files.genesis()), TIMEOUT);
         progress.accept("lanes");
         return consortium;
     }
@@ -137,8 +138,8 @@ public final class ClusterConsortium {
      * Creates an organization's database unless it exists, with one role that creates the tables and one for the
      * service.
      */
-    private static void createDatabase(PostgresServer server, ConsortiumDirectoryLayout files, OrganizationId organization)
-            throws IOException {
+    private static void createDatabase(
+            PostgresServer server, ConsortiumDirectoryLayout files, OrganizationId organization) throws IOException {
 
         Path folder = files.organization(organization);
         server.createRole(

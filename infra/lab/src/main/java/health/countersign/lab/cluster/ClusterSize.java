@@ -10,7 +10,8 @@ package health.countersign.lab.cluster;
 public record ClusterSize(int validators, int brokers, boolean postgres) {
     public ClusterSize {
         if (validators != 1 && validators != 4) {
-            throw new IllegalArgumentException("the number of ledger nodes (validators) must be 1 or 4, not " + validators);
+            throw new IllegalArgumentException(
+                    "the number of ledger nodes (validators) must be 1 or 4, not " + validators);
         }
         if (brokers != 1 && brokers != 3) {
             throw new IllegalArgumentException("the number of brokers must be 1 or 3, not " + brokers);

@@ -47,7 +47,8 @@ public final class ConsortiumProcessRunner implements AutoCloseable {
      *
      * @param environment returns the additional environment variables for a process name
      */
-    public ConsortiumProcessRunner(Path logs, ReplicaCounts replicas, Function<String, Map<String, String>> environment) {
+    public ConsortiumProcessRunner(
+            Path logs, ReplicaCounts replicas, Function<String, Map<String, String>> environment) {
         this.logs = logs;
         this.replicas = replicas;
         this.environment = environment;

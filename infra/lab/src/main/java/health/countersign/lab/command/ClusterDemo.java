@@ -1,8 +1,8 @@
 package health.countersign.lab.command;
 
 import health.countersign.app.console.Console;
-import health.countersign.app.consortium.ProgramAddresses;
 import health.countersign.app.consortium.ConsortiumDirectoryLayout;
+import health.countersign.app.consortium.ProgramAddresses;
 import health.countersign.app.consortium.ProgramPorts;
 import health.countersign.consortium.keys.Agreement;
 import health.countersign.lab.cluster.ClusterConsortium;
@@ -74,7 +74,10 @@ final class ClusterDemo {
         console.line("%d programs are running, each in its own process; logs in %s"
                 .formatted(programs.running().size(), files.log().getParent()));
         RunningConsortium running = new RunningConsortium(
-                files, consortium.folder().consortium(), ProgramAddresses.read(files.addresses()), consortium.operator());
+                files,
+                consortium.folder().consortium(),
+                ProgramAddresses.read(files.addresses()),
+                consortium.operator());
         boolean passed = run.run(running, halfWay);
         afterwards.accept(running);
         return passed;

@@ -30,7 +30,8 @@ public final class ClusterOptions {
             negatable = true,
             defaultValue = "true",
             fallbackValue = "true",
-            description = "Store the organizations' databases in PostgreSQL instead of in SQLite files (default:" + " ${DEFAULT-VALUE}).")
+            description = "Store the organizations' databases in PostgreSQL instead of in SQLite files (default:"
+                    + " ${DEFAULT-VALUE}).")
     private boolean postgres;
 
     /**

@@ -28,7 +28,10 @@ import picocli.CommandLine.ParentCommand;
         name = "demo",
         description = {
             "Runs a whole consortium, sends it patient records and attacks it.",
-            "Five organizations, a Kafka broker and a ledger node start in this JVM. The demo submits" + " complete patient records, each FHIR resource through the organization responsible for it," + " and runs ten attacks. A new process then verifies every lane, and the command reports the" + " outcome of every resource."
+            "Five organizations, a Kafka broker and a ledger node start in this JVM. The demo submits"
+                    + " complete patient records, each FHIR resource through the organization responsible for it,"
+                    + " and runs ten attacks. A new process then verifies every lane, and the command reports the"
+                    + " outcome of every resource."
         },
         footer = {
             "  countersign demo",
@@ -144,7 +147,8 @@ public final class DemoCommand extends ConsoleCommand {
         }
     }
 
-    private int run(Console console, DemoRun run, ConsortiumDirectoryLayout files, ShutdownSignal stop) throws Exception {
+    private int run(Console console, DemoRun run, ConsortiumDirectoryLayout files, ShutdownSignal stop)
+            throws Exception {
         LogConfigurator.logTo(files.log(), parent.verbose());
         // Use two lanes, because one attack submits a change on a lane that its card does not belong to.
         LocalConsortiumSettings settings = new LocalConsortiumSettings(

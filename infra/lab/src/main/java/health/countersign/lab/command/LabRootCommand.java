@@ -1,7 +1,7 @@
 package health.countersign.lab.command;
 
-import health.countersign.app.command.KeysCommand;
 import health.countersign.app.command.AuditLogCommand;
+import health.countersign.app.command.KeysCommand;
 import health.countersign.app.command.RootCommand;
 import health.countersign.app.command.StatusCommand;
 import health.countersign.app.command.TokenCommand;

@@ -34,7 +34,9 @@ import picocli.CommandLine.ParentCommand;
         name = "load",
         description = {
             "Measures how fast a consortium commits changes that arrive at a steady rate.",
-            "The command uses the running consortium in --dir, or starts one in this JVM. It prints the" + " changes confirmed per second, their latency, and the cost in CPU time and ledger storage." + " Latency is measured over HTTP and WebSocket, from each change's scheduled send time."
+            "The command uses the running consortium in --dir, or starts one in this JVM. It prints the"
+                    + " changes confirmed per second, their latency, and the cost in CPU time and ledger storage."
+                    + " Latency is measured over HTTP and WebSocket, from each change's scheduled send time."
         },
         footer = {
             "  countersign load --rate 200 --changes 12000",
@@ -105,7 +107,8 @@ public final class LoadCommand extends ConsoleCommand {
     @Option(
             names = "--fhir",
             paramLabel = "CLIENTS",
-            description = "Instead of sending at a steady rate, create Observations through /fhir with this many" + " concurrent clients. Compare their throughput with that of changes sent to /v1/cards.")
+            description = "Instead of sending at a steady rate, create Observations through /fhir with this many"
+                    + " concurrent clients. Compare their throughput with that of changes sent to /v1/cards.")
     private Optional<Integer> fhirClients = Optional.empty();
 
     @Option(
@@ -183,7 +186,8 @@ public final class LoadCommand extends ConsoleCommand {
      * Measures the consortium twice on one real BigchainDB node: first with one change per transaction, then with
      * batches.
      */
-    private int runOnRealLedger(Console console, LoadSettings settings, ConsortiumDirectoryLayout files, Agreement founders)
+    private int runOnRealLedger(
+            Console console, LoadSettings settings, ConsortiumDirectoryLayout files, Agreement founders)
             throws Exception {
         try (TemporaryBigchainDbNode ledger = TemporaryBigchainDbNode.start(files.ledger(), console)) {
             processes.addAll(ledger.processes());
@@ -204,7 +208,10 @@ public final class LoadCommand extends ConsoleCommand {
     }
 
     private static LocalConsortiumSettings localSettings(
-            TemporaryBigchainDbNode ledger, ConsortiumDirectoryLayout files, Agreement founders, Map<String, String> validator) {
+            TemporaryBigchainDbNode ledger,
+            ConsortiumDirectoryLayout files,
+            Agreement founders,
+            Map<String, String> validator) {
         return new LocalConsortiumSettings(
                 files, LocalPorts.free(), founders, Optional.of(ledger.address()), validator);
     }
@@ -220,7 +227,8 @@ public final class LoadCommand extends ConsoleCommand {
      *
      * @param single the result of an earlier run with one change per transaction, if there was one
      */
-    private int measure(Console console, LoadSettings settings, ConsortiumDirectoryLayout files, Optional<LoadResult> single)
+    private int measure(
+            Console console, LoadSettings settings, ConsortiumDirectoryLayout files, Optional<LoadResult> single)
             throws Exception {
         try (DemoSession demoSession = new DemoSession(files)) {
             console.line(("%,d changes of %,d bytes across %,d cards, %s distribution, %.0f changes/s, signature"

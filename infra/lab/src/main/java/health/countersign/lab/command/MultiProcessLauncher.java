@@ -61,7 +61,8 @@ final class MultiProcessLauncher implements AutoCloseable {
         InfrastructureEndpoints infrastructureEndpoints = ports.infrastructure();
         folder.write(infrastructureEndpoints, programPorts);
         shared.start(folder, programPorts);
-        GenesisWriter.open(infrastructureEndpoints.ledger(), LocalConsortiumCreator.readGenesis(files.genesis()), TIMEOUT);
+        GenesisWriter.open(
+                infrastructureEndpoints.ledger(), LocalConsortiumCreator.readGenesis(files.genesis()), TIMEOUT);
         console.note("started broker and ledger");
         start(folder, programPorts);
     }

@@ -1,10 +1,10 @@
 package health.countersign.lab.command;
 
 import health.countersign.app.console.ShellCommand;
-import health.countersign.app.consortium.ProgramAddresses;
 import health.countersign.app.consortium.ConsortiumDirectoryLayout;
-import health.countersign.app.consortium.LocalTokenScopes;
 import health.countersign.app.consortium.DirectoryTokenIssuer;
+import health.countersign.app.consortium.LocalTokenScopes;
+import health.countersign.app.consortium.ProgramAddresses;
 import health.countersign.domain.OrganizationId;
 import health.countersign.lab.local.LocalConsortium;
 import java.net.URI;

@@ -7,16 +7,16 @@ import health.countersign.app.console.Console;
 import health.countersign.app.console.ExitCode;
 import health.countersign.app.console.LogConfigurator;
 import health.countersign.app.console.ShellCommand;
-import health.countersign.app.consortium.ProgramAddresses;
 import health.countersign.app.consortium.ConsortiumDirectoryLayout;
 import health.countersign.app.consortium.GatewaySettingsWriter;
+import health.countersign.app.consortium.ProgramAddresses;
 import health.countersign.consortium.founding.AgreementFileReader;
 import health.countersign.consortium.keys.Agreement;
 import health.countersign.lab.cluster.ReplicaCounts;
 import health.countersign.lab.local.FirstAmendmentSubmitter;
-import health.countersign.lab.local.LocalGatewayRunner;
 import health.countersign.lab.local.LocalConsortium;
 import health.countersign.lab.local.LocalConsortiumSettings;
+import health.countersign.lab.local.LocalGatewayRunner;
 import health.countersign.lab.local.LocalPorts;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,7 +38,8 @@ import picocli.CommandLine.ParentCommand;
                     + " separate process and stops when this command stops.",
             "All data is stored in one directory. To resume, start again with the same directory."
                     + " Press Ctrl-C to stop. Acknowledged changes survive a crash or a kill.",
-            "The first start also applies the first amendment (an update of the consortium's shared" + " configuration). It is signed with the members' recovery keys in the data directory."
+            "The first start also applies the first amendment (an update of the consortium's shared"
+                    + " configuration). It is signed with the members' recovery keys in the data directory."
         },
         footer = {
             "  countersign up",
@@ -62,7 +63,9 @@ public final class UpCommand extends ConsoleCommand {
     @Option(
             names = "--consortium",
             paramLabel = "FILE",
-            description = "JSON file that defines the consortium on the first start, with the fields id," + " founders, sections, seal, partners, lanes and ledger. Default:" + " two hospitals, a clinic, a billing office and an insurer.")
+            description = "JSON file that defines the consortium on the first start, with the fields id,"
+                    + " founders, sections, seal, partners, lanes and ledger. Default:"
+                    + " two hospitals, a clinic, a billing office and an insurer.")
     private Path agreement;
 
     @Option(
@@ -113,7 +116,8 @@ public final class UpCommand extends ConsoleCommand {
             names = "--gateway",
             paramLabel = "ORGANIZATION",
             description = "Organization for which to start an HL7 v2 and X12 gateway. Can be repeated. Default:"
-                    + " the first hospital and the billing office, on ports starting at " + GatewaySettingsWriter.MLLP_PORT
+                    + " the first hospital and the billing office, on ports starting at "
+                    + GatewaySettingsWriter.MLLP_PORT
                     + " if they are free.")
     private List<String> withGateway = new ArrayList<>();
 
@@ -215,7 +219,8 @@ public final class UpCommand extends ConsoleCommand {
     }
 
     private LocalGatewayRunner gateways(ConsortiumDirectoryLayout files) {
-        return new LocalGatewayRunner(files, !freePorts && port == LocalPorts.DASHBOARD, Optional.ofNullable(gatewaySettings));
+        return new LocalGatewayRunner(
+                files, !freePorts && port == LocalPorts.DASHBOARD, Optional.ofNullable(gatewaySettings));
     }
 
     private ReplicaCounts replicaCounts() {

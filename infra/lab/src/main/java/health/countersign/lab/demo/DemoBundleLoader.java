@@ -1,8 +1,8 @@
 package health.countersign.lab.demo;
 
 import health.countersign.app.console.CommandFailure;
-import health.countersign.app.records.FhirFileReader;
 import health.countersign.app.records.FhirFileContents;
+import health.countersign.app.records.FhirFileReader;
 import health.countersign.app.records.SourceEntry;
 import java.io.IOException;
 import java.io.InputStream;

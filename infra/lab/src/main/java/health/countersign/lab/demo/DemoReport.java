@@ -87,7 +87,8 @@ record DemoReport(
                 .forEach(violation -> problems.add("violation on the ledger: " + violation.line()));
         if (flawedChange.isPresent()
                 && found.stream().noneMatch(violation -> violation.change().equals(flawedChange))) {
-            problems.add("ledger verification failed to detect the change that an attack committed without" + " enough approvals");
+            problems.add("ledger verification failed to detect the change that an attack committed without"
+                    + " enough approvals");
         }
         return problems;
     }
@@ -99,7 +100,8 @@ record DemoReport(
             losses.add("%,d entries were refused".formatted(tally.refusedCount()));
         }
         if (tally.leftOutCount() > 0) {
-            losses.add("%,d entries were not sent, because they belong on no patient's card".formatted(tally.leftOutCount()));
+            losses.add("%,d entries were not sent, because they belong on no patient's card"
+                    .formatted(tally.leftOutCount()));
         }
         return losses;
     }

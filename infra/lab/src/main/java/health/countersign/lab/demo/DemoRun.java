@@ -8,8 +8,8 @@ import health.countersign.app.submit.ImportRun;
 import health.countersign.app.verify.LedgerReport;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Section;
-import health.countersign.lab.attack.AttackToolkit;
 import health.countersign.lab.attack.AttackRunner;
+import health.countersign.lab.attack.AttackToolkit;
 import health.countersign.lab.attack.ConsortiumClients;
 import health.countersign.lab.attack.MessageForger;
 import health.countersign.lab.attack.ScenarioRoleSelector;
@@ -52,7 +52,8 @@ public final class DemoRun {
      */
     public boolean run(RunningConsortium consortium, Runnable atMidpoint) throws Exception {
         List<SourceEntry> entries = records.entries();
-        ScenarioRoleSelector roles = new ScenarioRoleSelector(consortium.consortium().document());
+        ScenarioRoleSelector roles =
+                new ScenarioRoleSelector(consortium.consortium().document());
         console.line("%,d entries for %,d patients"
                 .formatted(
                         entries.size(),
@@ -112,7 +113,8 @@ public final class DemoRun {
     }
 
     static ImportRun newImport(ConsortiumClients clients, int concurrency, ProgressReporter progress) {
-        ScenarioRoleSelector roles = new ScenarioRoleSelector(clients.consortium().document());
+        ScenarioRoleSelector roles =
+                new ScenarioRoleSelector(clients.consortium().document());
         Function<Section, OrganizationId> authors = section -> switch (section) {
             case BILLING -> roles.billing();
             case INSURANCE -> roles.insurance();
@@ -125,7 +127,8 @@ public final class DemoRun {
                 progress);
     }
 
-    private AttackRunner.Report runAttacks(ConsortiumClients clients, ScenarioRoleSelector roles, EventLog log, AttackRunner attacks)
+    private AttackRunner.Report runAttacks(
+            ConsortiumClients clients, ScenarioRoleSelector roles, EventLog log, AttackRunner attacks)
             throws Exception {
         console.line("running attacks through HTTP, Kafka topics and the ledger API:");
         TopicObserver observer = TopicObserver.watch(

@@ -1,9 +1,9 @@
 package health.countersign.lab.demo;
 
-import health.countersign.app.consortium.ProgramAddresses;
 import health.countersign.app.consortium.ConsortiumDirectoryLayout;
-import health.countersign.app.consortium.LocalTokenScopes;
 import health.countersign.app.consortium.DirectoryTokenIssuer;
+import health.countersign.app.consortium.LocalTokenScopes;
+import health.countersign.app.consortium.ProgramAddresses;
 import health.countersign.client.EventStream;
 import health.countersign.client.Response;
 import health.countersign.client.Subscription;
@@ -16,10 +16,10 @@ import health.countersign.json.JsonLimits;
 import health.countersign.json.StrictJson;
 import health.countersign.lab.attack.ConsortiumClients;
 import health.countersign.lab.attack.ScenarioRoleSelector;
+import health.countersign.lab.client.AccessTokenCache;
 import health.countersign.lab.client.MemberClients;
 import health.countersign.lab.client.OutcomeCollector;
 import health.countersign.lab.client.RetryingSender;
-import health.countersign.lab.client.AccessTokenCache;
 import health.countersign.ledger.BigchainDbLedger;
 import health.countersign.ledger.BigchainDbSettings;
 import health.countersign.ledger.ConsortiumFile;
@@ -50,7 +50,8 @@ public final class DemoSession implements AutoCloseable {
         ProgramAddresses addresses = ProgramAddresses.read(files.addresses());
         issuer = DirectoryTokenIssuer.of(files);
         Consortium consortium = ConsortiumFile.read(files.consortium(), Ed25519.preferred());
-        AccessTokenCache tokens = new AccessTokenCache((caller, service) -> issuer.tokenAt(service, caller, "demo", LocalTokenScopes.ALL));
+        AccessTokenCache tokens = new AccessTokenCache(
+                (caller, service) -> issuer.tokenAt(service, caller, "demo", LocalTokenScopes.ALL));
         ScenarioRoleSelector roles = new ScenarioRoleSelector(consortium.document());
         OutcomeCollector outcomes = new OutcomeCollector();
         ledger = new BigchainDbLedger(
@@ -70,7 +71,8 @@ public final class DemoSession implements AutoCloseable {
                 id -> EventStream.follow(
                                 vertx,
                                 fromNow,
-                                () -> Future.succeededFuture(issuer.notificationToken(id, "demo", LocalTokenScopes.ALL)),
+                                () -> Future.succeededFuture(
+                                        issuer.notificationToken(id, "demo", LocalTokenScopes.ALL)),
                                 clients.outcomes())
                         .await());
     }
@@ -81,7 +83,8 @@ public final class DemoSession implements AutoCloseable {
      * document in force.
      */
     public ConsortiumDocument listenAsAuthors() {
-        ScenarioRoleSelector founders = new ScenarioRoleSelector(clients.consortium().document());
+        ScenarioRoleSelector founders =
+                new ScenarioRoleSelector(clients.consortium().document());
         Response response = clients.retrying()
                 .send(() -> members.of(founders.author()).get("/v1/consortium/amendments"))
                 .await();

@@ -2,8 +2,8 @@ package health.countersign.lab.demo;
 
 import health.countersign.app.console.CommandFailure;
 import health.countersign.app.console.ExitCode;
-import health.countersign.app.consortium.ProgramAddresses;
 import health.countersign.app.consortium.ConsortiumDirectoryLayout;
+import health.countersign.app.consortium.ProgramAddresses;
 import health.countersign.app.verify.LaneReport;
 import health.countersign.app.verify.LedgerReport;
 import health.countersign.processes.JavaCommandBuilder;
@@ -22,7 +22,8 @@ final class LedgerVerificationProcess {
 
     private LedgerVerificationProcess() {}
 
-    static LedgerReport run(ConsortiumDirectoryLayout files, ProgramAddresses addresses) throws IOException, InterruptedException {
+    static LedgerReport run(ConsortiumDirectoryLayout files, ProgramAddresses addresses)
+            throws IOException, InterruptedException {
         Process child = new ProcessBuilder(JavaCommandBuilder.command(
                         "health.countersign.app.CountersignMain",
                         List.of("-Xmx512m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"),
@@ -43,8 +44,8 @@ final class LedgerVerificationProcess {
         JsonObject json = new JsonObject(Buffer.buffer(verdict));
         List<String> foreign =
                 json.getJsonArray("foreign").stream().map(String.class::cast).toList();
-        LedgerReport report =
-                new LedgerReport(objects(json, "lanes").map(LedgerVerificationProcess::lane).toList(), foreign, List.of());
+        LedgerReport report = new LedgerReport(
+                objects(json, "lanes").map(LedgerVerificationProcess::lane).toList(), foreign, List.of());
         if (report.isValid() != (exit == ExitCode.OK)) {
             throw new CommandFailure(
                     ExitCode.INTERNAL_ERROR, "the exit code of the verification process contradicts its report");

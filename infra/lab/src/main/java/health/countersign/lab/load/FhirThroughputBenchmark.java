@@ -51,7 +51,9 @@ public final class FhirThroughputBenchmark {
     }
 
     private OrganizationId author() {
-        return new ScenarioRoleSelector(clients.consortium().document()).medical().get(0);
+        return new ScenarioRoleSelector(clients.consortium().document())
+                .medical()
+                .get(0);
     }
 
     /** Runs the measurements and prints the results. */
@@ -97,7 +99,9 @@ public final class FhirThroughputBenchmark {
     }
 
     private RunResult loop(int concurrency, int total, Supplier<Future<?>> send) {
-        return new ClosedLoopLoadGenerator(clients.vertx(), concurrency, total, send).run().await();
+        return new ClosedLoopLoadGenerator(clients.vertx(), concurrency, total, send)
+                .run()
+                .await();
     }
 
     private void printResult(String label, int concurrency, RunResult runResult) {

@@ -50,7 +50,8 @@ record LoadClient(ConsortiumClients clients, int bytes) {
         return send(card, clients.retrying()::send);
     }
 
-    private Future<ChangeTimestamps> send(LoadTestCard card, Function<Supplier<Future<Response>>, Future<Response>> sender) {
+    private Future<ChangeTimestamps> send(
+            LoadTestCard card, Function<Supplier<Future<Response>>, Future<Response>> sender) {
         Change change = Change.of(REASON).entry(PaddedObservationFactory.observation(card.patient(), bytes));
         String key = UUID.randomUUID().toString();
         return AcceptedChange.requireSuccess(

@@ -88,8 +88,8 @@ public final class LoadRun {
     }
 
     private LoadResult measure(double rate) throws Exception {
-        LedgerUsageMeter ledger =
-                await(LedgerUsageMeter.start(clients.ledger(), clients.consortium().lanes()), TIMEOUT_SECONDS);
+        LedgerUsageMeter ledger = await(
+                LedgerUsageMeter.start(clients.ledger(), clients.consortium().lanes()), TIMEOUT_SECONDS);
         CpuTimeMeter processorTime = new CpuTimeMeter(processes);
         ResourceCounters resourceCounters = new ResourceCounters();
         LoadStatisticsCollector measured = send("load", settings.changes(), rate);
@@ -133,7 +133,8 @@ public final class LoadRun {
     }
 
     private void openCards() throws Exception {
-        ScenarioRoleSelector roleAssignment = new ScenarioRoleSelector(clients.consortium().document());
+        ScenarioRoleSelector roleAssignment =
+                new ScenarioRoleSelector(clients.consortium().document());
         List<LoadTestCard> opened = new ArrayList<>();
         for (int begin = 0; begin < settings.cards(); begin += OPEN_CONCURRENCY) {
             List<Future<LoadTestCard>> opening = new ArrayList<>();

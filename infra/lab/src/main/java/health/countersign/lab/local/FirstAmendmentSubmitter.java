@@ -1,10 +1,10 @@
 package health.countersign.lab.local;
 
 import health.countersign.app.console.CommandFailure;
-import health.countersign.app.consortium.ProgramAddresses;
 import health.countersign.app.consortium.ConsortiumDirectoryLayout;
-import health.countersign.app.consortium.LocalTokenScopes;
 import health.countersign.app.consortium.DirectoryTokenIssuer;
+import health.countersign.app.consortium.LocalTokenScopes;
+import health.countersign.app.consortium.ProgramAddresses;
 import health.countersign.client.Response;
 import health.countersign.consortium.amendment.AmendmentBuilder;
 import health.countersign.consortium.amendment.RecoveryKeySigner;
@@ -13,9 +13,9 @@ import health.countersign.domain.CanonicalJson;
 import health.countersign.domain.Consortium.MemberSignature;
 import health.countersign.domain.Epoch;
 import health.countersign.domain.OrganizationId;
+import health.countersign.lab.client.AccessTokenCache;
 import health.countersign.lab.client.MemberClients;
 import health.countersign.lab.client.RetryingSender;
-import health.countersign.lab.client.AccessTokenCache;
 import health.countersign.ledger.ConsortiumFile;
 import health.countersign.ledger.Ed25519;
 import health.countersign.ledger.SigningKey;
@@ -60,11 +60,11 @@ public final class FirstAmendmentSubmitter {
      */
     public static void apply(ConsortiumDirectoryLayout files) {
         DirectoryTokenIssuer issuer = DirectoryTokenIssuer.of(files);
-        AccessTokenCache tokens =
-                new AccessTokenCache((caller, service) -> issuer.tokenAt(service, caller, "first-amendment", LocalTokenScopes.ALL));
+        AccessTokenCache tokens = new AccessTokenCache(
+                (caller, service) -> issuer.tokenAt(service, caller, "first-amendment", LocalTokenScopes.ALL));
         Vertx vertx = Vertx.vertx();
-        try (MemberClients members =
-                new MemberClients(vertx, ProgramAddresses.read(files.addresses()).services(), tokens)) {
+        try (MemberClients members = new MemberClients(
+                vertx, ProgramAddresses.read(files.addresses()).services(), tokens)) {
             Epoch firstEpoch = Epoch.first(ConsortiumFile.read(files.consortium(), Ed25519.preferred()));
             new FirstAmendmentSubmitter(vertx, members).apply(files, firstEpoch);
         } catch (IOException unreadable) {
@@ -104,7 +104,9 @@ public final class FirstAmendmentSubmitter {
         while (!isInForce(member)) {
             if (System.nanoTime() - startNanos > TIMEOUT.toNanos()) {
                 throw failure(
-                        "timed out waiting for %s to report that the amendment is in force on all lanes".formatted(member), null);
+                        "timed out waiting for %s to report that the amendment is in force on all lanes"
+                                .formatted(member),
+                        null);
             }
             vertx.timer(pause).await();
             pause = Math.min(pause + FIRST_PAUSE_MILLISECONDS, MAX_PAUSE_MILLISECONDS);
@@ -128,6 +130,7 @@ public final class FirstAmendmentSubmitter {
     }
 
     private static CommandFailure failure(String reason, Throwable cause) {
-        return CommandFailure.unreachable("could not apply the first amendment (update of the consortium's configuration): " + reason, cause);
+        return CommandFailure.unreachable(
+                "could not apply the first amendment (update of the consortium's configuration): " + reason, cause);
     }
 }

@@ -77,7 +77,10 @@ final class LifecycleStack {
             try {
                 component.stop().call();
             } catch (Exception e) { // catch every kind of exception and only log it, because the program is exiting
-                LOG.atWarn().addKeyValue("part", component.name()).setCause(e).log("a component failed to shut down cleanly");
+                LOG.atWarn()
+                        .addKeyValue("part", component.name())
+                        .setCause(e)
+                        .log("a component failed to shut down cleanly");
             }
         }
     }

@@ -1,13 +1,13 @@
 package health.countersign.lab.local;
 
 import health.countersign.app.console.CommandFailure;
-import health.countersign.app.consortium.ProgramAddresses;
 import health.countersign.app.consortium.ConsortiumDirectoryLayout;
 import health.countersign.app.consortium.ConsortiumSettingsWriter;
+import health.countersign.app.consortium.DirectoryTokenIssuer;
 import health.countersign.app.consortium.GenesisWriter;
 import health.countersign.app.consortium.InfrastructureEndpoints;
-import health.countersign.app.consortium.DirectoryTokenIssuer;
 import health.countersign.app.consortium.OrganizationSettingsWriter;
+import health.countersign.app.consortium.ProgramAddresses;
 import health.countersign.app.consortium.ProgramPorts;
 import health.countersign.app.consortium.RandomSecret;
 import health.countersign.consortium.keys.LocalConsortiumCreator;

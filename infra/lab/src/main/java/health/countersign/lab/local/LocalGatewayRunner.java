@@ -5,9 +5,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import health.countersign.app.console.CommandFailure;
-import health.countersign.app.consortium.ProgramAddresses;
 import health.countersign.app.consortium.ConsortiumDirectoryLayout;
 import health.countersign.app.consortium.GatewaySettingsWriter;
+import health.countersign.app.consortium.ProgramAddresses;
 import health.countersign.domain.Organization;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Role;
@@ -89,7 +89,8 @@ public final class LocalGatewayRunner implements AutoCloseable {
                 Organization member = members.stream()
                         .filter(each -> each.id().value().equals(name))
                         .findFirst()
-                        .orElseThrow(() -> CommandFailure.usage("cannot start a gateway for " + name + ": it is not a founding member of this consortium"));
+                        .orElseThrow(() -> CommandFailure.usage("cannot start a gateway for " + name
+                                + ": it is not a founding member of this consortium"));
                 running.put(member.id(), gateway(member, addresses));
                 started.add(vertx.deployVerticle(running.get(member.id())));
             }
@@ -122,13 +123,15 @@ public final class LocalGatewayRunner implements AutoCloseable {
         ObjectNode tree = new GatewaySettingsWriter(files, member.id())
                 .localSettings(addresses, member.roles().contains(BILLING));
         tree.withObject("/http").put("port", port(GatewaySettingsWriter.HTTP_PORT + running.size()));
-        tree.withObject("/mllp/" + GatewaySettingsWriter.ENDPOINT).put("port", port(GatewaySettingsWriter.MLLP_PORT + running.size()));
+        tree.withObject("/mllp/" + GatewaySettingsWriter.ENDPOINT)
+                .put("port", port(GatewaySettingsWriter.MLLP_PORT + running.size()));
         JsonNode merged = YAML.readerForUpdating(tree).readValue(overrides);
         Map<String, Object> values = YAML.convertValue(merged, new TypeReference<>() {});
         GatewaySettings settings =
                 Settings.read(GatewaySettings.class, files.organization(member.id()), values, Map.of());
         SimpleMeterRegistry metrics = new SimpleMeterRegistry();
-        return new GatewayVerticle(settings, new VerticleDependencies(WallClock.system(), metrics, new HealthCheckRegistry(metrics)));
+        return new GatewayVerticle(
+                settings, new VerticleDependencies(WallClock.system(), metrics, new HealthCheckRegistry(metrics)));
     }
 
     /**

@@ -1,7 +1,7 @@
 package health.countersign.lab.local;
 
-import health.countersign.app.consortium.LocalTokenScopes;
 import health.countersign.app.consortium.DirectoryTokenIssuer;
+import health.countersign.app.consortium.LocalTokenScopes;
 import health.countersign.domain.Base64Url;
 import health.countersign.domain.Digest;
 import health.countersign.domain.OrganizationId;
@@ -150,7 +150,9 @@ public final class LocalIdentityProvider {
                         || (isPage(page, dashboard, "/") && isSelected(context, each.getKey())))
                 .map(Map.Entry::getKey)
                 .findFirst()
-                .orElseThrow(() -> Problems.malformed("'redirect_uri' must be the address of this consortium's dashboard or of one of" + " its record pages."));
+                .orElseThrow(() -> Problems.malformed(
+                        "'redirect_uri' must be the address of this consortium's dashboard or of one of"
+                                + " its record pages."));
         if (!"S256".equals(context.request().getParam("code_challenge_method"))) {
             throw Problems.malformed("'code_challenge_method' must be S256.");
         }
@@ -169,7 +171,9 @@ public final class LocalIdentityProvider {
         boolean isKnown = isPage(page, dashboard, "/")
                 || services.values().stream().anyMatch(service -> isPage(page, service, "/record/"));
         if (!isKnown) {
-            throw Problems.malformed("'post_logout_redirect_uri' must be the address of this consortium's dashboard or of" + " one of its record pages.");
+            throw Problems.malformed(
+                    "'post_logout_redirect_uri' must be the address of this consortium's dashboard or of"
+                            + " one of its record pages.");
         }
         context.response().addCookie(persistentCookie(cookie, "").setMaxAge(0));
         redirect(context, page);

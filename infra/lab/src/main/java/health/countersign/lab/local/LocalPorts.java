@@ -77,8 +77,8 @@ public record LocalPorts(int dashboard, int kafka, int ledger) {
      */
     public static ProgramPorts anyFree() {
         Map<String, Integer> taken = new ConcurrentHashMap<>();
-        Function<String, Integer> port =
-                use -> taken.computeIfAbsent(use, first -> FreePortAllocator.take(1).get(0));
+        Function<String, Integer> port = use ->
+                taken.computeIfAbsent(use, first -> FreePortAllocator.take(1).get(0));
         return new ProgramPorts(
                 (program, n) -> port.apply(program + " " + n),
                 (program, n) -> port.apply(program + " " + n + " management"),

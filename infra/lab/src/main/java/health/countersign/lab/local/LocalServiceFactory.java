@@ -42,7 +42,8 @@ final class LocalServiceFactory {
     /** The Kafka clients that all services in this JVM share, because they read and write the same topics. */
     private final EventLogFactory logs = EventLogFactory.shared();
 
-    LocalServiceFactory(ConsortiumDirectoryLayout files, InfrastructureEndpoints infrastructureEndpoints, ProgramPorts ports) {
+    LocalServiceFactory(
+            ConsortiumDirectoryLayout files, InfrastructureEndpoints infrastructureEndpoints, ProgramPorts ports) {
         this.files = files;
         this.infrastructureEndpoints = infrastructureEndpoints;
         this.ports = ports;
@@ -55,7 +56,8 @@ final class LocalServiceFactory {
      * @param validator additional environment variables for the validator
      */
     Map<String, VerticleBase> createAll(
-            Vertx vertx, List<OrganizationSettingsWriter> organizations, Map<String, String> validator) throws IOException {
+            Vertx vertx, List<OrganizationSettingsWriter> organizations, Map<String, String> validator)
+            throws IOException {
         Map<String, VerticleBase> services = new LinkedHashMap<>();
         OrganizationSettingsWriter first = organizations.get(0);
         services.put("validator", new ValidatorVerticle(validatorSettings(first, validator), newContext()));

@@ -1,7 +1,7 @@
 package health.countersign.lab.local;
 
-import health.countersign.app.consortium.ProgramAddresses;
 import health.countersign.app.consortium.ConsortiumDirectoryLayout;
+import health.countersign.app.consortium.ProgramAddresses;
 import health.countersign.domain.Consortium;
 import health.countersign.platform.log.KafkaSettings;
 

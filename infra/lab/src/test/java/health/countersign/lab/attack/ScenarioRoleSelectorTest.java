@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import health.countersign.app.console.CommandFailure;
 import health.countersign.consortium.keys.Agreement;
-import health.countersign.consortium.keys.LocalConsortiumCreator;
 import health.countersign.consortium.keys.Founder;
+import health.countersign.consortium.keys.LocalConsortiumCreator;
 import health.countersign.domain.PolicyParser;
 import health.countersign.domain.Section;
 import health.countersign.ledger.Ed25519;
@@ -29,10 +29,11 @@ class ScenarioRoleSelectorTest {
                 1,
                 defaults.ledger());
 
-        ScenarioRoleSelector roleAssignment = new ScenarioRoleSelector(new LocalConsortiumCreator(directory, Ed25519.preferred())
-                .found(clinical)
-                .consortium()
-                .document());
+        ScenarioRoleSelector roleAssignment =
+                new ScenarioRoleSelector(new LocalConsortiumCreator(directory, Ed25519.preferred())
+                        .found(clinical)
+                        .consortium()
+                        .document());
 
         assertThat(roleAssignment.author().value()).isEqualTo("lab");
         assertThat(roleAssignment.colleague().value()).isEqualTo("ward");

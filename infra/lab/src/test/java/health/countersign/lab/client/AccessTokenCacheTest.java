@@ -15,7 +15,8 @@ class AccessTokenCacheTest {
 
     @Test
     void aTokenIsUsedForMinutesAndThenReplaced() {
-        AccessTokenCache tokens = new AccessTokenCache((organization, service) -> organization + "-" + issued.incrementAndGet(), () -> now);
+        AccessTokenCache tokens = new AccessTokenCache(
+                (organization, service) -> organization + "-" + issued.incrementAndGet(), () -> now);
 
         assertThat(tokens.of(CLINIC)).isEqualTo("clinic-1");
         now = TimeUnit.MINUTES.toNanos(3);

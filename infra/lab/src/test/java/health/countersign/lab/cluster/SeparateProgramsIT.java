@@ -4,11 +4,11 @@ import static health.countersign.processes.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.app.command.CommandResult;
-import health.countersign.app.consortium.ProgramAddresses;
 import health.countersign.app.consortium.ConsortiumDirectoryLayout;
 import health.countersign.app.consortium.ConsortiumSettingsWriter;
 import health.countersign.app.consortium.InfrastructureEndpoints;
 import health.countersign.app.consortium.InfrastructureEndpoints.LedgerAddress;
+import health.countersign.app.consortium.ProgramAddresses;
 import health.countersign.app.consortium.ProgramPorts;
 import health.countersign.client.Change;
 import health.countersign.client.Response;
@@ -170,7 +170,8 @@ class SeparateProgramsIT {
                         "consortium open @ --ledger %s --ledger-stream %s"
                                 .formatted(addresses.ledger(), addresses.ledgerStream()))
                 .ok();
-        ConsortiumProcessRunner programs = new ConsortiumProcessRunner(files.log().getParent());
+        ConsortiumProcessRunner programs =
+                new ConsortiumProcessRunner(files.log().getParent());
         programs.start(folder, ports, name -> {});
         return programs;
     }

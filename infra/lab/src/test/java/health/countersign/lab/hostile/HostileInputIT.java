@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.app.console.LogConfigurator;
 import health.countersign.app.consortium.ConsortiumDirectoryLayout;
-import health.countersign.app.consortium.LocalTokenScopes;
 import health.countersign.app.consortium.DirectoryTokenIssuer;
+import health.countersign.app.consortium.LocalTokenScopes;
 import health.countersign.domain.CardId;
 import health.countersign.domain.OrganizationId;
 import health.countersign.lab.ConsortiumFixtures;
@@ -122,7 +122,8 @@ class HostileInputIT {
 
     @Test
     void invalidFramesAreRejectedOrCloseTheStream() throws Exception {
-        HostileFrameSender frames = new HostileFrameSender(consortium.addresses().notification(), token());
+        HostileFrameSender frames =
+                new HostileFrameSender(consortium.addresses().notification(), token());
 
         assertThat(frames.refusals())
                 .isNotEmpty()

@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /**
- * The test requests and expected statuses for the FHIR routes in {@link MemberAccessMatrix}. A FHIR client belongs to an
- * organization and sees the data that this organization may read.
+ * The test requests and expected statuses for the FHIR routes in {@link MemberAccessMatrix}. A FHIR client belongs to
+ * an organization and sees the data that this organization may read.
  */
 final class FhirAccessMatrixRows {
     private static final List<String> TYPES = List.of(
@@ -50,8 +50,8 @@ final class FhirAccessMatrixRows {
         rows.put("GET /fhir/_async/:change", () -> own.expect(HttpMethod.GET, "/fhir/_async/" + "ab".repeat(32), 404));
         rows.put(
                 "GET /fhir/:type",
-                () -> TYPES.forEach(
-                        type -> search(own, type, reads.test(ResourceSectionTable.r4().sectionOf(type)) ? 200 : 403)));
+                () -> TYPES.forEach(type ->
+                        search(own, type, reads.test(ResourceSectionTable.r4().sectionOf(type)) ? 200 : 403)));
         rows.put("POST /fhir/:type/_search", () -> own.expect(HttpMethod.POST, "/fhir/Patient/_search", 200));
         for (String route : List.of("", "/_history", "/_history/:version")) {
             String path = UNKNOWN_PATIENT + route.replace(":version", "1");

@@ -4,8 +4,8 @@ import static health.countersign.processes.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.app.consortium.ConsortiumDirectoryLayout;
-import health.countersign.app.consortium.LocalTokenScopes;
 import health.countersign.app.consortium.DirectoryTokenIssuer;
+import health.countersign.app.consortium.LocalTokenScopes;
 import health.countersign.app.consortium.ProgramKind;
 import health.countersign.domain.ConsortiumDocument;
 import health.countersign.domain.Organization;

@@ -2,10 +2,10 @@ package health.countersign.lab.leak;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import health.countersign.app.consortium.ProgramAddresses;
 import health.countersign.app.consortium.ConsortiumDirectoryLayout;
-import health.countersign.app.consortium.LocalTokenScopes;
 import health.countersign.app.consortium.DirectoryTokenIssuer;
+import health.countersign.app.consortium.LocalTokenScopes;
+import health.countersign.app.consortium.ProgramAddresses;
 import health.countersign.domain.OrganizationId;
 import health.countersign.lab.leak.RouteAccessTable.Row;
 import health.countersign.lab.leak.RouteAccessTable.Service;

@@ -1,7 +1,7 @@
 package health.countersign.lab.leak;
 
-import health.countersign.app.consortium.LocalTokenScopes;
 import health.countersign.app.consortium.DirectoryTokenIssuer;
+import health.countersign.app.consortium.LocalTokenScopes;
 import health.countersign.domain.ConsortiumDocument;
 import health.countersign.domain.Organization;
 import health.countersign.domain.OrganizationId;
@@ -43,7 +43,8 @@ public record TestCaller(Kind kind, OrganizationId organization, Optional<String
     }
 
     /** Returns callers of every kind, including each member, for an organization's service. */
-    public static List<TestCaller> forService(OrganizationId service, DirectoryTokenIssuer issuer, ConsortiumDocument document) {
+    public static List<TestCaller> forService(
+            OrganizationId service, DirectoryTokenIssuer issuer, ConsortiumDocument document) {
         return all(
                 (organization, scopes) -> issuer.tokenAt(service, organization, SUBJECT, scopes),
                 issuer.tokenAt(other(service, document), service, SUBJECT, LocalTokenScopes.ALL),

@@ -37,8 +37,8 @@ class LocalServiceFactoryTest {
     @BeforeEach
     void createConsortium() throws IOException {
         files = new ConsortiumDirectoryLayout(directory.resolve("data"));
-        organizations =
-                ConsortiumSettingsWriter.openOrCreate(files, Agreement.localExample()).organizations();
+        organizations = ConsortiumSettingsWriter.openOrCreate(files, Agreement.localExample())
+                .organizations();
         services = new LocalServiceFactory(files, INFRASTRUCTURE, new LocalPorts(8080, 9092, 9984).services());
     }
 

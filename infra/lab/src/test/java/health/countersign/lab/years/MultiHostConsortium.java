@@ -90,7 +90,8 @@ final class MultiHostConsortium implements AutoCloseable {
     }
 
     private void prepare(String id) {
-        drivers.put(id, new MemberApiDriver(id, path(id), FreePortAllocator.take(1).get(0)));
+        drivers.put(
+                id, new MemberApiDriver(id, path(id), FreePortAllocator.take(1).get(0)));
         succeed("consortium prepare @%s --id %s --name %s --role medical --url %s"
                 .formatted(id, id, id, driver(id).address()));
     }
@@ -105,7 +106,11 @@ final class MultiHostConsortium implements AutoCloseable {
             boolean service = program == LabProgramKind.MEDICAL;
             ObjectNode tree = (ObjectNode) YAML.readTree(settings(id, program).toFile());
             tree.putObject("management")
-                    .put("port", service || id.equals("lab") ? FreePortAllocator.take(1).get(0) : 0);
+                    .put(
+                            "port",
+                            service || id.equals("lab")
+                                    ? FreePortAllocator.take(1).get(0)
+                                    : 0);
             infrastructure
                     .client(new Principal(id, service ? Principal.Component.MEMBER : Principal.Component.VALIDATOR))
                     .forEach(tree.withObject("/kafka/client")::put);

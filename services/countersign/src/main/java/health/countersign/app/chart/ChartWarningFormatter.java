@@ -29,7 +29,10 @@ record ChartWarningFormatter(PatientChart chart) {
 
     /** Writes each distinct warning as a row. */
     void writeTo(TwoColumnLayout layout) {
-        flags().stream().map(ChartWarningFormatter::row).distinct().forEach(row -> layout.row(row.getKey(), row.getValue()));
+        flags().stream()
+                .map(ChartWarningFormatter::row)
+                .distinct()
+                .forEach(row -> layout.row(row.getKey(), row.getValue()));
     }
 
     private List<JsonNode> flags() {

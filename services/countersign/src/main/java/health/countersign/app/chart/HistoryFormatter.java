@@ -94,7 +94,8 @@ public final class HistoryFormatter {
                 added.computeIfAbsent(entry.kind(), kind -> new ArrayList<>()).add(chart.title(entry));
             } else {
                 layout.row(
-                        chart.title(entry), first(differences(before, entry.resource()), "changed only in fields that are not displayed"));
+                        chart.title(entry),
+                        first(differences(before, entry.resource()), "changed only in fields that are not displayed"));
             }
         }
         added.forEach((kind, titles) -> layout.row("New: " + kind, joinWithCounts(titles)));

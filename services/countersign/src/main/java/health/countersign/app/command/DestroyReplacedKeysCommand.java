@@ -28,7 +28,10 @@ import picocli.CommandLine.Option;
         name = "destroy-replaced",
         description = {
             "Destroys old wrapping keys after a key rotation.",
-            "The old keys can still decrypt erased patient data that remains in Kafka. The command asks" + " your service which keys are current. It does not destroy current keys, or new keys that" + " are still waiting for the other members' approval." + " Without --yes, it only shows what would be lost."
+            "The old keys can still decrypt erased patient data that remains in Kafka. The command asks"
+                    + " your service which keys are current. It does not destroy current keys, or new keys that"
+                    + " are still waiting for the other members' approval."
+                    + " Without --yes, it only shows what would be lost."
         },
         footer = {
             "  countersign keys destroy-replaced --dir data",
@@ -71,7 +74,9 @@ final class DestroyReplacedKeysCommand extends ServiceCommand {
                 "%s in %s".formatted(StatusFormatter.count(replaced.size(), "replaced wrapping key"), directory);
         console.line("Without the %s, %s can no longer read old proposals in Kafka."
                 .formatted(description, caller.organization()));
-        console.line("If the organization then loses its database (read model), it must recover each section's" + " key from another organization that can read the section." + " If all of them lose their databases, the section is lost, so back up your database.");
+        console.line("If the organization then loses its database (read model), it must recover each section's"
+                + " key from another organization that can read the section."
+                + " If all of them lose their databases, the section is lost, so back up your database.");
         if (!yes) {
             console.line("nothing was destroyed yet; to destroy the keys, run:");
             console.line("  " + caller.appendTo(ShellCommand.of("keys", "destroy-replaced", "--yes")));
@@ -115,8 +120,10 @@ final class DestroyReplacedKeysCommand extends ServiceCommand {
         }
         if (StatusFormatter.objects(status.getJsonArray("lanes")).stream()
                 .anyMatch(lane -> lane.getLong("version") != latest.version())) {
-            throw CommandFailure.no(("cannot destroy the old keys yet: some lanes have not reached consortium version %d;" + " try again later")
-                    .formatted(latest.version()));
+            throw CommandFailure.no(
+                    ("cannot destroy the old keys yet: some lanes have not reached consortium version %d;"
+                                    + " try again later")
+                            .formatted(latest.version()));
         }
         long since = StatusFormatter.objects(status.getJsonArray("members")).stream()
                 .filter(member -> self.equals(member.getString("id")))

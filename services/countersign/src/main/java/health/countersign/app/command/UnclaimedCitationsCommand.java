@@ -15,7 +15,8 @@ import picocli.CommandLine.Command;
  */
 @Command(
         name = "unclaimed",
-        description = "Lists citations (proofs of care) that other organizations requested for a claim that they" + " did not submit within 30 days.",
+        description = "Lists citations (proofs of care) that other organizations requested for a claim that they"
+                + " did not submit within 30 days.",
         footer = "  countersign reads unclaimed --as hospital-a",
         exitCodeList = {
             "0:The unused citations (proofs of care) were listed.",

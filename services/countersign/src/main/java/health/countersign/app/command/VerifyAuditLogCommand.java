@@ -27,7 +27,9 @@ import picocli.CommandLine.Parameters;
         name = "verify",
         description = {
             "Verifies that no row of an access audit log was changed or removed.",
-            "Each row's hash covers the previous row. The command does not contact any service. Save the" + " last hash that it prints, and pass it to the next check with --contains. That check then" + " also detects whether the last rows were removed or the whole log was rewritten."
+            "Each row's hash covers the previous row. The command does not contact any service. Save the"
+                    + " last hash that it prints, and pass it to the next check with --contains. That check then"
+                    + " also detects whether the last rows were removed or the whole log was rewritten."
         },
         footer = {
             "  countersign reads verify organizations/hospital-a/medical.yaml",

@@ -36,8 +36,13 @@ import picocli.CommandLine.Option;
         name = "verify",
         description = {
             "Verifies every lane using only the ledger API and the consortium file.",
-            "Checks each lane's first transaction, the links between its transactions, and their" + " signatures. For each change, it checks the author, the required approvals and the versions" + " that the change replaces. The command does not contact any member's service and needs no" + " key.",
-            "With --pack, the command verifies a pack created by 'export', including its patient data," + " without network access. It lists each change to the pack's cards:" + " who approved or refused the change, when, and whether the pack includes its content."
+            "Checks each lane's first transaction, the links between its transactions, and their"
+                    + " signatures. For each change, it checks the author, the required approvals and the versions"
+                    + " that the change replaces. The command does not contact any member's service and needs no"
+                    + " key.",
+            "With --pack, the command verifies a pack created by 'export', including its patient data,"
+                    + " without network access. It lists each change to the pack's cards:"
+                    + " who approved or refused the change, when, and whether the pack includes its content."
         },
         footer = {
             "  countersign verify",

@@ -67,8 +67,9 @@ public record ConsortiumInitializer(ConsortiumDirectoryLayout files, Ed25519 ed2
         Path stagingDir = Files.createTempDirectory(files.directory(), "founding-");
         ConsortiumDirectoryLayout staged = new ConsortiumDirectoryLayout(stagingDir);
         try {
-            Consortium founded =
-                    new LocalConsortiumCreator(stagingDir, ed25519).found(agreement).consortium();
+            Consortium founded = new LocalConsortiumCreator(stagingDir, ed25519)
+                    .found(agreement)
+                    .consortium();
             Files.move(staged.offline(), files.offline());
             Files.move(staged.organizations(), files.organizations());
             Files.move(staged.consortium(), files.consortium());
@@ -94,7 +95,8 @@ public record ConsortiumInitializer(ConsortiumDirectoryLayout files, Ed25519 ed2
         }
         String remedy = files.copyOfConsortium()
                 .map(copy -> "restore consortium.json from " + copy)
-                .orElse("restore consortium.json from a backup, or move these files elsewhere if the" + " consortium was never created");
+                .orElse("restore consortium.json from a backup, or move these files elsewhere if the"
+                        + " consortium was never created");
         String problem = "%s has no consortium.json but contains %s, which will not be overwritten"
                 .formatted(files.directory(), String.join(", ", existing));
         throw CommandFailure.usage("%s; %s, or choose another directory".formatted(problem, remedy));

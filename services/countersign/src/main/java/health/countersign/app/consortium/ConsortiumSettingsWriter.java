@@ -36,7 +36,10 @@ public final class ConsortiumSettingsWriter {
     private final List<Organization> localMembers;
 
     private ConsortiumSettingsWriter(
-            ConsortiumDirectoryLayout files, Consortium consortium, ConsortiumDocument document, List<Organization> localMembers)
+            ConsortiumDirectoryLayout files,
+            Consortium consortium,
+            ConsortiumDocument document,
+            List<Organization> localMembers)
             throws IOException {
         this.files = files;
         this.consortium = consortium;
@@ -46,7 +49,8 @@ public final class ConsortiumSettingsWriter {
     }
 
     /** Opens the directory, and creates the consortium and the token issuer if they do not exist yet. */
-    public static ConsortiumSettingsWriter openOrCreate(ConsortiumDirectoryLayout files, Agreement agreement) throws IOException {
+    public static ConsortiumSettingsWriter openOrCreate(ConsortiumDirectoryLayout files, Agreement agreement)
+            throws IOException {
         return openOrCreate(files, agreement, Optional.empty());
     }
 
@@ -54,8 +58,8 @@ public final class ConsortiumSettingsWriter {
      * Opens the directory, and creates the consortium and the token issuer if they do not exist yet. If a Tendermint
      * chain is given, all members sign it as the consortium's ledger.
      */
-    public static ConsortiumSettingsWriter openOrCreate(ConsortiumDirectoryLayout files, Agreement agreement, Optional<LedgerChain> chain)
-            throws IOException {
+    public static ConsortiumSettingsWriter openOrCreate(
+            ConsortiumDirectoryLayout files, Agreement agreement, Optional<LedgerChain> chain) throws IOException {
         ConsortiumInitializer initializer = new ConsortiumInitializer(files, Ed25519.preferred());
         Consortium founded = initializer.loadOrCreate(agreement);
         Consortium consortium = chain.isPresent() ? initializer.onChain(founded, chain.get()) : founded;
@@ -77,8 +81,8 @@ public final class ConsortiumSettingsWriter {
      * Opens the directory of one founding organization. Call this after all founders have signed the consortium
      * agreement.
      */
-    public static ConsortiumSettingsWriter ofFounder(ConsortiumDirectoryLayout files, FoundingFile signed, Organization own)
-            throws IOException {
+    public static ConsortiumSettingsWriter ofFounder(
+            ConsortiumDirectoryLayout files, FoundingFile signed, Organization own) throws IOException {
         ServiceTokenSettings.storeMemberKeys(
                 files,
                 own.id(),
@@ -88,8 +92,8 @@ public final class ConsortiumSettingsWriter {
     }
 
     /** Opens the directory of an organization that joins through the given amendment. */
-    public static ConsortiumSettingsWriter ofNewcomer(ConsortiumDirectoryLayout files, AmendmentFile joined, Organization own)
-            throws IOException {
+    public static ConsortiumSettingsWriter ofNewcomer(
+            ConsortiumDirectoryLayout files, AmendmentFile joined, Organization own) throws IOException {
         ServiceTokenSettings.storeMemberKeys(files, own.id(), joined.contacts());
         return new ConsortiumSettingsWriter(
                 files, joined.history().founded(), joined.amendment().document(), List.of(own));

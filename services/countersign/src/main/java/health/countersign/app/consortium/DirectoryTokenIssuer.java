@@ -26,7 +26,8 @@ public final class DirectoryTokenIssuer {
 
     /** Loads or generates the issuer's key and publishes the public key. */
     static void publish(ConsortiumDirectoryLayout files) throws IOException {
-        LocalTokenIssuer.loadOrCreate(files.issuerKey(), ISSUER, WallClock.system()).publish(files.issuerKeys());
+        LocalTokenIssuer.loadOrCreate(files.issuerKey(), ISSUER, WallClock.system())
+                .publish(files.issuerKeys());
     }
 
     /** Returns the issuer of the consortium that was started in the given directory. */
@@ -38,7 +39,8 @@ public final class DirectoryTokenIssuer {
                     null);
         }
         try {
-            return new DirectoryTokenIssuer(files, LocalTokenIssuer.loadOrCreate(files.issuerKey(), ISSUER, WallClock.system()));
+            return new DirectoryTokenIssuer(
+                    files, LocalTokenIssuer.loadOrCreate(files.issuerKey(), ISSUER, WallClock.system()));
         } catch (IOException unreadable) {
             throw CommandFailure.unreachable(unreadable.getMessage(), unreadable);
         }

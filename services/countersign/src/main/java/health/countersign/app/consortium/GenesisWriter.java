@@ -39,7 +39,8 @@ public record GenesisWriter(Vertx vertx, Ledger ledger) {
             new GenesisWriter(vertx, ledger).open(genesis).await(timeout.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException timedOut) {
             throw CommandFailure.unreachable(
-                    ("timed out after %d s waiting for the ledger to commit the first transaction of each" + " lane; try again")
+                    ("timed out after %d s waiting for the ledger to commit the first transaction of each"
+                                    + " lane; try again")
                             .formatted(timeout.toSeconds()),
                     timedOut);
         } catch (LedgerException failed) {

@@ -29,7 +29,8 @@ public final class MemberContactResolver {
      * Loads the members' addresses and token keys. Values from amendments to the consortium agreement override those
      * from the founding file. Local settings files are the last fallback.
      */
-    public MemberContactResolver(ConsortiumDirectoryLayout files, OrganizationId self, ConsortiumHistory history) throws IOException {
+    public MemberContactResolver(ConsortiumDirectoryLayout files, OrganizationId self, ConsortiumHistory history)
+            throws IOException {
         this.files = files;
         this.self = self;
         FounderDirectory founderDirectory = new FounderDirectory(files.directory(), Ed25519.preferred());
@@ -57,7 +58,8 @@ public final class MemberContactResolver {
                 return address.get();
             }
         }
-        return Optional.ofNullable(ProgramAddresses.read(files.addresses()).services().get(member))
+        return Optional.ofNullable(
+                        ProgramAddresses.read(files.addresses()).services().get(member))
                 .map(URI::toString)
                 .orElseThrow(() -> CommandFailure.usage(("no file in %s contains the address of %s;"
                                 + " set auth.outbound.services.%s in your service's settings")

@@ -41,7 +41,8 @@ public record OrganizationSettingsWriter(
 
     /** Returns a copy whose programs send users to the given address to sign in. */
     public OrganizationSettingsWriter withLogin(URI address) {
-        return new OrganizationSettingsWriter(files, document, organization, index, serviceTokens, Optional.of(address));
+        return new OrganizationSettingsWriter(
+                files, document, organization, index, serviceTokens, Optional.of(address));
     }
 
     /**

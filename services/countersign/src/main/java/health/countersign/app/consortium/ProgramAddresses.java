@@ -41,7 +41,8 @@ public record ProgramAddresses(
     }
 
     /** Creates the addresses of programs that run on one machine. */
-    public ProgramAddresses(String kafka, URI ledger, URI ledgerStream, URI notification, Map<OrganizationId, URI> services) {
+    public ProgramAddresses(
+            String kafka, URI ledger, URI ledgerStream, URI notification, Map<OrganizationId, URI> services) {
         this(kafka, ledger, ledgerStream, notification, services, TokenAudiences.ofOneMachine());
     }
 

@@ -109,7 +109,8 @@ final class ServiceTokenSettings {
     }
 
     /** Stores the public token keys of members on other machines in an organization's folder. */
-    static void storeMemberKeys(ConsortiumDirectoryLayout files, OrganizationId organization, Collection<Contact> members)
+    static void storeMemberKeys(
+            ConsortiumDirectoryLayout files, OrganizationId organization, Collection<Contact> members)
             throws IOException {
         for (Contact member : members) {
             OrganizationId other = member.organization();
@@ -128,7 +129,8 @@ final class ServiceTokenSettings {
      * Generates an additional key for signing the service's access tokens. The service starts to use it once a new
      * version of the consortium agreement lists it.
      */
-    static LocalTokenIssuer generateNextKey(ConsortiumDirectoryLayout files, OrganizationId organization) throws IOException {
+    static LocalTokenIssuer generateNextKey(ConsortiumDirectoryLayout files, OrganizationId organization)
+            throws IOException {
         Path file = files.organization(organization)
                 .resolve(KEY + "." + UUID.randomUUID().toString().substring(0, 8));
         return LocalTokenIssuer.loadOrCreate(file, issuer(organization), WallClock.system());

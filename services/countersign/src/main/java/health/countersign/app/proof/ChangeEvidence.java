@@ -2,8 +2,8 @@ package health.countersign.app.proof;
 
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.EndorsedChange;
-import health.countersign.domain.ReviewFinding;
 import health.countersign.domain.Header;
+import health.countersign.domain.ReviewFinding;
 import health.countersign.domain.ReviewResponse.Refusal;
 import java.time.Instant;
 import java.util.ArrayList;

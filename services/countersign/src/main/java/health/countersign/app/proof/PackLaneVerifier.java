@@ -6,8 +6,8 @@ import health.countersign.domain.Batch;
 import health.countersign.domain.BatchValidator;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
-import health.countersign.domain.MutableLaneState;
 import health.countersign.domain.MalformedException;
+import health.countersign.domain.MutableLaneState;
 import health.countersign.domain.ReviewResponse.Refusal;
 import health.countersign.json.MalformedJsonException;
 import health.countersign.ledger.InvalidTransactionException;
@@ -66,7 +66,8 @@ final class PackLaneVerifier {
      * Verifies the lane, and calls {@code onVerified} after each transaction. Inclusion proofs are checked only if
      * {@code blocks} is present.
      */
-    LaneReport verify(PackLineReader lines, Optional<PackBlockVerifier> blocks, PackLineReader proofs, Runnable onVerified)
+    LaneReport verify(
+            PackLineReader lines, Optional<PackBlockVerifier> blocks, PackLineReader proofs, Runnable onVerified)
             throws IOException {
         boolean connected = true;
         Optional<byte[]> line = lines.next();

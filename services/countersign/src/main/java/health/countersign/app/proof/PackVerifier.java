@@ -76,7 +76,8 @@ public record PackVerifier(PackReader pack, SignatureVerifier signatures, Option
         }
         List<AmendmentReport> amendments =
                 AmendmentReport.upTo(verifier.epochs().latest().epoch());
-        return new PackVerificationReport(verdict, amendments, blocks.map(PackBlockVerifier::verdict), lanes, cards(validChanges));
+        return new PackVerificationReport(
+                verdict, amendments, blocks.map(PackBlockVerifier::verdict), lanes, cards(validChanges));
     }
 
     /**
@@ -158,6 +159,7 @@ public record PackVerifier(PackReader pack, SignatureVerifier signatures, Option
     }
 
     private static PackVerificationReport failedReport(ConsortiumVerdict.Violation violation) {
-        return new PackVerificationReport(ConsortiumVerdict.of(violation), List.of(), Optional.empty(), List.of(), List.of());
+        return new PackVerificationReport(
+                ConsortiumVerdict.of(violation), List.of(), Optional.empty(), List.of(), List.of());
     }
 }

@@ -42,7 +42,8 @@ final class FhirJsonFileParser {
      * @param failures receives the parts that cannot be read
      * @param mistakes receives values that do not conform to FHIR R4
      */
-    FhirJsonFileParser(String file, byte[] text, List<SourceEntry> entries, List<ReadFailure> failures, ReasonCounts mistakes) {
+    FhirJsonFileParser(
+            String file, byte[] text, List<SourceEntry> entries, List<ReadFailure> failures, ReasonCounts mistakes) {
         this.file = file;
         this.text = text;
         this.lines = new LineCounter(text);

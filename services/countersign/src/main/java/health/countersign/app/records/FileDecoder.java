@@ -91,7 +91,8 @@ final class FileDecoder {
             return plain.toString().getBytes(StandardCharsets.UTF_8);
         } catch (CharacterCodingException damaged) {
             throw new UndecodableFileException(
-                    ("the file appears to be encoded in %s, but contains bytes that are invalid in that" + " encoding; save the file as UTF-8")
+                    ("the file appears to be encoded in %s, but contains bytes that are invalid in that"
+                                    + " encoding; save the file as UTF-8")
                             .formatted(charset));
         }
     }

@@ -81,8 +81,7 @@ class ProductRootCommandTest {
 
         CommandResult.runAt(directory, generate).is(ExitCode.OK, "approval", "seal", "recovery", "wrapping");
         assertThat(directory.resolve("offline")).isNotEmptyDirectory();
-        CommandResult.runAt(directory, generate)
-                .is(ExitCode.USAGE, "a key already exists", "approval.key");
+        CommandResult.runAt(directory, generate).is(ExitCode.USAGE, "a key already exists", "approval.key");
     }
 
     @ParameterizedTest

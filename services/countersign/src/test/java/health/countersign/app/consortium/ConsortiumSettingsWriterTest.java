@@ -213,7 +213,8 @@ class ConsortiumSettingsWriterTest {
                         Files.readAllBytes(
                                 files.keys(new OrganizationId("clinic")).resolve("seal.key")));
 
-        ConsortiumSettingsWriter.openOrCreate(files, Agreement.localExample()).write(ENDPOINTS, ProgramPorts.from(20_000));
+        ConsortiumSettingsWriter.openOrCreate(files, Agreement.localExample())
+                .write(ENDPOINTS, ProgramPorts.from(20_000));
 
         assertThat(Files.readAllBytes(files.consortium())).isEqualTo(before.get("document"));
         assertThat(Files.readAllBytes(files.genesis())).isEqualTo(before.get("genesis"));
@@ -245,7 +246,8 @@ class ConsortiumSettingsWriterTest {
         Files.createDirectories(key.getParent());
         Files.writeString(key, "the only one");
 
-        assertThatThrownBy(() -> ConsortiumSettingsWriter.openOrCreate(new ConsortiumDirectoryLayout(alone), Agreement.localExample()))
+        assertThatThrownBy(() -> ConsortiumSettingsWriter.openOrCreate(
+                        new ConsortiumDirectoryLayout(alone), Agreement.localExample()))
                 .hasMessageContaining("move these files elsewhere");
 
         assertThat(contents(alone)).containsOnlyKeys(key);

@@ -84,7 +84,8 @@ final class AmendedConsortiumFixture {
     InMemoryPackEditor pack() {
         InMemoryPackEditor files = new InMemoryPackEditor();
         files.put("consortium.json", CanonicalJson.bytes(FIRST.consortium().tree()));
-        for (TestLaneBuilder each : List.of(first, lane, new TestLaneBuilder(FIRST, 2), new TestLaneBuilder(FIRST, 3))) {
+        for (TestLaneBuilder each :
+                List.of(first, lane, new TestLaneBuilder(FIRST, 2), new TestLaneBuilder(FIRST, 3))) {
             files.putLines(
                     "lanes/%d.jsonl".formatted(each.state().lane()),
                     each.transactions().stream().map(Transaction::bytes).toList());

@@ -235,7 +235,8 @@ record EpochTamperingCase(String name, List<String> codes, Consumer<AmendedConso
                         "form"));
     }
 
-    private static EpochTamperingCase ofGroup(String name, UnaryOperator<List<EndorsedChange>> corrupt, String... codes) {
+    private static EpochTamperingCase ofGroup(
+            String name, UnaryOperator<List<EndorsedChange>> corrupt, String... codes) {
         return of(
                 name,
                 fixture -> fixture.enterSecond()

@@ -6,7 +6,6 @@ import static health.countersign.ledger.LedgerConsortiumFixture.HOSPITAL_A;
 import static health.countersign.ledger.LedgerConsortiumFixture.HOSPITAL_B;
 import static health.countersign.ledger.LedgerConsortiumFixture.INSURER;
 
-import health.countersign.domain.ReviewScope;
 import health.countersign.domain.Batch;
 import health.countersign.domain.Bytes;
 import health.countersign.domain.CanonicalJson;
@@ -15,7 +14,6 @@ import health.countersign.domain.ChangeId;
 import health.countersign.domain.ContentReference;
 import health.countersign.domain.Digest;
 import health.countersign.domain.EndorsedChange;
-import health.countersign.domain.ReviewFinding;
 import health.countersign.domain.Header;
 import health.countersign.domain.HeaderExtensions;
 import health.countersign.domain.KeyId;
@@ -23,8 +21,10 @@ import health.countersign.domain.Nonce;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Parties;
 import health.countersign.domain.Proposal;
+import health.countersign.domain.ReviewFinding;
 import health.countersign.domain.ReviewResponse.Approval;
 import health.countersign.domain.ReviewResponse.Refusal;
+import health.countersign.domain.ReviewScope;
 import health.countersign.domain.Section;
 import health.countersign.domain.Touch;
 import health.countersign.domain.TouchKey;
@@ -164,7 +164,9 @@ public final class PackFixture {
     /** Returns an approval that claims to come from {@code name} but is signed with the key of {@code signer}. */
     Approval approval(Proposal proposal, OrganizationId name, OrganizationId signer) {
         Header header = proposal.header();
-        ReviewScope basis = members.consortium().document().reads(name, header.section()) ? ReviewScope.CONTENT : ReviewScope.HEADER;
+        ReviewScope basis = members.consortium().document().reads(name, header.section())
+                ? ReviewScope.CONTENT
+                : ReviewScope.HEADER;
         byte[] bytes = Approval.signedBytes(header.consortium(), proposal.id(), name, basis, List.of());
         return new Approval(
                 proposal.id(),

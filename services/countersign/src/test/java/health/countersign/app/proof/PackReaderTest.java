@@ -113,7 +113,8 @@ class PackReaderTest {
      */
     @Test
     void truncatedLaneIsNotDetectable() throws Exception {
-        InMemoryPackEditor shorter = fixture.pack(fixture.sealed(fixture.opening, fixture.first), fixture.openingContent);
+        InMemoryPackEditor shorter =
+                fixture.pack(fixture.sealed(fixture.opening, fixture.first), fixture.openingContent);
 
         assertThat(verifyWithBoth(shorter, ExitCode.OK)).contains("verified");
     }
@@ -242,7 +243,10 @@ class PackReaderTest {
     @Tag("campaign")
     void theSingleFileRunsAsAScript() throws Exception {
         Path good = fixture.validPack().write(directory.resolve("good.zip"));
-        Path bad = PackTamperingCase.named("too few approvals").forge().apply(fixture).write(directory.resolve("bad.zip"));
+        Path bad = PackTamperingCase.named("too few approvals")
+                .forge()
+                .apply(fixture)
+                .write(directory.resolve("bad.zip"));
 
         assertThat(IndependentVerifier.launch(good, trusted)).isEqualTo(CliPackVerifier.run(good, trusted));
         assertThat(IndependentVerifier.launch(bad).exit()).isEqualTo(ExitCode.NO);

@@ -40,8 +40,10 @@ record PackTamperingCase(String name, String code, Function<PackFixture, InMemor
                     "transactions swapped",
                     "broken-chain",
                     v -> v.validPack().edit(lane(PackFixture.LANE), lines -> Collections.swap(lines, 1, 2))),
-            new PackTamperingCase("a lane emptied", "missing", v -> v.validPack().put(lane(2), new byte[0])),
-            new PackTamperingCase("lanes swapped", "unknown-lane", v -> v.validPack().swap(lane(1), lane(2))),
+            new PackTamperingCase(
+                    "a lane emptied", "missing", v -> v.validPack().put(lane(2), new byte[0])),
+            new PackTamperingCase(
+                    "lanes swapped", "unknown-lane", v -> v.validPack().swap(lane(1), lane(2))),
             new PackTamperingCase(
                     "a change of another lane",
                     "lane",
@@ -57,9 +59,11 @@ record PackTamperingCase(String name, String code, Function<PackFixture, InMemor
                     "two approvals of one",
                     "answers",
                     v -> appended(v, approved(v, v.correction("Patient/2", null), p -> v.approval(p, CLINIC, CLINIC)))),
-            new PackTamperingCase("the authors signature of another", "author-signature", PackTamperingCase::otherAuthor),
+            new PackTamperingCase(
+                    "the authors signature of another", "author-signature", PackTamperingCase::otherAuthor),
             new PackTamperingCase("the commitment changed", "unreadable", PackTamperingCase::commitmentInText),
-            new PackTamperingCase("the commitment changed and sealed", "author-signature", PackTamperingCase::commitmentSealed),
+            new PackTamperingCase(
+                    "the commitment changed and sealed", "author-signature", PackTamperingCase::commitmentSealed),
             new PackTamperingCase(
                     "a stale base", "bases", v -> appended(v, v.endorsed(v.correction("Patient/1", v.first.id())))),
             new PackTamperingCase(
@@ -72,7 +76,8 @@ record PackTamperingCase(String name, String code, Function<PackFixture, InMemor
                     "a leaf changed", "commitment", v -> withContents(v, v.openingContent, changed(v.firstContent))),
             new PackTamperingCase(
                     "a leaf moved", "commitment", v -> withContents(v, v.openingContent, reordered(v.firstContent))),
-            new PackTamperingCase("a content twice", "content-repeated", v -> withContents(v, v.firstContent, v.firstContent)),
+            new PackTamperingCase(
+                    "a content twice", "content-repeated", v -> withContents(v, v.firstContent, v.firstContent)),
             new PackTamperingCase(
                     "a content of no change",
                     "content-unknown",

@@ -86,7 +86,8 @@ class FhirFileReaderTest {
     void reportsUnreadableLineAndReadsTheOthers() {
         String bundle = BUNDLE.formatted("batch").replace("\n", "");
 
-        FhirFileContents records = read(PATIENT + "\r\n{\"resourceType\":\"Flag\",\"id\":\"f\",}\r\n\r\n" + bundle + "\n");
+        FhirFileContents records =
+                read(PATIENT + "\r\n{\"resourceType\":\"Flag\",\"id\":\"f\",}\r\n\r\n" + bundle + "\n");
 
         assertThat(names(records)).containsExactly("Patient/p", "Patient/p", "Flag/f");
         assertThat(records.failures())

@@ -2,8 +2,8 @@ package health.countersign.app.submit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import health.countersign.app.records.FhirFileReader;
 import health.countersign.app.records.FhirFileContents;
+import health.countersign.app.records.FhirFileReader;
 import health.countersign.app.records.SourceEntry;
 import java.io.IOException;
 import java.io.InputStream;

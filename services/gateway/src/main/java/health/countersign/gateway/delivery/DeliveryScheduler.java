@@ -209,7 +209,8 @@ public final class DeliveryScheduler {
         if (outcome.state() == MessageState.REFUSED) {
             LOG.atWarn()
                     .addKeyValue("message", message.id())
-                    .log("the gateway could not deliver a message and will not retry it;" + " see GET /v1/messages for the reason");
+                    .log("the gateway could not deliver a message and will not retry it;"
+                            + " see GET /v1/messages for the reason");
         }
         Duration backoff = min(Duration.ofSeconds(BACKOFF_SECONDS.delay(message.tries())), maxBackoff);
         return journal.recordAttempt(

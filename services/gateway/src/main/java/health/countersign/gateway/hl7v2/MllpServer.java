@@ -113,8 +113,7 @@ public final class MllpServer {
                     .addKeyValue("endpoint", format.name())
                     .setCause(failure)
                     .log("failed to store a received HL7 v2 message on disk");
-            return format.rejectUnstored(
-                    frame.content(), "The gateway could not store the message. Resend it later.");
+            return format.rejectUnstored(frame.content(), "The gateway could not store the message. Resend it later.");
         });
     }
 

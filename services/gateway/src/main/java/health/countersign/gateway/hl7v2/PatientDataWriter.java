@@ -66,7 +66,8 @@ record PatientDataWriter(FhirServer fhir, PatientUpdate subject, String organiza
                 return write(new UpdateBundleBuilder(id, stored));
             }
             if (subject.role().updatesDemographics()
-                    && !PatientUpdatePolicy.isCorrection(patient, subject.patient().create())) {
+                    && !PatientUpdatePolicy.isCorrection(
+                            patient, subject.patient().create())) {
                 return withoutUpdate(patient, stored, "A placeholder name cannot replace the patient's real name.");
             }
             UpdateBundleBuilder builder = new UpdateBundleBuilder(id, stored);
@@ -87,8 +88,9 @@ record PatientDataWriter(FhirServer fhir, PatientUpdate subject, String organiza
         DeliveryResult refusal = DeliveryResult.refused(
                         "patient-not-updated: " + cause + " Correct and resend the message, or erase it.")
                 .nonBlocking();
-        boolean certain =
-                PatientIdentityComparator.compare(patient, subject.patient().create()).confirmsAddressee();
+        boolean certain = PatientIdentityComparator.compare(
+                        patient, subject.patient().create())
+                .confirmsAddressee();
         return certain
                 ? refusal.then(
                         () -> write(new UpdateBundleBuilder(patient.path("id").asText(), stored)))

@@ -117,7 +117,8 @@ record PatientMatch(Optional<ObjectNode> patient, Optional<String> conflict) {
     private static PatientMatch byDemographics(PatientUpdate update, List<ObjectNode> addressed) {
         ObjectNode sent = update.patient().create();
         Optional<ObjectNode> match = addressed.stream()
-                .filter(stored -> PatientIdentityComparator.compare(stored, sent).isSame())
+                .filter(stored ->
+                        PatientIdentityComparator.compare(stored, sent).isSame())
                 .findFirst();
         String reason = PLACEHOLDER.formatted(token(update.lookupIdentifiers().get(0)));
         return new PatientMatch(match, match.isPresent() ? Optional.empty() : Optional.of(reason));

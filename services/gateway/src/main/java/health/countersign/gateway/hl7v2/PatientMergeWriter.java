@@ -50,7 +50,8 @@ record PatientMergeWriter(FhirServer fhir, PatientUpdate surviving, PatientUpdat
                                 .compose(match -> match.patient()
                                         .map(patient -> join(patient, old.get()))
                                         .orElseGet(() -> Future.succeededFuture(DeliveryResult.waiting(
-                                                "The merge is waiting, because the surviving patient" + " (PID) was just created and cannot be found yet."))))));
+                                                "The merge is waiting, because the surviving patient"
+                                                        + " (PID) was just created and cannot be found yet."))))));
     }
 
     private Future<DeliveryResult> join(ObjectNode target, ObjectNode old) {

@@ -71,7 +71,8 @@ public record MessagesApi(
     private Future<ApiResponse> list(RoutingContext context) {
         String after = context.request().getParam("after", "0");
         if (!after.matches("\\d{1,18}")) {
-            throw Problems.malformed("'after' must be a whole number: the 'place' value of the last message on the previous page.");
+            throw Problems.malformed(
+                    "'after' must be a whole number: the 'place' value of the last message on the previous page.");
         }
         Optional<String> name = Optional.ofNullable(context.request().getParam("number"));
         Optional<String> states = Optional.ofNullable(context.request().getParam("state"));

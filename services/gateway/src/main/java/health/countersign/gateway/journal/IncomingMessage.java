@@ -17,7 +17,11 @@ import java.util.Set;
  * @param rejection the error that the acknowledgment reports to the sender, if any; a rejected message is still stored
  */
 public record IncomingMessage(
-        Buffer content, String type, List<String> numbers, Set<String> patients, Optional<UndeliveredReason> rejection) {
+        Buffer content,
+        String type,
+        List<String> numbers,
+        Set<String> patients,
+        Optional<UndeliveredReason> rejection) {
     public IncomingMessage {
         numbers = List.copyOf(numbers);
         patients = Set.copyOf(patients);

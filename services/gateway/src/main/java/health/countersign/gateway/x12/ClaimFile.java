@@ -119,7 +119,8 @@ record ClaimFile(List<FunctionalGroup> parts, List<String> problems, List<Incomi
             bytes += content.length();
             if (bytes > MAX_BYTES) {
                 throw X12Exception.unreadable(
-                        "The file is too large: its claims exceed 50 MB once provider and subscriber" + " data is copied into each. Split the file.");
+                        "The file is too large: its claims exceed 50 MB once provider and subscriber"
+                                + " data is copied into each. Split the file.");
             }
             Stream<String> numbers = Stream.of(
                     claim.number(),
@@ -144,7 +145,9 @@ record ClaimFile(List<FunctionalGroup> parts, List<String> problems, List<Incomi
                 .or(() -> claim.interchange().isTest() && !settings.takeTests()
                         ? Optional.of(UndeliveredReason.of(
                                 "test-file",
-                                "The claim is valid but was not submitted, because the file is marked as" + " a test (ISA15 is T). Resend it with P (production), or enable the" + " gateway setting 'x12.take-tests'."))
+                                "The claim is valid but was not submitted, because the file is marked as"
+                                        + " a test (ISA15 is T). Resend it with P (production), or enable the"
+                                        + " gateway setting 'x12.take-tests'."))
                         : Optional.empty());
     }
 

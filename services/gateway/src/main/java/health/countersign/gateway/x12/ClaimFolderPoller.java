@@ -223,7 +223,8 @@ public final class ClaimFolderPoller {
     }
 
     private Future<List<Void>> remit(List<Payment> group) {
-        String name = ContentIdGenerator.uuid(group.stream().map(Payment::key).sorted().collect(Collectors.joining())) + ".835";
+        String name = ContentIdGenerator.uuid(
+                        group.stream().map(Payment::key).sorted().collect(Collectors.joining())) + ".835";
         return blocking(() -> write(name, intake.remittance(group)))
                 .compose(written ->
                         SequentialFutures.map(group, payment -> intake.journal().note(REMITTED + payment.key(), "")));

@@ -85,7 +85,8 @@ public record ClaimIntake(
     /** Returns the payments whose claim responses reached the organization's service at or after the given time. */
     Future<List<Payment>> paymentsSince(Instant since) {
         return SequentialFutures.map(
-                        PatientClaimHistory.RESPONSE_TYPES, type -> fhir.search(type, Map.of("_lastUpdated", "ge" + since)))
+                        PatientClaimHistory.RESPONSE_TYPES,
+                        type -> fhir.search(type, Map.of("_lastUpdated", "ge" + since)))
                 .compose(responses -> {
                     Set<JsonNode> ids = ids(responses);
                     return payments(

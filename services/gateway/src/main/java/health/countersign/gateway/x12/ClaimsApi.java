@@ -47,7 +47,9 @@ public record ClaimsApi(ClaimIntake intake) {
             BearerAuthHandler.ownCaller(context, "cards:read", intake.self());
         }
 
-        return intake.submit(Buffer.buffer(JsonBodyParser.bytes(context)), PreferHeaderParser.waitTime(context, MAX_WAIT_SECONDS))
+        return intake.submit(
+                        Buffer.buffer(JsonBodyParser.bytes(context)),
+                        PreferHeaderParser.waitTime(context, MAX_WAIT_SECONDS))
                 .compose(submission -> {
                     if (submission.file().parts().isEmpty()) {
                         throw new ProblemException(

@@ -1,7 +1,7 @@
 package health.countersign.gateway.x12;
 
-import health.countersign.gateway.x12.syntax.Delimiters;
 import health.countersign.gateway.x12.syntax.ContentIdGenerator;
+import health.countersign.gateway.x12.syntax.Delimiters;
 import health.countersign.gateway.x12.syntax.Envelope;
 import health.countersign.gateway.x12.syntax.Interchange;
 import health.countersign.gateway.x12.syntax.Interchange.EnvelopeError;
@@ -63,7 +63,8 @@ record Parsed837Claim(
             } else if (!guide.startsWith(PROFESSIONAL) && !guide.startsWith(INSTITUTIONAL)) {
                 errors.add(new EnvelopeError(
                         "I6",
-                        ("The X12 version of the transaction set is '%s', but only %s (837P) and %s" + " (837I) are supported.")
+                        ("The X12 version of the transaction set is '%s', but only %s (837P) and %s"
+                                        + " (837I) are supported.")
                                 .formatted(guide, PROFESSIONAL, INSTITUTIONAL)));
             } else {
                 collect(

@@ -83,7 +83,9 @@ final class PatientSearch {
                                 ? Future.<List<ObjectNode>>succeededFuture(List.of())
                                 : fhir.search("Patient", Map.of("identifier", FhirSearchEncoder.escape(identifier)))
                                         .onSuccess(patients -> patients.forEach(patient -> candidates.add(new Candidate(
-                                                patient, identifier, PatientIdentityComparator.compare(patient, claimed))))))
+                                                patient,
+                                                identifier,
+                                                PatientIdentityComparator.compare(patient, claimed))))))
                 .map(searched -> select(claim, candidates));
     }
 
@@ -101,8 +103,8 @@ final class PatientSearch {
                 .map(Candidate::patient)
                 .toList();
         if (patients.stream()
-                .anyMatch(patient ->
-                        PatientIdentityComparator.compare(best.patient(), patient).contradicts())) {
+                .anyMatch(patient -> PatientIdentityComparator.compare(best.patient(), patient)
+                        .contradicts())) {
             throw new X12Exception(
                     "patient-unknown",
                     ("Several different patients have the identifier %s and match the claim."
@@ -120,13 +122,14 @@ final class PatientSearch {
     private static X12Exception notFound(Parsed837Claim claim, List<Candidate> candidates) {
         String detail = candidates.stream()
                 .findFirst()
-                .map(other -> ("The patient with the identifier %s does not match the claim's name (NM1) and" + " demographics (DMG). %s")
+                .map(other -> ("The patient with the identifier %s does not match the claim's name (NM1) and"
+                                        + " demographics (DMG). %s")
                                 .formatted(other.identifier(), other.decision().describeDiscrepancies())
                                 .strip()
                         + " Correct the claim, or ask the hospital to correct its record.")
-                .orElseGet(
-                        () -> ("No patient has the identifier %s. Wait until the hospital has registered" + " the patient, or correct the claim.")
-                                .formatted(String.join(" or ", identifiers(claim))));
+                .orElseGet(() -> ("No patient has the identifier %s. Wait until the hospital has registered"
+                                + " the patient, or correct the claim.")
+                        .formatted(String.join(" or ", identifiers(claim))));
         return new X12Exception("patient-unknown", detail);
     }
 

@@ -51,8 +51,8 @@ public record X12Format(X12Settings settings, MemberServiceConnection service) i
                         .orElseGet(() -> PatientSearch.find(source, fhir)
                                 .compose(patients -> write(source, claim, patients, fhir))))
                 .recover(failure -> failure instanceof X12Exception unresolved
-                        ? Future.succeededFuture(
-                                DeliveryResult.waiting(UndeliveredReason.of(unresolved.code(), unresolved.getMessage())))
+                        ? Future.succeededFuture(DeliveryResult.waiting(
+                                UndeliveredReason.of(unresolved.code(), unresolved.getMessage())))
                         : Future.failedFuture(failure));
     }
 

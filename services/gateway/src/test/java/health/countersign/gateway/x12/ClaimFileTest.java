@@ -274,8 +274,14 @@ class ClaimFileTest {
                                 incomingMessage.type(),
                                 incomingMessage.numbers(),
                                 List.of(),
-                                incomingMessage.rejection().orElse(UndeliveredReason.NONE).text(),
-                                incomingMessage.rejection().orElse(UndeliveredReason.NONE).codes(),
+                                incomingMessage
+                                        .rejection()
+                                        .orElse(UndeliveredReason.NONE)
+                                        .text(),
+                                incomingMessage
+                                        .rejection()
+                                        .orElse(UndeliveredReason.NONE)
+                                        .codes(),
                                 List.of(),
                                 List.of()))))
                 .toList();

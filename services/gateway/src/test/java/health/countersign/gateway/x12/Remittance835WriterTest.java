@@ -10,8 +10,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class Remittance835WriterTest {
-    private final ObjectNode claim =
-            Claim837Mapper.of(ExampleClaimFiles.read(ExampleClaimFiles.PROFESSIONAL).claims().get(0));
+    private final ObjectNode claim = Claim837Mapper.of(
+            ExampleClaimFiles.read(ExampleClaimFiles.PROFESSIONAL).claims().get(0));
 
     @Test
     void itemLevelAdjudicationProducesBalancedLines() throws IOException {
@@ -103,6 +103,7 @@ class Remittance835WriterTest {
     }
 
     private List<String> remittance(ObjectNode response) {
-        return ExampleClaimFiles.segments(Remittance835Writer.write(payments(response), "billing-office", ZoneOffset.UTC));
+        return ExampleClaimFiles.segments(
+                Remittance835Writer.write(payments(response), "billing-office", ZoneOffset.UTC));
     }
 }

@@ -1,7 +1,7 @@
 package health.countersign.notification.event;
 
-import health.countersign.domain.ReviewFinding;
 import health.countersign.domain.Rejection;
+import health.countersign.domain.ReviewFinding;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -57,8 +57,10 @@ record EventVerifier(Consortium consortium, ConsortiumVersionTracker versions, S
                     .addKeyValue("event", logged.event().getClass().getSimpleName())
                     .log(
                             logged.event() instanceof BatchDrafted
-                                    ? "ignored a proposed batch whose content does not match the" + " lane position stated in its event"
-                                    : "ignored an event that has an invalid signature, is in the" + " wrong lane or names an unknown consortium version"));
+                                    ? "ignored a proposed batch whose content does not match the"
+                                            + " lane position stated in its event"
+                                    : "ignored an event that has an invalid signature, is in the"
+                                            + " wrong lane or names an unknown consortium version"));
             return accepted;
         }
     }
@@ -180,7 +182,9 @@ record EventVerifier(Consortium consortium, ConsortiumVersionTracker versions, S
                         draft.batch().changes().stream().map(EndorsedChange::id).toList()));
             }
         } catch (MalformedException e) {
-            LOG.atDebug().setCause(e).log("failed to parse a proposed batch under one of the known consortium versions");
+            LOG.atDebug()
+                    .setCause(e)
+                    .log("failed to parse a proposed batch under one of the known consortium versions");
         }
         return Optional.empty();
     }

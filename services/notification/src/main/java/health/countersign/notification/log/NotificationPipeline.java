@@ -98,7 +98,8 @@ public final class NotificationPipeline {
         oldest.forEach((lane, offset) -> from.put(lane, Math.max(offset, begin.lookback(lane))));
         window = new NotificationBuffer(size, begin, start);
         List<LaneEventSequencer> laneSequencers = IntStream.range(0, lanes)
-                .mapToObj(lane -> createSequencer(lane, LogReplayFactory.offsets(lane, from::get), begin, begin != start))
+                .mapToObj(
+                        lane -> createSequencer(lane, LogReplayFactory.offsets(lane, from::get), begin, begin != start))
                 .toList();
         sequencers = new LaneSequencerFeeder(
                 vertx, log, source, laneSequencers, new LiveNotificationPublisher(window, lastActivity, begin));

@@ -14,8 +14,8 @@ import java.util.stream.Stream;
  * One event to be sent to an endpoint. Once finished, it is a row of the delivery log.
  *
  * @param number the number within its subscription, in order of creation
- * @param event the CloudEventBuilder as it is sent; only its id, type, subject and sequence are retained after the delivery
- *     has finished
+ * @param event the CloudEventBuilder as it is sent; only its id, type, subject and sequence are retained after the
+ *     delivery has finished
  * @param section a section that the organization could read when the event was created, and must still be able to read
  *     when it is sent
  * @param failures the failed attempts since the delivery was created or the subscription was resumed

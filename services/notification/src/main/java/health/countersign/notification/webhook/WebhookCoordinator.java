@@ -48,11 +48,15 @@ public final class WebhookCoordinator {
     private boolean stopped;
 
     public WebhookCoordinator(
-            Vertx vertx, InstantSource clock, WebhookSettings settings, Access access, NotificationSource notifications) {
+            Vertx vertx,
+            InstantSource clock,
+            WebhookSettings settings,
+            Access access,
+            NotificationSource notifications) {
         EndpointAddressFilter addressFilter =
                 new EndpointAddressFilter(access.resolver(), new AddressPolicy(settings.networks()));
-        this.shared =
-                new WebhookDependencies(vertx, clock, settings, access.kafka().retention(), addressFilter, notifications);
+        this.shared = new WebhookDependencies(
+                vertx, clock, settings, access.kafka().retention(), addressFilter, notifications);
         this.kafka = access.kafka();
         this.secret = CursorCodec.derive(
                 access.key().reveal().getBytes(StandardCharsets.UTF_8), "countersign/subscriptions/v1");
@@ -154,7 +158,8 @@ public final class WebhookCoordinator {
 
     /** Returns the handler for the subscription routes. */
     public SubscriptionsApi api() {
-        return new SubscriptionsApi(shared.notifications(), new WebhookSubscriptionService(shared, () -> table, secret));
+        return new SubscriptionsApi(
+                shared.notifications(), new WebhookSubscriptionService(shared, () -> table, secret));
     }
 
     /** Stops delivering, so that another replica, if there is one, takes over. */

@@ -78,7 +78,8 @@ final class WebhookSubscriptionService {
      * @param request the Idempotency-Key ({@code key}) and body hash ({@code digest}), if the request has such a key;
      *     repeating the request then returns the same subscription
      */
-    Future<SubscriptionRowStore> create(Subscriber subscriber, StrictObjectReader fields, Optional<JsonObject> request) {
+    Future<SubscriptionRowStore> create(
+            Subscriber subscriber, StrictObjectReader fields, Optional<JsonObject> request) {
         Endpoint endpoint = Endpoint.of(fields);
         JsonObject definition = new JsonObject()
                 .put("created", shared.clock().instant().toString())
@@ -130,8 +131,8 @@ final class WebhookSubscriptionService {
                                         + " ('webhooks.subscriptions'). Delete one first.")
                                 .formatted(shared.settings().subscriptions()));
                     }
-                    SubscriptionRowStore rows =
-                            new SubscriptionRowStore(open, secret, organization.value() + "/" + UUID.randomUUID() + "/");
+                    SubscriptionRowStore rows = new SubscriptionRowStore(
+                            open, secret, organization.value() + "/" + UUID.randomUUID() + "/");
                     return rows.write(SubscriptionRowStore.DEFINITION, definition)
                             .map(rows);
                 });
@@ -196,13 +197,14 @@ final class WebhookSubscriptionService {
         }
         Instant oldest = now.minus(shared.retention());
         if (from.isBefore(oldest)) {
-            String detail = "Notifications are retained only from " + oldest + " onward. Choose a more recent 'from' time.";
+            String detail =
+                    "Notifications are retained only from " + oldest + " onward. Choose a more recent 'from' time.";
             throw new ProblemException(410, "cursor-expired", "Cursor expired", detail);
         }
         return shared.notifications()
                 .cursorAt(rows.subscriber().organization(), from.minus(REPLAY_LOOKBACK))
-                .compose(cursor ->
-                        sendCommand(rows, SubscriptionCommand.REPLAY, new ReplayRequest("", from, until, cursor).json()));
+                .compose(cursor -> sendCommand(
+                        rows, SubscriptionCommand.REPLAY, new ReplayRequest("", from, until, cursor).json()));
     }
 
     private static Instant time(StrictObjectReader fields, String name) {
@@ -215,8 +217,9 @@ final class WebhookSubscriptionService {
 
     /** Queues a test, replay or resume command for the replica that delivers webhooks, and returns the command's id. */
     Future<String> sendCommand(SubscriptionRowStore rows, SubscriptionCommand command, JsonObject details) {
-        int replays =
-                command == SubscriptionCommand.REPLAY ? rows.checkpoint().replays().size() : 0;
+        int replays = command == SubscriptionCommand.REPLAY
+                ? rows.checkpoint().replays().size()
+                : 0;
         if (rows.parts(SubscriptionRowStore.ORDERS).size() + replays >= MAX_COMMANDS) {
             throw limitReached("This subscription has reached its limit of " + MAX_COMMANDS
                     + " pending requests. Try again when they have completed.");

@@ -27,7 +27,8 @@ class EventVerifierTest {
     private static final TestMembers THIRD =
             SECOND.amended(Set.of(TestMembers.RIVERSIDE), Set.of(), "2 of (riverside, st-mary)");
 
-    private final ConsortiumVersionTracker versions = new ConsortiumVersionTracker(FIRST.consortium(), FIRST.verifier());
+    private final ConsortiumVersionTracker versions =
+            new ConsortiumVersionTracker(FIRST.consortium(), FIRST.verifier());
     private final EventVerifier eventVerifier = new EventVerifier(FIRST.consortium(), versions, FIRST.verifier());
 
     @Test

@@ -16,10 +16,10 @@ import health.countersign.domain.ReviewResponse.Refusal;
 import health.countersign.domain.Seal;
 import health.countersign.domain.Signature;
 import health.countersign.domain.SignatureVerifier;
-import health.countersign.ledger.TransactionAssemblyResult;
 import health.countersign.ledger.LaneSpendingCondition.Branch;
 import health.countersign.ledger.LaneTransactionBuilder;
 import health.countersign.ledger.Transaction;
+import health.countersign.ledger.TransactionAssemblyResult;
 import health.countersign.ledger.UnsignedTransaction;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
@@ -215,7 +215,8 @@ final class BatchSignatureCollector {
                 });
     }
 
-    private TransactionAssemblyResult assembly(InFlightBatch current, Branch branch, Map<OrganizationId, Signature> seals) {
+    private TransactionAssemblyResult assembly(
+            InFlightBatch current, Branch branch, Map<OrganizationId, Signature> seals) {
         return branch == Branch.SEAL
                 ? transactions.assemble(current.draft(), seals, verifier)
                 : transactions.recover(current.draft(), seals, verifier);
@@ -269,7 +270,8 @@ final class BatchSignatureCollector {
             return;
         }
         if (seq > ledger.seq() + 1) {
-            output.alarm("the validator received a batch commit out of sequence, so it has missed the commits" + " of earlier batches");
+            output.alarm("the validator received a batch commit out of sequence, so it has missed the commits"
+                    + " of earlier batches");
         }
         Optional<InFlightBatch> ours = components
                 .flight()

@@ -92,7 +92,9 @@ final class ChangeStateStore {
 
     void save(PendingChange change) {
         Map<String, Object> tree = new LinkedHashMap<>();
-        tree.put("answers", change.answers().stream().map(ReceivedReviewResponse::tree).toList());
+        tree.put(
+                "answers",
+                change.answers().stream().map(ReceivedReviewResponse::tree).toList());
         tree.put("endorsed", change.endorsed().orElse(-1));
         table.put(PROGRESS + change.id(), tree);
         decoded.put(change.id(), change);
@@ -149,7 +151,8 @@ final class ChangeStateStore {
     }
 
     void addEarly(ReceivedReviewResponse received) {
-        List<ReceivedReviewResponse> all = new ArrayList<>(early(received.answer().change()));
+        List<ReceivedReviewResponse> all =
+                new ArrayList<>(early(received.answer().change()));
         all.add(received);
         table.put(
                 EARLY + received.answer().change(),

@@ -42,7 +42,10 @@ final class ProposalProcessor {
     private final LateRefusalQueue late;
 
     ProposalProcessor(
-            LaneStateMachine.Components components, EpochRegistry epochs, SignatureVerifier verifier, StateTable table) {
+            LaneStateMachine.Components components,
+            EpochRegistry epochs,
+            SignatureVerifier verifier,
+            StateTable table) {
         this.components = components;
         this.epochs = epochs;
         this.verifier = verifier;
@@ -298,8 +301,9 @@ final class ProposalProcessor {
     /** Returns the log position of the response that completed the quorum. */
     private static long quorumPosition(ResolvedPolicy policy, List<ReceivedReviewResponse> inTime) {
         for (int i = 1; i < inTime.size(); i++) {
-            List<ReviewResponse> first =
-                    inTime.subList(0, i).stream().map(ReceivedReviewResponse::answer).toList();
+            List<ReviewResponse> first = inTime.subList(0, i).stream()
+                    .map(ReceivedReviewResponse::answer)
+                    .toList();
             if (Decision.decide(policy, first) instanceof Decision.Endorsed) {
                 return inTime.get(i - 1).moment().order();
             }

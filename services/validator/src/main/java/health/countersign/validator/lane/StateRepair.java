@@ -76,7 +76,8 @@ final class StateRepair {
         PendingChangeIndex waitIndex = components.waiting();
         waitIndex.add(change, components.ledger().unmet(change.header()));
         change.endorsed().ifPresent(order -> {
-            PendingChange placed = waitIndex.isFreeFor(change) ? change : change.endorsedAt(waitIndex.freePosition(order));
+            PendingChange placed =
+                    waitIndex.isFreeFor(change) ? change : change.endorsedAt(waitIndex.freePosition(order));
             if (!placed.equals(change)) {
                 components.changes().save(placed);
             }

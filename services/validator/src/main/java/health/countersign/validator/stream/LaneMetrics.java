@@ -19,7 +19,9 @@ public final class LaneMetrics {
         this.registry = registry;
         this.alarms = counter(
                 "countersign.validator.alarms", "alarms raised for events that correctly behaving members never cause");
-        this.parked = counter("countersign.validator.parked", "invalid events that the validator skipped and sent to the dead-letter topic");
+        this.parked = counter(
+                "countersign.validator.parked",
+                "invalid events that the validator skipped and sent to the dead-letter topic");
     }
 
     void waiting(int lane, int changes) {

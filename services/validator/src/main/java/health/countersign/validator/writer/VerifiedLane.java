@@ -10,10 +10,10 @@ import health.countersign.domain.EndorsedChange;
 import health.countersign.domain.Event;
 import health.countersign.domain.Event.BatchCommitted;
 import health.countersign.domain.Event.ChangeCommitted;
-import health.countersign.domain.MutableLaneState;
 import health.countersign.domain.LaneState;
 import health.countersign.domain.LedgerPosition;
 import health.countersign.domain.MalformedException;
+import health.countersign.domain.MutableLaneState;
 import health.countersign.domain.Proposal;
 import health.countersign.ledger.LedgerVerifier;
 import health.countersign.ledger.Transaction;
@@ -67,7 +67,9 @@ final class VerifiedLane {
                 return current();
             });
         } catch (UncheckedIOException e) {
-            LOG.atWarn().setCause(e).log("failed to save a lane's verified state to disk; retrying with the next batch");
+            LOG.atWarn()
+                    .setCause(e)
+                    .log("failed to save a lane's verified state to disk; retrying with the next batch");
             return;
         }
         state = current();

@@ -116,7 +116,8 @@ class LostLogTest {
         LogTime reused = new LogTime(LaneFixture.START.plusSeconds(1), 1_000);
         for (Proposal each : List.of(one, two)) {
             lane.approve(each, MemberSigningFixture.SOUTH);
-            lane.process(lane.members.approve(MemberSigningFixture.INSURER, each).event(), reused);
+            lane.process(
+                    lane.members.approve(MemberSigningFixture.INSURER, each).event(), reused);
         }
 
         assertThat(lane.changes(lane.drafted())).containsExactlyInAnyOrder(one.id(), two.id());

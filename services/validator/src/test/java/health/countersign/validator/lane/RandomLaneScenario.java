@@ -130,7 +130,9 @@ final class RandomLaneScenario {
                 .anyMatch(each -> each.header().startsSection() && each.header().section() == Section.MEDICAL);
         if (!keys || random.nextInt(20) == 0) {
             return medical(
-                    card, List.of(MemberSigningFixture.touch(card, TouchKey.keys(Section.MEDICAL), null)), ofCard.get(0));
+                    card,
+                    List.of(MemberSigningFixture.touch(card, TouchKey.keys(Section.MEDICAL), null)),
+                    ofCard.get(0));
         }
         Proposal requirement = ofCard.get(random.nextInt(ofCard.size()));
         TouchKey key = MemberSigningFixture.key(card, "entry" + random.nextInt(6));

@@ -108,7 +108,8 @@ class LaneTopologyTest {
                 new ProposalSubmitted(
                         new Proposal(
                                 opening.header(),
-                                members.approve(MemberSigningFixture.SOUTH, opening).signature()),
+                                members.approve(MemberSigningFixture.SOUTH, opening)
+                                        .signature()),
                         Bytes.of(new byte[1]),
                         List.of()));
 

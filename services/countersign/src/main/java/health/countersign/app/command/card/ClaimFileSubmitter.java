@@ -182,7 +182,9 @@ record ClaimFileSubmitter(Console console, CallerOptions caller, Duration timeou
             return new GatewayAddressFile(folder).read();
         } catch (IOException | IllegalArgumentException failure) {
             throw CommandFailure.unreachable(
-                    ("X12 claims must be sent to a gateway, but none was started in %s;" + " specify a gateway's address with --url").formatted(folder),
+                    ("X12 claims must be sent to a gateway, but none was started in %s;"
+                                    + " specify a gateway's address with --url")
+                            .formatted(folder),
                     failure);
         }
     }

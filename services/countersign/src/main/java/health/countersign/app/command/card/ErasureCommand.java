@@ -56,7 +56,8 @@ public final class ErasureCommand extends CommandGroup {
             name = "propose",
             description = {
                 "Asks all organizations that hold a section or card to erase it.",
-                "The organizations that hold the data have 30 days to respond." + " A single refusal rejects the erasure.",
+                "The organizations that hold the data have 30 days to respond."
+                        + " A single refusal rejects the erasure.",
                 "A separate erasure is proposed for each linked card of the same person."
             },
             footer = {
@@ -83,7 +84,8 @@ public final class ErasureCommand extends CommandGroup {
             String change = response.getString("change");
             console.line("proposed the erasure " + change);
             LinkedErasureFormatter.lines(response).forEach(console::line);
-            console.line("next: each other organization that holds the data must approve or refuse the erasure." + " To see their responses, run:");
+            console.line("next: each other organization that holds the data must approve or refuse the erasure."
+                    + " To see their responses, run:");
             console.line("  " + caller.appendTo(ShellCommand.of("erasure", "status", change)));
             return ExitCode.OK;
         }
@@ -149,7 +151,8 @@ public final class ErasureCommand extends CommandGroup {
             ErasureReportFormatter report = ErasureReportFormatter.fetch(caller, id, 0);
             sendAnswer(caller, id, JsonObject.of("approve", true));
             console.line("approved the erasure of " + report.subject());
-            console.line(("Once all organizations that hold the data (%s) have approved, each of them destroys" + " the affected entries, including all versions and keys. ")
+            console.line(("Once all organizations that hold the data (%s) have approved, each of them destroys"
+                                    + " the affected entries, including all versions and keys. ")
                             .formatted(String.join(", ", report.holders()))
                     + "This cannot be undone.");
             report.linkedCards().forEach(console::line);
@@ -173,7 +176,8 @@ public final class ErasureCommand extends CommandGroup {
                 names = "--keep-until",
                 paramLabel = "DATE",
                 required = true,
-                description = "Date until which you must retain the data, as YYYY-MM-DD." + " The other organizations that hold the data can see this date.")
+                description = "Date until which you must retain the data, as YYYY-MM-DD."
+                        + " The other organizations that hold the data can see this date.")
         private String keepUntil;
 
         @Override

@@ -47,7 +47,8 @@ record ErasureReportFormatter(JsonObject report) {
     /** Returns the lines that describe the scope and state of the erasure. */
     List<String> heading() {
         String sentence = report.getJsonObject("outcome", JsonObject.of()).getString("sentence");
-        String state = isDecided() ? report.getString("state") : "awaiting responses until " + report.getString("deadline");
+        String state =
+                isDecided() ? report.getString("state") : "awaiting responses until " + report.getString("deadline");
         return List.of(
                 "Erasure " + change(),
                 "  of " + subject(),

@@ -29,12 +29,14 @@ import picocli.CommandLine.Parameters;
         name = "status",
         description = {
             "Shows each organization's response to an erasure, and which ones have erased the data.",
-            "Each organization signs a receipt to confirm that it erased the data." + " The command verifies these signatures, with your consortium.json as the root of trust."
+            "Each organization signs a receipt to confirm that it erased the data."
+                    + " The command verifies these signatures, with your consortium.json as the root of trust."
         },
         footer = "  countersign erasure status 81dadf9d… --wait 60",
         exitCodeList = {
             "0:The erasure is committed, and every organization that held the data has confirmed it.",
-            "1:The erasure was refused or has expired, a signed confirmation is invalid, or an" + " organization left the consortium without confirming.",
+            "1:The erasure was refused or has expired, a signed confirmation is invalid, or an"
+                    + " organization left the consortium without confirming.",
             "2:Invalid usage.",
             "3:Cannot reach the service.",
             "4:Some organizations have not yet responded or confirmed the erasure."
@@ -63,7 +65,8 @@ final class ErasureStatusCommand extends ServiceCommand {
     @Option(
             names = "--wait",
             paramLabel = "SECONDS",
-            description = "How long to wait for the decision and for all organizations to confirm the erasure" + " (default: ${DEFAULT-VALUE}).")
+            description = "How long to wait for the decision and for all organizations to confirm the erasure"
+                    + " (default: ${DEFAULT-VALUE}).")
     private int seconds;
 
     @Override
@@ -75,7 +78,8 @@ final class ErasureStatusCommand extends ServiceCommand {
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
         while (true) {
             long left = Math.max(0, TimeUnit.NANOSECONDS.toSeconds(deadline - System.nanoTime()));
-            ErasureReportFormatter report = ErasureReportFormatter.fetch(caller, id, (int) Math.min(left, MAX_REQUEST_SECONDS));
+            ErasureReportFormatter report =
+                    ErasureReportFormatter.fetch(caller, id, (int) Math.min(left, MAX_REQUEST_SECONDS));
             Map<String, ReceiptState> receipts = report.isCommitted() ? verifyReceipts(id, report) : Map.of();
             int exit = exitCode(report, receipts.values());
             if (exit != ExitCode.NOT_YET || System.nanoTime() - deadline >= 0) {

@@ -112,8 +112,8 @@ public final class ExportCommand extends ServiceCommand {
 
     private void checkChain(Consortium consortium) {
         if (tendermint != null && consortium.chain().isEmpty()) {
-            throw CommandFailure.usage(
-                    "--tendermint cannot be used because the consortium file does not specify a" + " Tendermint chain; omit the option");
+            throw CommandFailure.usage("--tendermint cannot be used because the consortium file does not specify a"
+                    + " Tendermint chain; omit the option");
         }
         if (tendermint == null && consortium.chain().isPresent()) {
             Console.of(spec)

@@ -25,8 +25,10 @@ import picocli.CommandLine.Parameters;
         name = "handover",
         description = {
             "Changes the parties of a card, for example when a patient moves to another hospital.",
-            "The card's current parties must approve the new parties, just as they approve a change to" + " the patient's identity.",
-            "The same patient's linked cards get the new parties too." + " The command waits for the outcome on every card."
+            "The card's current parties must approve the new parties, just as they approve a change to"
+                    + " the patient's identity.",
+            "The same patient's linked cards get the new parties too."
+                    + " The command waits for the outcome on every card."
         },
         footer = {
             "  countersign handover 6f1c2f0e-… --add hospice --history --reason moved",

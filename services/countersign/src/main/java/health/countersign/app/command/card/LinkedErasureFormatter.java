@@ -27,7 +27,9 @@ final class LinkedErasureFormatter {
     private static String state(JsonObject linked) {
         return switch (linked.getString("state")) {
             case "erased" -> "erased by change " + linked.getString("change");
-            case "proposed" -> "not erased yet; the organizations that hold this card must also approve erasure " + linked.getString("change");
+            case "proposed" ->
+                "not erased yet; the organizations that hold this card must also approve erasure "
+                        + linked.getString("change");
             case "nothing-to-erase" -> "nothing to erase";
             default ->
                 "NOT ERASED. " + linked.getString("detail", "No erasure is pending for this card.")
@@ -41,7 +43,8 @@ final class LinkedErasureFormatter {
                 "a linked card is not available to this organization."
                         + " Ask one of that card's parties to propose its erasure.";
             case "link-unconfirmed", "link-contradictory" ->
-                "a card that is linked as the same patient has patient details that contradict this" + " card. Check whether the link is correct.";
+                "a card that is linked as the same patient has patient details that contradict this"
+                        + " card. Check whether the link is correct.";
             case "possibly-same-person" -> "another card may belong to this person. Review the possible duplicates.";
             default -> flag;
         };

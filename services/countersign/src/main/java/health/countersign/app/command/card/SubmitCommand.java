@@ -5,8 +5,8 @@ import health.countersign.app.command.option.StatusFormatter;
 import health.countersign.app.console.CommandFailure;
 import health.countersign.app.console.Console;
 import health.countersign.app.console.ExitCode;
-import health.countersign.app.records.FhirFileReader;
 import health.countersign.app.records.FhirFileContents;
+import health.countersign.app.records.FhirFileReader;
 import health.countersign.app.records.ReadFailure;
 import health.countersign.app.records.SourceEntry;
 import health.countersign.app.submit.EntryResult;
@@ -109,7 +109,9 @@ public final class SubmitCommand extends ServiceCommand {
 
     @Option(
             names = "--new-registration",
-            description = "Declare that the data was newly collected from the patient. It is then accepted even" + " if the same patient or entries were erased earlier." + " Never use this option in a recurring import.")
+            description = "Declare that the data was newly collected from the patient. It is then accepted even"
+                    + " if the same patient or entries were erased earlier."
+                    + " Never use this option in a recurring import.")
     private boolean newRegistration;
 
     @Override
@@ -181,8 +183,9 @@ public final class SubmitCommand extends ServiceCommand {
     private boolean isOneChange(FhirFileContents records) {
         long sections = records.entries().stream()
                 .map(SourceEntry::type)
-                .map(type ->
-                        ResourceSectionTable.r4().supports(type) ? ResourceSectionTable.r4().sectionOf(type) : type)
+                .map(type -> ResourceSectionTable.r4().supports(type)
+                        ? ResourceSectionTable.r4().sectionOf(type)
+                        : type)
                 .distinct()
                 .count();
         long people = records.entries().stream()

@@ -23,7 +23,9 @@ import picocli.CommandLine.Parameters;
         name = "add-gateway",
         description = {
             "Prepares an organization's gateway for HL7 v2 and X12.",
-            "Creates gateway.yaml in the organization's folder, with one key that encrypts stored" + " messages and one that signs access tokens. Also configures the organization's service to" + " accept these tokens. Existing keys and settings are preserved."
+            "Creates gateway.yaml in the organization's folder, with one key that encrypts stored"
+                    + " messages and one that signs access tokens. Also configures the organization's service to"
+                    + " accept these tokens. Existing keys and settings are preserved."
         },
         footer = {"  countersign consortium add-gateway hospital-a --dir data"},
         exitCodeList = {"0:Success.", "2:Invalid usage.", "3:Cannot write files."})

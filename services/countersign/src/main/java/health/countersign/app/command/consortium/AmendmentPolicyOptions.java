@@ -42,18 +42,22 @@ final class AmendmentPolicyOptions {
     @Option(
             names = "--seal",
             paramLabel = "POLICY",
-            description = "Batch signature policy: who must sign a batch. By default, the policy is unchanged." + " However, a policy that requires a majority of all members is adjusted to the new" + " membership; above 32 members, it requires a majority of a five-member committee.")
+            description = "Batch signature policy: who must sign a batch. By default, the policy is unchanged."
+                    + " However, a policy that requires a majority of all members is adjusted to the new"
+                    + " membership; above 32 members, it requires a majority of a five-member committee.")
     private String seal;
 
     @Option(
             names = "--partners",
             paramLabel = "ID=IDS",
-            description = "Comma-separated partners of a member: the organizations that become parties of the" + " cards that it creates. May be repeated.")
+            description = "Comma-separated partners of a member: the organizations that become parties of the"
+                    + " cards that it creates. May be repeated.")
     private Map<String, String> partners = new TreeMap<>();
 
     @Option(
             names = "--usual-partners",
-            description = "Assign default partners (organizations that share a member's new cards) to every" + " member that could not otherwise create a card.")
+            description = "Assign default partners (organizations that share a member's new cards) to every"
+                    + " member that could not otherwise create a card.")
     private boolean usualPartners;
 
     @Option(names = "--no-partners", description = "Make every member a party to every new card.")

@@ -62,7 +62,9 @@ final class ConsortiumStatusCommand extends ServiceCommand {
         } else if (pending.isEmpty()) {
             console.line(
                     history.latest().amendment().isEmpty()
-                            ? "\nThe first amendment has not been made yet;" + " it confirms that all members have upgraded. To draft it, run: " + caller.appendTo(ShellCommand.of("consortium", "amend"))
+                            ? "\nThe first amendment has not been made yet;"
+                                    + " it confirms that all members have upgraded. To draft it, run: "
+                                    + caller.appendTo(ShellCommand.of("consortium", "amend"))
                             : "\nNo pending amendments");
         }
         return ExitCode.OK;

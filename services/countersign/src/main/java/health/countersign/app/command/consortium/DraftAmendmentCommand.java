@@ -40,7 +40,9 @@ import picocli.CommandLine.Option;
         name = "amend",
         description = {
             "Drafts an amendment to the members, keys or terms, and shows its effect.",
-            "Nothing changes until enough members have signed with 'consortium agree'. Without options," + " the command drafts the consortium's first amendment. That amendment changes no members," + " keys or terms; signing it confirms that all members have upgraded their software."
+            "Nothing changes until enough members have signed with 'consortium agree'. Without options,"
+                    + " the command drafts the consortium's first amendment. That amendment changes no members,"
+                    + " keys or terms; signing it confirms that all members have upgraded their software."
         },
         footer = {
             "  countersign consortium amend --dir data",
@@ -143,7 +145,8 @@ final class DraftAmendmentCommand extends ConsortiumFileCommand {
         }
         if (changesNothing(history.latest(), amendment)) {
             throw CommandFailure.usage(
-                    "the amendment would change nothing; specify what to change, such as --add, --remove" + " or --policy (see --help)");
+                    "the amendment would change nothing; specify what to change, such as --add, --remove"
+                            + " or --policy (see --help)");
         }
         return amendment;
     }
@@ -152,7 +155,8 @@ final class DraftAmendmentCommand extends ConsortiumFileCommand {
         return amendment.forms().equals(before.features()) && amendment.equals(new AmendmentBuilder(before).build());
     }
 
-    private Optional<SignedMemberContacts> contactBundle(ConsortiumHistory history, Amendment amendment) throws IOException {
+    private Optional<SignedMemberContacts> contactBundle(ConsortiumHistory history, Amendment amendment)
+            throws IOException {
         if (added.isEmpty()) {
             return Optional.empty();
         }

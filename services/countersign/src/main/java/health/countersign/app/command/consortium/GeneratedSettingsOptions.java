@@ -17,13 +17,18 @@ final class GeneratedSettingsOptions {
     @Option(
             names = "--port",
             paramLabel = "PORT",
-            description = "Port of the first organization's service in DIR. The other services use the ports" + " that follow. Each notification service uses its organization's port plus 100, and" + " management ports add 1000. With more than 100 organizations, these offsets are 500" + " and 2000 (default: " + ProgramPorts.DEFAULT_PORT + ").")
+            description = "Port of the first organization's service in DIR. The other services use the ports"
+                    + " that follow. Each notification service uses its organization's port plus 100, and"
+                    + " management ports add 1000. With more than 100 organizations, these offsets are 500"
+                    + " and 2000 (default: " + ProgramPorts.DEFAULT_PORT + ").")
     private int port = ProgramPorts.DEFAULT_PORT;
 
     @Option(
             names = "--postgres",
             paramLabel = "URL",
-            description = "Store each organization's copy of the records in its own database on this PostgreSQL" + " server (jdbc:postgresql://HOST:PORT). Run DIR/postgres.sql to create the roles and" + " databases. Default: store the records in files.")
+            description = "Store each organization's copy of the records in its own database on this PostgreSQL"
+                    + " server (jdbc:postgresql://HOST:PORT). Run DIR/postgres.sql to create the roles and"
+                    + " databases. Default: store the records in files.")
     private String postgres;
 
     @Mixin
@@ -39,7 +44,8 @@ final class GeneratedSettingsOptions {
     }
 
     /** Writes the settings files and prints the command that runs each program. */
-    void write(Console console, Path directory, ConsortiumSettingsWriter folder, ProgramPorts ports) throws IOException {
+    void write(Console console, Path directory, ConsortiumSettingsWriter folder, ProgramPorts ports)
+            throws IOException {
         if (postgres == null) {
             folder.writeDistributed(backbone.endpoints(), ports);
         } else {

@@ -46,7 +46,10 @@ final class InitCommand extends ConsortiumFileCommand {
     @Option(
             names = "--services",
             paramLabel = "URL",
-            description = "Address at which the organizations' services reach each other, with {organization} as" + " a placeholder for the ID, such as https://records.{organization}.example. A billing" + " office's service fetches proofs of care for its claims from this address. Default:" + " on this machine.")
+            description = "Address at which the organizations' services reach each other, with {organization} as"
+                    + " a placeholder for the ID, such as https://records.{organization}.example. A billing"
+                    + " office's service fetches proofs of care for its claims from this address. Default:"
+                    + " on this machine.")
     private String services;
 
     @Mixin

@@ -88,20 +88,23 @@ final class JoinCommand extends ConsortiumFileCommand {
         AmendmentFile signed = offline.keys(files, self.organization().id()).sign(file);
         signed.write(files.amendment(), Ed25519.preferred());
         ConsortiumFile.write(files.consortium(), signed.history().founded());
-        settings.write(console, directory, ConsortiumSettingsWriter.ofNewcomer(files, signed, self.organization()), ports);
+        settings.write(
+                console, directory, ConsortiumSettingsWriter.ofNewcomer(files, signed, self.organization()), ports);
         console.line("signed; next: send %s to an existing member, who must run 'consortium agree' with it"
                 .formatted(files.amendment()));
         return ExitCode.OK;
     }
 
-    private void requireJoinable(ConsortiumDirectoryLayout files, MemberFile self, AmendmentFile file) throws IOException {
+    private void requireJoinable(ConsortiumDirectoryLayout files, MemberFile self, AmendmentFile file)
+            throws IOException {
         OrganizationId id = self.organization().id();
         if (file.before().members().contains(id)) {
             throw CommandFailure.usage(id + " is already a member; members sign amendments with 'consortium agree'");
         }
         if (!file.amendment().document().organizations().contains(self.organization())
                 || !file.amendment().contacts().contains(self.contact())) {
-            throw CommandFailure.usage(("the amendment does not match your member file %s.member.json in %s;" + " send that file to an existing member and ask for a new amendment")
+            throw CommandFailure.usage(("the amendment does not match your member file %s.member.json in %s;"
+                            + " send that file to an existing member and ask for a new amendment")
                     .formatted(id, directory));
         }
         if (file.contacts().size()

@@ -40,7 +40,9 @@ import picocli.CommandLine.Option;
         name = "unlock",
         description = {
             "Signs an amendment's batches with your recovery key when too many seal keys are lost.",
-            "Several members must run this command at the same time: as many as are required to sign a" + " batch. The command signs the amendment's batch on lane 0 and waits until the amendment" + " takes effect there. It then signs on the other lanes. It signs no other batches."
+            "Several members must run this command at the same time: as many as are required to sign a"
+                    + " batch. The command signs the amendment's batch on lane 0 and waits until the amendment"
+                    + " takes effect there. It then signs on the other lanes. It signs no other batches."
         },
         footer = {
             "  countersign consortium unlock --dir data --offline /media/stick \\",
@@ -89,7 +91,8 @@ final class RecoverySealCommand extends ConsortiumFileCommand {
         AmendmentFile chosen = agreed.stream()
                 .filter(file -> file.fingerprint().equalsIgnoreCase(fingerprint))
                 .findFirst()
-                .orElseThrow(() -> CommandFailure.no("not signed: no agreed amendment has this fingerprint;" + " run the command without --fingerprint to list the amendments"));
+                .orElseThrow(() -> CommandFailure.no("not signed: no agreed amendment has this fingerprint;"
+                        + " run the command without --fingerprint to list the amendments"));
         RecoveryKeySigner keys = offline.keys(caller.directory().files(), caller.organization());
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
         while (!sealReadyLanes(console, service, keys, chosen)) {
@@ -142,7 +145,8 @@ final class RecoverySealCommand extends ConsortiumFileCommand {
      * Signs each lane's transaction that starts the new epoch, if that transaction is ready. Returns true once the new
      * consortium version is in effect on all lanes.
      */
-    private boolean sealReadyLanes(Console console, MemberServiceClient service, RecoveryKeySigner keys, AmendmentFile file) {
+    private boolean sealReadyLanes(
+            Console console, MemberServiceClient service, RecoveryKeySigner keys, AmendmentFile file) {
         List<JsonObject> lanes = fetchLanes();
         ConsortiumHistory history = service.history();
         boolean decided = history.contains(file.amendment());

@@ -153,7 +153,8 @@ final class SignAmendmentCommand extends ConsortiumFileCommand {
                 reached -> reached.describeStrandedCards(file.amendment()).forEach(console::line));
         formatter.signatureStatus(Ed25519.preferred()).forEach(console::line);
         console.line("Fingerprint of this amendment: " + file.fingerprint());
-        console.line("not signed now: first confirm the amendment's fingerprint by phone with the member that" + " drafted it. Then, to sign, run:");
+        console.line("not signed now: first confirm the amendment's fingerprint by phone with the member that"
+                + " drafted it. Then, to sign, run:");
         ShellCommand command = ShellCommand.of("consortium", "agree").and(copies.toArray());
         console.line("  "
                 + upgrades.appendTo(offline.appendTo(caller.appendTo(command)))
@@ -170,7 +171,8 @@ final class SignAmendmentCommand extends ConsortiumFileCommand {
         signed.write(savedFile, Ed25519.preferred());
         if (!keys.hasSigned(signed.amendment(), signed.before().document())) {
             new AmendmentFormatter(signed).signatureStatus(Ed25519.preferred()).forEach(console::line);
-            console.line(("signed with your new key only: send the amendment file %s to another member, who must" + " run 'consortium agree' with it")
+            console.line(("signed with your new key only: send the amendment file %s to another member, who must"
+                            + " run 'consortium agree' with it")
                     .formatted(savedFile));
             return ExitCode.OK;
         }

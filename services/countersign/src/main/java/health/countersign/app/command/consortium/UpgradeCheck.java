@@ -33,7 +33,9 @@ final class UpgradeCheck {
     @Option(
             names = "--program",
             paramLabel = "URL",
-            description = "Management URL of one of your programs. Needed only for programs that have no" + " settings file in --dir. Each program's version is checked before new protocol" + " features are enabled. May be repeated.")
+            description = "Management URL of one of your programs. Needed only for programs that have no"
+                    + " settings file in --dir. Each program's version is checked before new protocol"
+                    + " features are enabled. May be repeated.")
     private List<URI> programs = new ArrayList<>();
 
     /**

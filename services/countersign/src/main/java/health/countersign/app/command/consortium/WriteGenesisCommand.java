@@ -65,7 +65,8 @@ final class WriteGenesisCommand extends ConsoleCommand {
                     missing);
         } catch (IOException unreadable) {
             throw CommandFailure.unreachable(
-                    "cannot read a consortium from %s: %s".formatted(directory, FileErrorFormatter.describe(unreadable)),
+                    "cannot read a consortium from %s: %s"
+                            .formatted(directory, FileErrorFormatter.describe(unreadable)),
                     unreadable);
         }
     }

@@ -2,8 +2,8 @@ package health.countersign.app.command.option;
 
 import health.countersign.app.console.CommandFailure;
 import health.countersign.app.console.ShellCommand;
-import health.countersign.app.consortium.ProgramAddresses;
 import health.countersign.app.consortium.ConsortiumDirectoryLayout;
+import health.countersign.app.consortium.ProgramAddresses;
 import health.countersign.domain.OrganizationId;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -146,7 +146,8 @@ public final class MemberServiceClient {
                 .getJsonArray("stranded");
         List<String> lines = new ArrayList<>();
         for (JsonObject section : StatusFormatter.objects(sections)) {
-            lines.add(("After this amendment, changes to section %s cannot be written and approved on %s;" + " use 'countersign handover' to change the parties of the cards below")
+            lines.add(("After this amendment, changes to section %s cannot be written and approved on %s;"
+                            + " use 'countersign handover' to change the parties of the cards below")
                     .formatted(section.getString("section"), StatusFormatter.count(section.getLong("count"), "card")));
             section.getJsonArray("cards").forEach(card -> lines.add("  " + card));
         }

@@ -130,7 +130,8 @@ public final class OutboundFeed {
         if (event.kind().equals("gap")) {
             LOG.atError()
                     .addKeyValue("feed", mllpSender.name())
-                    .log("the outbound HL7 v2 feed missed some changes, because Kafka deleted their" + " events before it read them");
+                    .log("the outbound HL7 v2 feed missed some changes, because Kafka deleted their"
+                            + " events before it read them");
         }
         JsonNode data = event.kind().equals("notification")
                 ? Uncheck.get(() -> FhirServer.JSON.readTree(event.data())).path("data")
@@ -171,7 +172,8 @@ public final class OutboundFeed {
             LOG.atWarn()
                     .addKeyValue("feed", mllpSender.name())
                     .addKeyValue("change", change)
-                    .log("the outbound HL7 v2 feed skipped a change that the organization's service" + " does not return; the change may be erased or inaccessible");
+                    .log("the outbound HL7 v2 feed skipped a change that the organization's service"
+                            + " does not return; the change may be erased or inaccessible");
             return Future.succeededFuture();
         });
     }

@@ -77,7 +77,8 @@ final class DataTypeMapper {
                     case "participant" ->
                         FhirJsonBuilder.object(
                                 "type",
-                                List.of(FhirJsonBuilder.concept(CodeMappingTables.HL7 + "v3-ParticipationType", argument)),
+                                List.of(FhirJsonBuilder.concept(
+                                        CodeMappingTables.HL7 + "v3-ParticipationType", argument)),
                                 "individual",
                                 practitioner(value));
                     case "location" -> FhirJsonBuilder.object("location", location(value));

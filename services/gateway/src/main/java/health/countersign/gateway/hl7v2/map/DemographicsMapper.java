@@ -48,7 +48,8 @@ final class DemographicsMapper {
                 .filter(text -> !text.isEmpty())
                 .findFirst()
                 .orElse("");
-        String kind = CodeMappingTables.fhir("telecom-system", telecom.text(3)).orElse(number.contains("@") ? "email" : "phone");
+        String kind = CodeMappingTables.fhir("telecom-system", telecom.text(3))
+                .orElse(number.contains("@") ? "email" : "phone");
         String usage = use.equals("home") && telecom.text(3).equals("CP") ? "mobile" : use;
         boolean mail = !telecom.text(4).isEmpty() && (number.isEmpty() || kind.equals("email"));
         String value = mail ? telecom.text(4) : number;

@@ -81,7 +81,10 @@ final class OrderMapper {
                 .toList();
         return context.fill(entry.addIdentifiers(entry.identifiers()), order)
                 .set(STATUS, CodeMappingTables.fhir("order-control", control))
-                .set(STATUS, CodeMappingTables.fhir("order-status", order.text("ORC", 5)).filter(status -> !ends))
+                .set(
+                        STATUS,
+                        CodeMappingTables.fhir("order-status", order.text("ORC", 5))
+                                .filter(status -> !ends))
                 .setIfAbsent(STATUS, "active")
                 .setIfAbsent("intent", "order")
                 .set("subject", ResourceUpdate.patient())

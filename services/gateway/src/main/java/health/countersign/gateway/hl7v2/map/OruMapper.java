@@ -98,7 +98,8 @@ record OruMapper(MappingContext context, Optional<ObjectNode> visit) {
     /** Derives a report's status from its results, for messages without OBR-25. */
     private static String status(SegmentGroup order) {
         List<String> all = order.all(OBX).stream()
-                .map(obx -> CodeMappingTables.fhir("result-status", obx.text(11)).orElse(""))
+                .map(obx ->
+                        CodeMappingTables.fhir("result-status", obx.text(11)).orElse(""))
                 .toList();
         return Stream.of("preliminary", "corrected", "final")
                 .filter(all::contains)

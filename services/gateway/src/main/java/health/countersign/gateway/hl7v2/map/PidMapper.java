@@ -102,6 +102,7 @@ final class PidMapper {
     }
 
     private static boolean linksTo(JsonNode link, List<ObjectNode> identifiers) {
-        return identifiers.stream().anyMatch(identifier -> IdentifierMapper.same(link.at("/other/identifier"), identifier));
+        return identifiers.stream()
+                .anyMatch(identifier -> IdentifierMapper.same(link.at("/other/identifier"), identifier));
     }
 }

@@ -56,7 +56,9 @@ final class Pv1Mapper {
                 group.value("EVN", 6).or(() -> group.value("EVN", 2)).flatMap(context.types()::dateTime);
         return visit.map(entry -> context.fill(entry.addIdentifiers(entry.identifiers()), group)
                 .set("subject", ResourceUpdate.patient())
-                .setIfAbsent("class", FhirJsonBuilder.object("system", CodeMappingTables.HL7 + "v3-NullFlavor", "code", "UNK"))
+                .setIfAbsent(
+                        "class",
+                        FhirJsonBuilder.object("system", CodeMappingTables.HL7 + "v3-NullFlavor", "code", "UNK"))
                 .setIfAbsent(
                         "period.start",
                         eventTime.filter(time ->
@@ -102,7 +104,8 @@ final class Pv1Mapper {
                 .forEach(allergy -> entries.add(allergy.set("patient", ResourceUpdate.patient())
                         .setIfAbsent(
                                 "clinicalStatus",
-                                FhirJsonBuilder.concept(CodeMappingTables.HL7 + "allergyintolerance-clinical", "active"))));
+                                FhirJsonBuilder.concept(
+                                        CodeMappingTables.HL7 + "allergyintolerance-clinical", "active"))));
         mapSegments(context, group.all("DG1"), "Condition", 3, dg1 -> visitKey)
                 .forEach(diagnosis -> entries.add(
                         diagnosis.set("subject", ResourceUpdate.patient()).set("encounter", encounter)));
@@ -135,7 +138,8 @@ final class Pv1Mapper {
                 if (segment.is("DG1") && segment.text(21).equals("D")) {
                     entry.set(
                             "verificationStatus",
-                            FhirJsonBuilder.concept(CodeMappingTables.HL7 + "condition-ver-status", "entered-in-error"));
+                            FhirJsonBuilder.concept(
+                                    CodeMappingTables.HL7 + "condition-ver-status", "entered-in-error"));
                 }
                 entries.add(entry);
             }

@@ -81,7 +81,8 @@ public final class ResourceUpdate {
      */
     public boolean matches(JsonNode resource) {
         return Stream.concat(resource.path("identifier").valueStream(), Stream.of(resource.path("masterIdentifier")))
-                        .anyMatch(known -> numbers.stream().anyMatch(identifier -> IdentifierMapper.same(known, identifier)))
+                        .anyMatch(known ->
+                                numbers.stream().anyMatch(identifier -> IdentifierMapper.same(known, identifier)))
                 && (code.isEmpty()
                         || !resource.path("code").has("coding")
                         || resource.at("/code/coding").findValuesAsText("code").contains(code));

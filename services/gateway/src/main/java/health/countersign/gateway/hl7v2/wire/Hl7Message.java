@@ -55,7 +55,8 @@ public record Hl7Message(List<Segment> segments, Charset charset, Optional<Hl7Er
     }
 
     private static List<Segment> split(String text, Delimiters delimiters, Charset charset, Charset fallback) {
-        EscapeSequenceDecoder escapes = new EscapeSequenceDecoder(delimiters, bytes -> CharsetDetector.read(bytes, charset, fallback));
+        EscapeSequenceDecoder escapes =
+                new EscapeSequenceDecoder(delimiters, bytes -> CharsetDetector.read(bytes, charset, fallback));
         Map<String, Integer> counts = new HashMap<>();
         return SegmentSplitter.of(text, delimiters.field()).stream()
                 .limit(MAX_SEGMENTS + 1L)

@@ -32,7 +32,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-class MemberServiceRuntimeIT extends MemberApiTestBase {
+class MemberIT extends MemberApiTestBase {
     @Test
     void anObservationGoesFromPostThroughReviewAndSealToTheCard() throws Exception {
         String card = open(patient);

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 
 /** Runs the member tests with every read model on PostgreSQL, and tests database outages. */
 @LongRunning
-class MemberServiceRuntimePostgresIT extends MemberServiceRuntimeIT {
+class MemberPostgresIT extends MemberIT {
     private static final String COPY = """
         SET ROLE maker;
         CREATE SCHEMA backup;

@@ -3,10 +3,10 @@ package health.countersign.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.app.console.LogConfigurator;
-import health.countersign.app.consortium.ProgramAddresses;
 import health.countersign.app.consortium.ConsortiumDirectoryLayout;
-import health.countersign.app.consortium.LocalTokenScopes;
 import health.countersign.app.consortium.DirectoryTokenIssuer;
+import health.countersign.app.consortium.LocalTokenScopes;
+import health.countersign.app.consortium.ProgramAddresses;
 import health.countersign.domain.OrganizationId;
 import health.countersign.lab.local.LocalConsortium;
 import health.countersign.processes.LongRunning;
@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Builds the example in the client's README with Maven outside this repository, and runs it against a consortium. */
 @LongRunning
-class ClientExampleProjectIT {
+class PartnerProjectIT {
     private static final OrganizationId HOSPITAL = new OrganizationId("hospital-a");
 
     @TempDir

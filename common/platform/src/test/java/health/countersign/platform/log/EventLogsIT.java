@@ -19,7 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class EventLogFactoryIT {
+class EventLogsIT {
     private static final Topic TOPIC = Topic.PROPOSALS;
 
     @TempDir

@@ -8,8 +8,8 @@ import static health.countersign.processes.Eventually.await;
 import static health.countersign.processes.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import health.countersign.app.consortium.LocalTokenScopes;
 import health.countersign.app.consortium.DirectoryTokenIssuer;
+import health.countersign.app.consortium.LocalTokenScopes;
 import health.countersign.client.Change;
 import health.countersign.client.EventStream;
 import health.countersign.client.Response;
@@ -18,12 +18,12 @@ import health.countersign.client.Subscription;
 import health.countersign.domain.OrganizationId;
 import health.countersign.lab.attack.FhirSamples;
 import health.countersign.lab.client.AcceptedChange;
+import health.countersign.lab.client.AccessTokenCache;
 import health.countersign.lab.client.MemberClients;
 import health.countersign.lab.client.OutcomeCollector;
 import health.countersign.lab.client.RetryingSender;
-import health.countersign.lab.client.AccessTokenCache;
-import health.countersign.processes.TestPrerequisiteCheck;
 import health.countersign.processes.LongRunning;
+import health.countersign.processes.TestPrerequisiteCheck;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
@@ -45,7 +45,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Installs the chart with three organizations on the cluster that KUBECONFIG names. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @LongRunning
-class HelmInstallationFixtureIT {
+class InstallationIT {
     private static final String STREAM = RELEASE + "-insurer-notification:8080";
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
     private static final int MIN_CHANGES = 3;
@@ -67,7 +67,8 @@ class HelmInstallationFixtureIT {
         portForwarder =
                 PortForwarder.open(cluster, List.of(api(HOSPITAL), api(OFFICE), api(INSURER), STREAM), directory);
         DirectoryTokenIssuer issuer = DirectoryTokenIssuer.of(installation.files());
-        tokens = new AccessTokenCache((caller, service) -> issuer.tokenAt(service, caller, "people", LocalTokenScopes.ALL));
+        tokens = new AccessTokenCache(
+                (caller, service) -> issuer.tokenAt(service, caller, "people", LocalTokenScopes.ALL));
         members = new MemberClients(
                 vertx,
                 Map.of(
