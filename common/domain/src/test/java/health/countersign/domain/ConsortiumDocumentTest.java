@@ -30,7 +30,7 @@ class ConsortiumDocumentTest {
 
         assertThatThrownBy(() -> consortium.with(Map.of(Section.MEDICAL, unread)))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("without approval from any organization that can read the section");
+                .hasMessageContaining("could be approved without any approver being able to read it");
     }
 
     @Test
@@ -46,7 +46,7 @@ class ConsortiumDocumentTest {
 
         assertThatThrownBy(() -> document.resolve(Section.MEDICAL, two, ConsortiumFixture.HOSPITAL_A))
                 .isInstanceOf(UnsatisfiablePolicyException.class)
-                .hasMessageContaining("without approval from any organization that can read the section");
+                .hasMessageContaining("could be approved without any approver being able to read it");
         assertThat(document.resolve(Section.MEDICAL, three, ConsortiumFixture.HOSPITAL_A)
                         .satisfiedBy(Set.of(ConsortiumFixture.CLINIC, ConsortiumFixture.INSURER)))
                 .isTrue();

@@ -56,7 +56,7 @@ class AmendmentValidatorTest {
                         FIRST.amend().endorsing(Section.MEDICAL, "any(role:medical)"),
                         FIRST.amend().onChain(chain("chain", "two"))))
                 .allSatisfy(amendment ->
-                        assertThat(violation(FIRST, amendment)).contains("the first amendment must not change"));
+                        assertThat(violation(FIRST, amendment)).contains("first amendment can only enable"));
     }
 
     @Test
@@ -98,7 +98,7 @@ class AmendmentValidatorTest {
 
         assertThat(violation(SECOND, SECOND.amend().with(weak))).contains("a public key of clinic is invalid");
         assertThat(violation(SECOND, SECOND.amend().onChain(chain)))
-                .contains("the public key of a ledger validator is invalid");
+                .contains("the public key of a ledger node (Tendermint validator) is invalid");
     }
 
     /**

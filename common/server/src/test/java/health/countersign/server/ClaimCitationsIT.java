@@ -73,7 +73,7 @@ class ClaimCitationsIT extends MemberApiTestBase {
                 .contains(
                         "/entries/0/item/0/encounter/0",
                         "the request to hospital-a failed",
-                        "cannot be cited, because the ledger has not confirmed it");
+                        "No proof of this entry is available, because the entry is not committed on the ledger");
     }
 
     @Test

@@ -100,10 +100,10 @@ class LargeConsortiumTest {
     @Test
     void rejectsUnusablePartnerLists() {
         Map.of(
-                        ids("office-001"), "hospital-001 could not open any card",
-                        ids(), "hospital-001 could not open any card",
-                        ids("hospital-002", "nobody"), "nobody, which is not a consortium member",
-                        ids("hospital-001", "hospital-002"), "its own partner")
+                        ids("office-001"), "hospital-001 could not create any card",
+                        ids(), "hospital-001 could not create any card",
+                        ids("hospital-002", "nobody"), "nobody is not a consortium member",
+                        ids("hospital-001", "hospital-002"), "among its own partners")
                 .forEach((partners, message) -> {
                     Agreement trial = Agreement.trial(5);
                     Map<OrganizationId, List<OrganizationId>> lists =
@@ -160,7 +160,7 @@ class LargeConsortiumTest {
 
         assertThatThrownBy(builder::build)
                 .isInstanceOf(FoundingException.class)
-                .hasMessageContainingAll("a-hospice could not open any card", "--partners");
+                .hasMessageContainingAll("a-hospice could not create any card", "--partners");
         builder.useDefaultPartners();
         ConsortiumDocument next = builder.build().document();
         assertThat(next.sealPolicy()).isEqualTo(many.sealPolicy());
