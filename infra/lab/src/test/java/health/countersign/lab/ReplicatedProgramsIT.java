@@ -75,7 +75,7 @@ class ReplicatedProgramsIT {
     }
 
     private Map<String, Program> programs(ChildJvmProcess command) {
-        command.awaitOutput("Look at records");
+        command.awaitOutput("View patient records");
         Map<String, Program> programs = new TreeMap<>();
         for (Matcher line = PROGRAM.matcher(command.output()); line.find(); ) {
             ProcessHandle process =

@@ -41,7 +41,9 @@ class DemoReportTest {
         assertThat(importTally.unaccounted()).isEqualTo(1);
         assertThat(report(importTally, Optional.empty(), GOOD).problems())
                 .containsExactly(
-                        "1 entries were refused", "1 entries were left out", "1 entries are not accounted for");
+                        "1 entries were refused",
+                        "1 entries were not sent, because they belong on no patient's card",
+                        "1 entries were read but have no known outcome");
     }
 
     @Test
@@ -56,7 +58,7 @@ class DemoReportTest {
         assertThat(report.isSuccessful()).isTrue();
         assertThat(report.lines())
                 .anyMatch(line -> line.contains("allowed") && line.contains("1 entries were refused"))
-                .anyMatch(line -> line.contains("allowed") && line.contains("1 entries were left out"));
+                .anyMatch(line -> line.contains("allowed") && line.contains("1 entries were not sent"));
     }
 
     @Test
@@ -84,7 +86,8 @@ class DemoReportTest {
                 .isTrue();
         assertThat(report(importTally, Optional.of("c1"), flawed("c0"), flawed("c0"))
                         .problems())
-                .containsExactly("verification did not detect the change that was committed without a quorum");
+                .containsExactly("ledger verification failed to detect the change that an attack committed without"
+                        + " enough approvals");
     }
 
     private static LedgerReport flawed(String change) {
