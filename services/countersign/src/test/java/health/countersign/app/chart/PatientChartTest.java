@@ -290,7 +290,7 @@ class PatientChartTest {
 
         String none = entry("AllergyIntolerance", "n", "{\"code\": {\"text\": \"No known allergy\"}}");
         card("a", flags, "\"entries\": [%s]".formatted(none), "");
-        assertThat(render(false)).contains("No known allergy\n There may be other allergies");
+        assertThat(render(false)).contains("No known allergy\n The patient may have other allergies");
     }
 
     @Test

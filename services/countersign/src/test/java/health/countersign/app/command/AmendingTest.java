@@ -64,11 +64,11 @@ class AmendingTest {
     @Test
     void firstAmendmentMustComeFirstAndNeedsAllSignatures() throws IOException {
         for (String change : List.of("--new-keys", "--seal any(role:medical)", "--policy medical=all(role:medical)")) {
-            as("clinic", "amend " + change).is(ExitCode.USAGE, "has not adopted its first amendment");
+            as("clinic", "amend " + change).is(ExitCode.USAGE, "must first adopt an empty amendment");
         }
         assertThat(root.resolve("data/organizations/clinic/keys/later.key")).doesNotExist();
         String fingerprint = as("clinic", "amend")
-                .is(ExitCode.OK, "keys and terms are unchanged")
+                .is(ExitCode.OK, "keys and terms (permissions and policies) are unchanged")
                 .fingerprint();
         Path draft = root.resolve("data/amendment.json");
         String unsigned = Files.readString(draft);
@@ -131,12 +131,15 @@ class AmendingTest {
 
     @Test
     void partnersCanBeAssignedKeptAndRemoved() {
-        as("clinic", "amend --usual-partners").is(ExitCode.USAGE, "has not adopted its first amendment");
+        as("clinic", "amend --usual-partners").is(ExitCode.USAGE, "must first adopt an empty amendment");
         enactFirstAmendment();
         as("clinic", "amend --partners clinic=hospital-a")
-                .is(ExitCode.USAGE, "hospital-a, hospital-b could not open any card");
+                .is(ExitCode.USAGE, "hospital-a, hospital-b could not create any card");
         as("clinic", "amend --usual-partners --partners insurer=clinic")
-                .is(ExitCode.USAGE, "insurer cannot have partners: it may not write");
+                .is(
+                        ExitCode.USAGE,
+                        "insurer cannot have partners (organizations that share the cards it creates),"
+                                + " because creating a card requires write access");
         as("clinic", "amend --usual-partners --no-partners").is(ExitCode.USAGE, "cannot be used with");
 
         String fingerprint = as("clinic", "amend --usual-partners --partners clinic=hospital-b,hospital-a")
@@ -153,8 +156,9 @@ class AmendingTest {
                         .text())
                 .doesNotContain("partner", "shares");
         as("clinic", "amend --remove hospital-a").is(ExitCode.OK, "clinic shares new cards with hospital-b (");
-        as("clinic", "amend --remove hospital-b").is(ExitCode.USAGE, "hospital-a could not open any card");
-        as("clinic", "amend --no-partners").is(ExitCode.OK, "All partner lists are removed");
+        as("clinic", "amend --remove hospital-b").is(ExitCode.USAGE, "hospital-a could not create any card");
+        as("clinic", "amend --no-partners")
+                .is(ExitCode.OK, "All partner lists (which limit who shares a member's new cards) are removed");
     }
 
     @Test
@@ -163,7 +167,9 @@ class AmendingTest {
         founded.lanes().forEach(lane -> service.overrides.put("/api/v1/transactions/" + lane, "no ledger"));
 
         run("consortium open @data --ledger " + nowhere)
-                .is(ExitCode.UNREACHABLE, "cannot open the lanes on the ledger at " + nowhere);
+                .is(
+                        ExitCode.UNREACHABLE,
+                        "cannot write the first transaction of each lane to the ledger at " + nowhere);
     }
 
     @Test
@@ -228,7 +234,7 @@ class AmendingTest {
         String draft = Files.readString(root.resolve("data/amendment.json"));
         Files.writeString(root.resolve("changed.json"), draft.replace("insurer.example", "evil.example"));
 
-        run("consortium join @new @changed.json").is(ExitCode.USAGE, "do not have a valid signature from a member");
+        run("consortium join @new @changed.json").is(ExitCode.USAGE, "are not validly signed by a member");
         run("consortium join @new @data/amendment.json").is(ExitCode.NO, "hospice joins", "at https://insurer.example");
         assertThat(root.resolve("new/consortium.json")).doesNotExist();
         run("consortium join @new @data/amendment.json --fingerprint " + fingerprint)
@@ -317,7 +323,7 @@ class AmendingTest {
                 .is(
                         ExitCode.NO,
                         "can no longer read old proposals",
-                        "back up the read model",
+                        "back up your database",
                         "destroy-replaced --yes");
         assertThat(directory.wrappingKeys()).hasSize(3).isEqualTo(before);
         run(destroy + " --yes").is(ExitCode.OK, "destroyed 1 replaced wrapping key", "restart your service");

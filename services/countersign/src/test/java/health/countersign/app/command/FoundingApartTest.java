@@ -141,7 +141,8 @@ class FoundingApartTest {
                 .ok()
                 .fingerprint();
 
-        sign("ward", forged).is(ExitCode.USAGE, "the draft does not include the current member file " + member("ward"));
+        sign("ward", forged)
+                .is(ExitCode.USAGE, "the draft does not include your current member file; send " + member("ward"));
     }
 
     @Test
@@ -151,7 +152,10 @@ class FoundingApartTest {
                 root.resolve("lowered.json"), read(sentCopy("desk")).replace("2 of (", "1 of ("));
         Files.writeString(member("lab"), read(member("lab")).replace("lab.example", "evil.example"));
 
-        sign("ward", lowered).is(ExitCode.USAGE, "a signature of desk does not match the draft's content");
+        sign("ward", lowered)
+                .is(
+                        ExitCode.USAGE,
+                        "a signature of desk in the founding file is invalid: it does not match the file's content");
         draft(draft).is(ExitCode.USAGE, "the signature of lab does not match the file's content");
     }
 
@@ -183,7 +187,7 @@ class FoundingApartTest {
         Path second = root.resolve("second.json");
         assertThat(draft(second).ok().text()).contains("Station Süd");
         assertThat(read(root.resolve("ward/organizations/ward/keys/seal.key"))).isEqualTo(key);
-        sign("lab", draft, second).is(ExitCode.USAGE, "are not copies of the same draft");
+        sign("lab", draft, second).is(ExitCode.USAGE, "their terms or members differ");
     }
 
     @Test
@@ -231,7 +235,7 @@ class FoundingApartTest {
         assertThat(run("draft", customTerms, member("ward")).ok().text()).contains("with 1 lanes");
         run("draft", customTerms).is(ExitCode.USAGE, "the member file of founder ward is missing");
         run("draft", customTerms, member("ward"), member("desk"))
-                .is(ExitCode.USAGE, "the agreement does not list a founder desk");
+                .is(ExitCode.USAGE, "the agreement, which lists no founder desk");
         run("draft", defaultTerms, member("lab")).is(ExitCode.USAGE, "more than one member file was given for lab");
         run("draft", defaultTerms, member("payer")).is(ExitCode.USAGE, "cannot be satisfied");
         run("draft", defaultTerms, member("typo"))
