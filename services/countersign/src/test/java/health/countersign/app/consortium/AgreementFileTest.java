@@ -106,7 +106,7 @@ class AgreementFileTest {
 
         assertThatThrownBy(() -> ConsortiumSettingsWriter.openOrCreate(files, agreement))
                 .isInstanceOf(CommandFailure.class)
-                .hasMessageContaining("lab could not open any card");
+                .hasMessageContaining("lab could not create any card");
         assertThat(files.directory()).isEmptyDirectory();
     }
 

@@ -110,7 +110,7 @@ class ErasureCommandTest {
                 .contains(CHANGE, "proposed by hospital-a")
                 .containsPattern("clinic +has not responded");
         assertThat(erasure(ExitCode.OK, "approve " + CHANGE))
-                .contains("the medical section of card " + CARD, "destroys all affected entries", "cannot be undone");
+                .contains("the medical section of card " + CARD, "destroys the affected entries", "cannot be undone");
         assertThat(service.requests).containsEntry(ANSWER, "{\"approve\":true}");
         erasure(ExitCode.NOT_YET, "status " + CHANGE);
     }
