@@ -181,8 +181,9 @@ class ClaimFileTest {
                 "SE*57*0001|SE*57*0002|IK5*R*3|SE02 is '0002'",
                 "GE*1*|GE*2*|AK9*R*1*1*0*5|GE01 gives a count of '2'",
                 "GE*1*4711|GE*1*4710|AK9*R*1*1*0*4|GE02 is '4710'",
-                "HL*4*3|HL*4*2|IK3*HL*36*2000*7|The HL at segment 36 has the wrong parent",
-                "HL*4*3*23|HL*4*3*24|IK3*HL*36*2000*7|The HL at segment 36 has an unsupported level code",
+                "HL*4*3|HL*4*2|IK3*HL*36*2000*7|The hierarchical level (HL) at segment 36 has the wrong parent",
+                "HL*4*3*23|HL*4*3*24|IK3*HL*36*2000*7|The hierarchical level (HL) at segment 36"
+                        + " has an unsupported level code",
                 "ST*837|ST*270|IK5*R*1|only 837 is supported",
                 "X222A1|X224A2|IK5*R*I6|005010X224A2"
             })
