@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that two independently written verifiers produce identical output for valid and tampered packs. */
-class PackReaderTest {
+class PackVerificationTest {
     private static final int FLIPS = 60;
 
     @TempDir
