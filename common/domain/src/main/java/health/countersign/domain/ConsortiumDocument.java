@@ -139,7 +139,7 @@ public record ConsortiumDocument(
                     || others.contains(member)) {
                 throw new IllegalArgumentException(
                         ("the partner list of %s is invalid: the organization must be a consortium"
-                                        + " member, and must list one or more other members to share its new cards with")
+                                        + " member, and must list other members to share its new cards with")
                                 .formatted(member));
             }
             checked.put(member, JsonTrees.ascending(others, PARTNERS));

@@ -15,7 +15,8 @@ final class BillingRuleExamples {
     private BillingRuleExamples() {}
 
     static Stream<Example> all() {
-        return Stream.of(claims(), amounts(), payments(), responses()).flatMap(examples -> examples);
+        return Stream.of(claims(), amounts(), payments(), responses(), coverages())
+                .flatMap(examples -> examples);
     }
 
     private static Stream<Example> claims() {
@@ -131,7 +132,11 @@ final class BillingRuleExamples {
                 new Example(
                         "responded-twice",
                         BillingRuleExamples::response,
-                        scenario -> scenario.onCard(claimResponse().put("id", "again"))),
+                        scenario -> scenario.onCard(claimResponse().put("id", "again"))));
+    }
+
+    private static Stream<Example> coverages() {
+        return Stream.of(
                 new Example(
                         "coverage-not-in-force",
                         BillingRuleExamples::explanation,

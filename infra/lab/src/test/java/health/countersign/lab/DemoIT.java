@@ -79,6 +79,11 @@ class DemoIT {
             assertThat(SharedDataScanner.onLedger(scanner, session.clients().ledger()))
                     .isEmpty();
         }
+        assertRebuildsReadModel(files, before);
+    }
+
+    private void assertRebuildsReadModel(ConsortiumDirectoryLayout files, Map<String, JsonObject> before)
+            throws Exception {
         PathUtils.deleteDirectory(files.view(HOSPITAL));
         try (LocalConsortium local = ConsortiumFixtures.startLocal(files);
                 DemoSession session = new DemoSession(files)) {

@@ -63,8 +63,7 @@ class KilledProgramIT {
             requireAmended(demoSession);
             EventStream stream = follow(files, demoSession, "start", before);
             killedCard = openAndCommit(demoSession.clients());
-            // Wait for the card, because the stream may report a commit before this organization's database has applied
-            // it.
+            // Wait for the card, because the stream may report a commit before this organization has applied it.
             cardBefore =
                     until(() -> card(demoSession.clients(), killedCard), card -> !card.contains("\"unconfirmed\":[{"));
             IntStream.range(0, CARDS).forEach(card -> load(demoSession.clients()));

@@ -1,5 +1,8 @@
 package health.countersign.notification;
 
+import static health.countersign.notification.CloudEventFields.byCard;
+import static health.countersign.notification.CloudEventFields.id;
+import static health.countersign.notification.CloudEventFields.sequence;
 import static health.countersign.platform.http.JsonTemplates.json;
 import static health.countersign.platform.http.JsonTemplates.objects;
 import static health.countersign.processes.Eventually.until;
@@ -112,7 +115,10 @@ class WebhooksIT {
             sse.readBySse(fixture.port(), until - sse.events().size());
         }
 
-        assertThat(socket.events()).extracting(WebhooksIT::id).hasSize(all).doesNotHaveDuplicates();
+        assertThat(socket.events())
+                .extracting(CloudEventFields::id)
+                .hasSize(all)
+                .doesNotHaveDuplicates();
         assertThat(sse.events()).isEqualTo(socket.events());
         assertThat(byCard(receiver.accepted(all), Function.identity()))
                 .isEqualTo(byCard(socket.events(), Function.identity()));
@@ -155,12 +161,12 @@ class WebhooksIT {
                 .map(WebhookReceiver.Post::event)
                 .distinct()
                 .toList();
-        assertThat(posted.stream().map(WebhooksIT::sequence).sorted())
+        assertThat(posted.stream().map(CloudEventFields::sequence).sorted())
                 .containsExactlyElementsOf(IntStream.rangeClosed(1, all).boxed().toList());
-        assertThat(byCard(posted, WebhooksIT::id))
-                .isEqualTo(byCard(live.events(), WebhooksIT::id))
-                .isEqualTo(byCard(socket.events(), WebhooksIT::id))
-                .isEqualTo(byCard(sse.events(), WebhooksIT::id));
+        assertThat(byCard(posted, CloudEventFields::id))
+                .isEqualTo(byCard(live.events(), CloudEventFields::id))
+                .isEqualTo(byCard(socket.events(), CloudEventFields::id))
+                .isEqualTo(byCard(sse.events(), CloudEventFields::id));
     }
 
     /**
@@ -203,7 +209,7 @@ class WebhooksIT {
         commitChange(eventFactory.card());
 
         assertThat(receiver.accepted(2 * STEPS))
-                .extracting(WebhooksIT::sequence)
+                .extracting(CloudEventFields::sequence)
                 .isEqualTo(IntStream.rangeClosed(1, 2 * STEPS).boxed().toList());
     }
 
@@ -231,11 +237,11 @@ class WebhooksIT {
         until(() -> hooks.deliveries(path, "pending").stream().anyMatch(row -> attempts(row) == 3));
         selective.respondWith(event -> 204);
         hooks.send("POST", path + "/resume", null, 202);
-        assertThat(byCard(selective.accepted(20 * STEPS), WebhooksIT::id))
-                .isEqualTo(byCard(good.accepted(), WebhooksIT::id));
+        assertThat(byCard(selective.accepted(20 * STEPS), CloudEventFields::id))
+                .isEqualTo(byCard(good.accepted(), CloudEventFields::id));
         until(() -> slow.releaseHeldRequests() == 20 * STEPS);
-        assertThat(byCard(slow.posts().stream().map(WebhookReceiver.Post::event).toList(), WebhooksIT::id))
-                .isEqualTo(byCard(good.accepted(), WebhooksIT::id));
+        assertThat(byCard(slow.posts().stream().map(WebhookReceiver.Post::event).toList(), CloudEventFields::id))
+                .isEqualTo(byCard(good.accepted(), CloudEventFields::id));
     }
 
     @Test
@@ -282,7 +288,7 @@ class WebhooksIT {
         WebhookReceiver moved = receiver(event -> 204);
         hooks.send("PUT", path + "/endpoint", new JsonObject().put("url", moved.url(WebhookApiClient.HOST)), 200);
         hooks.send("POST", path + "/resume", null, 202);
-        assertThat(moved.accepted(2)).extracting(WebhooksIT::id).containsExactlyInAnyOrder(first, second);
+        assertThat(moved.accepted(2)).extracting(CloudEventFields::id).containsExactlyInAnyOrder(first, second);
         assertThat(receiver.posts()).hasSize(4);
     }
 
@@ -325,7 +331,7 @@ class WebhooksIT {
         String replay = hooks.send("POST", path + "/replays", range, 202).getString("id");
 
         List<JsonObject> replayed = receiver.accepted(6).subList(4, 6);
-        assertThat(replayed).extracting(WebhooksIT::id).containsExactly(id(first.get(1)), id(first.get(2)));
+        assertThat(replayed).extracting(CloudEventFields::id).containsExactly(id(first.get(1)), id(first.get(2)));
         assertThat(replayed).extracting(event -> event.getString("replayid")).containsOnly(replay);
         until(() -> hooks.get(path).getJsonArray("replays").isEmpty());
         assertThat(hooks.deliveries(path, "all").get(0).getLong("number")).isEqualTo(6);
@@ -340,7 +346,7 @@ class WebhooksIT {
 
         String id = hooks.send("POST", path + "/test", null, 202).getString("id");
 
-        assertThat(receiver.accepted(1)).extracting(WebhooksIT::id).containsExactly(id);
+        assertThat(receiver.accepted(1)).extracting(CloudEventFields::id).containsExactly(id);
         WebhookReceiver.Post post = receiver.posts().get(0);
         assertThat(WebhookReceiver.verifies(secret, post.body(), post.headers()))
                 .isTrue();
@@ -416,7 +422,7 @@ class WebhooksIT {
                 TestMembers.MERIDIAN);
         String visible = commitChange(card);
 
-        assertThat(receiver.accepted(1)).extracting(WebhooksIT::id).containsExactly(visible);
+        assertThat(receiver.accepted(1)).extracting(CloudEventFields::id).containsExactly(visible);
         assertThat(hooks.get(WebhookApiClient.ALL).getJsonArray("subscriptions"))
                 .isEmpty();
         hooks.send("DELETE", path, null, 404);
@@ -488,19 +494,5 @@ class WebhooksIT {
                 .body()
                 .contains(id));
         return id;
-    }
-
-    private static String id(JsonObject event) {
-        return event.getString("id");
-    }
-
-    private static Integer sequence(JsonObject event) {
-        return Integer.valueOf(event.getString("sequence"));
-    }
-
-    private static <T> Map<String, List<T>> byCard(List<JsonObject> events, Function<JsonObject, T> mapper) {
-        return events.stream()
-                .collect(Collectors.groupingBy(
-                        event -> event.getString("subject"), Collectors.mapping(mapper, Collectors.toList())));
     }
 }

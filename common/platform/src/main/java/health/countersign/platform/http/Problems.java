@@ -113,13 +113,7 @@ public final class Problems {
                         "not-acceptable",
                         "Not acceptable",
                         "This endpoint cannot return any of the media types in the Accept header.");
-            case 408 ->
-                new ProblemException(
-                                408,
-                                "too-slow",
-                                "Request timeout",
-                                "The server did not receive the complete request in time. Send it again.")
-                        .asRetryable();
+            case 408 -> requestTimeout();
             case 413 -> tooLarge("The request body is too large.");
             case 414, 431 ->
                 new ProblemException(
@@ -146,6 +140,15 @@ public final class Problems {
                         "timeout",
                         "Timeout",
                         "The request timed out, but may have taken effect." + " Check its outcome before you retry.")
+                .asRetryable();
+    }
+
+    private static ProblemException requestTimeout() {
+        return new ProblemException(
+                        408,
+                        "too-slow",
+                        "Request timeout",
+                        "The server did not receive the complete request in time. Send it again.")
                 .asRetryable();
     }
 }

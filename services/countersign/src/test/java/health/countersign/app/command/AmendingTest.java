@@ -320,11 +320,7 @@ class AmendingTest {
         run(destroy + " --yes").is(ExitCode.USAGE, "does not belong to clinic");
         stubStatus("clinic", 3, 2_000);
         run(destroy)
-                .is(
-                        ExitCode.NO,
-                        "can no longer read old proposals",
-                        "back up your database",
-                        "destroy-replaced --yes");
+                .is(ExitCode.NO, "can no longer read old proposals", "back up your database", "destroy-replaced --yes");
         assertThat(directory.wrappingKeys()).hasSize(3).isEqualTo(before);
         run(destroy + " --yes").is(ExitCode.OK, "destroyed 1 replaced wrapping key", "restart your service");
 
