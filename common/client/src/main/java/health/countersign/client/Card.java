@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A card (a patient's shared record), limited to the sections that the caller's organization may read.
+ * A card (a patient's shared record), limited to the sections that the caller's organization is allowed to read.
  *
  * @param id the card's id
- * @param entries the current version of each entry, and the entries that are not committed yet
+ * @param entries the card's FHIR resources: the current version of each, and those that are not committed yet
  * @param json the complete response, including {@code parties}, {@code flags}, {@code remarks} and {@code receipt}
  */
 public record Card(String id, List<Entry> entries, JsonObject json) {

@@ -48,7 +48,8 @@ public final class Change {
     }
 
     /**
-     * Adds a citation, which proves that a clinical entry billed by a claim was committed, and returns this change.
+     * Adds a citation and returns this change. A citation proves that the clinical resource that a claim bills for was
+     * committed to the ledger.
      *
      * @param citation the JSON exactly as the issuing service returned it
      */

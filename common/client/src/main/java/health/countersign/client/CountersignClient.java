@@ -60,10 +60,10 @@ public final class CountersignClient implements AutoCloseable {
     }
 
     /**
-     * Returns a client whose reads appear in the audit log with a purpose. Both clients share their connections, so
-     * closing one closes the other.
+     * Returns a client that states a purpose of use for its reads, which the audit log records. It shares its
+     * connections with this client, so closing one closes the other.
      *
-     * @param code a code of HL7's PurposeOfUseParser, such as {@code TREAT}
+     * @param code an HL7 PurposeOfUse code, such as {@code TREAT}
      */
     public CountersignClient withPurpose(String code) {
         return new CountersignClient(vertx, service.withPurpose(code));
@@ -74,7 +74,10 @@ public final class CountersignClient implements AutoCloseable {
         return open(change, UUID.randomUUID().toString());
     }
 
-    /** Proposes a new card idempotently. For three days, the same key and change return the original submission. */
+    /**
+     * Proposes a new card idempotently. Repeating the call with the same key and change within three days returns the
+     * original submission.
+     */
     public Future<Submitted> open(Change change, String idempotencyKey) {
         return post("/v1/cards", change, idempotencyKey);
     }
@@ -84,7 +87,10 @@ public final class CountersignClient implements AutoCloseable {
         return submit(card, change, UUID.randomUUID().toString());
     }
 
-    /** Proposes a change idempotently. For three days, the same key and change return the original submission. */
+    /**
+     * Proposes a change idempotently. Repeating the call with the same key and change within three days returns the
+     * original submission.
+     */
     public Future<Submitted> submit(String card, Change change, String idempotencyKey) {
         return post(path(CHANGES, card), change, idempotencyKey);
     }

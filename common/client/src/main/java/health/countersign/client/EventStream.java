@@ -54,7 +54,10 @@ public final class EventStream implements AutoCloseable {
         /** Handles the next event. If this method throws, the stream reconnects and delivers the event again. */
         void event(ChangeEvent event);
 
-        /** Reports that some events are no longer available. Read the cards again to catch up. */
+        /**
+         * Reports that the stream has skipped events that the service no longer has. To catch up, the listener should
+         * read the current state of its cards.
+         */
         void gap(JsonObject missing);
 
         /** Reports that the service refused the subscription. No further events follow. */
@@ -177,7 +180,7 @@ public final class EventStream implements AutoCloseable {
             }
             case "gap" -> tell(message, () -> listener.gap(message));
             case "refused" -> refused(message);
-            default -> {} // Later versions may add message types.
+            default -> {} // Ignore unknown message types, because newer servers may add some.
         }
     }
 
@@ -197,9 +200,9 @@ public final class EventStream implements AutoCloseable {
     }
 
     /**
-     * Handles a refused subscription. If the resume position (cursor) has expired, the message carries the oldest
-     * available one: the listener is told of the gap, and the service closes the connection. A transient error causes a
-     * reconnect, and any other error ends the stream.
+     * Handles the service's refusal of a subscription. If the requested position (cursor) has expired, the refusal
+     * contains the oldest available position. The listener is then told that events were missed, and the service closes
+     * the connection. A transient error causes a reconnect. Any other error ends the stream.
      */
     private void refused(JsonObject message) {
         if (message.containsKey("cursor")) {
@@ -224,8 +227,8 @@ public final class EventStream implements AutoCloseable {
     }
 
     /**
-     * Handles a lost connection: notifies the listener once per outage, and reconnects to the next service. If the
-     * stream never subscribed and every service has been tried, it fails instead.
+     * Handles a lost connection by reconnecting to the next service in the list. The listener is notified once per
+     * outage. Opening the stream fails if every service has been tried and none has confirmed the subscription.
      */
     private void lost(Throwable why) {
         socket = null;

@@ -8,7 +8,8 @@ import java.util.stream.Stream;
  * The history of a card.
  *
  * @param card the card's id
- * @param versions every committed version of every entry that the caller's organization may read, oldest first
+ * @param versions every committed version of every FHIR resource that the caller's organization is allowed to read,
+ *     oldest first
  * @param proposals the changes that wrote these versions, in the same order, followed by the undecided, rejected and
  *     expired changes
  * @param json the complete response

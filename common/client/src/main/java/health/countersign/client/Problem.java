@@ -13,8 +13,8 @@ import java.util.Set;
  * @param code the stable error code, or the status if the response has no code
  * @param detail what failed and what to do; may be empty
  * @param retryable whether the same request may succeed later
- * @param json the complete problem document; it may list invalid fields in {@code violations}, or the current versions
- *     in {@code current} if an update omitted {@code bases}
+ * @param json the complete problem document. Its {@code violations} field may list invalid fields. If an update did not
+ *     name the versions that it replaces ({@code bases}), the {@code current} field may list the current versions
  */
 public record Problem(int status, String code, String detail, boolean retryable, JsonObject json) {
     private static final Set<Integer> PASSING = Set.of(429, 502, 503, 504);

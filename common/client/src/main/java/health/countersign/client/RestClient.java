@@ -104,7 +104,7 @@ public final class RestClient implements AutoCloseable {
                 idempotencyKey.map(key -> Map.of("idempotency-key", key)).orElse(Map.of()));
     }
 
-    /** Posts a JSON body with additional headers, such as {@code PreferHeaderParser}. */
+    /** Posts a JSON body with additional headers, such as {@code Prefer}. */
     public Future<Response> post(String path, Buffer json, Map<String, String> headers) {
         return send(HttpMethod.POST, path, request -> {
             headers.forEach(request::putHeader);

@@ -7,9 +7,10 @@ import java.util.List;
 /**
  * Selects the events that an {@link EventStream} receives, and the services that deliver them.
  *
- * @param services notification services that accept each other's cursors; after an interruption the next one is tried
- * @param filter lists of {@code types}, {@code sections}, {@code organizations} and {@code cards}, and the field {@code
- *     own}; an empty object selects all events
+ * @param services the URLs of the notification services; after an interruption the next one is tried, so they must
+ *     accept each other's cursors
+ * @param filter a JSON object that can restrict the events with the lists {@code types}, {@code sections}, {@code
+ *     organizations} and {@code cards}, and with the field {@code own}; an empty object selects all events
  * @param cursor the start position: the cursor of the last processed event, {@link #NOW} or {@link #START}
  */
 public record Subscription(List<URI> services, JsonObject filter, String cursor) {

@@ -13,11 +13,12 @@ import java.util.stream.Stream;
  * A new version of the consortium document, which defines the member organizations and their policies. An amendment
  * also carries related settings, and the signatures that members made with their offline recovery keys.
  *
- * @param chain the ledger's chain and the nodes that sign its blocks once the amendment applies; empty for a ledger
- *     without commit proofs
+ * @param chain the ledger's blockchain and the nodes that sign its blocks once the amendment applies; empty if the
+ *     ledger provides no proofs of commitment
  * @param forms the names of all {@link ProtocolFeature}s that are enabled once the amendment applies, in ascending
  *     order
- * @param contacts the contacts of members that are new or have new keys, sorted by organization
+ * @param contacts the service addresses and token verification keys of members that are new or have new keys, sorted by
+ *     organization
  * @param signatures signatures over all other fields; a member that rotates its recovery key signs with both the old
  *     and the new key
  */
@@ -62,7 +63,10 @@ public record Amendment(
         return document.version().version();
     }
 
-    /** Returns the digest that people compare before they sign. It does not depend on the signatures. */
+    /**
+     * Returns a hash of this amendment without its signatures. Administrators compare it to confirm that they are
+     * signing the same amendment.
+     */
     public Digest fingerprint() {
         return Digest.of(signedBytes());
     }
@@ -118,7 +122,7 @@ public record Amendment(
         });
         if (!CanonicalJson.text(amendment.tree()).equals(CanonicalJson.text(tree))) {
             throw new MalformedException(
-                    "/document", "a policy or list is not in the canonical form that members sign");
+                    "/document", "the amendment contains a policy or list that is not in canonical form, which" + " is required for signing");
         }
         return amendment;
     }

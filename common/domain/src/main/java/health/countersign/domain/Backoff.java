@@ -19,7 +19,9 @@ public record Backoff(long initial, long max, int multiplier) {
         return new Backoff(initial, max, 2);
     }
 
-    /** Returns the delay that follows the given number of earlier delays; {@code delay(0)} is the initial one. */
+    /**
+     * Returns the delay for an attempt, given how many delays came before it. {@code delay(0)} is the initial delay.
+     */
     public long delay(int earlierDelays) {
         long delay = initial;
         for (int i = 0; i < earlierDelays && delay < max; i++) {

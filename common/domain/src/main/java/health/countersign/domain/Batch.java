@@ -10,11 +10,13 @@ import java.util.Optional;
  * refusals. Each change comes after the changes that it depends on.
  *
  * @param seq the position in the lane; the genesis transaction is 0 and the first batch is 1
- * @param parent the id of the ledger transaction whose output this one spends, as 64 lower-case hex digits
+ * @param parent the id of the lane's previous ledger transaction, whose output this one spends, as 64 lower-case hex
+ *     digits
  * @param attempt counts the attempts to build a batch for this position, starting at 1
  * @param late refusals that arrived after the refused change was included in an earlier batch
- * @param numbers one sequence number per change if {@link ProtocolFeature#NUMBERS} is enabled, otherwise empty
- * @param amendment a new version of the consortium document, which applies from the next transaction on; a batch with
+ * @param numbers the position of each change among the changes of its card; empty unless {@link
+ *     ProtocolFeature#NUMBERS} is enabled
+ * @param amendment a new version of the consortium document, which applies from the next transaction on. A batch with
  *     an amendment starts an epoch and contains nothing else
  */
 public record Batch(
@@ -44,7 +46,7 @@ public record Batch(
         late = List.copyOf(late);
         numbers = List.copyOf(numbers);
         if (!numbers.isEmpty() && numbers.size() != changes.size()) {
-            throw new IllegalArgumentException("a batch must have one card sequence number per change, or none at all");
+            throw new IllegalArgumentException("a batch must give a sequence number either to each of its changes or to none of them");
         }
         Hex.require(parent, 32, "the parent transaction id");
         if (lane < 0 || seq < 1 || attempt < 1) {
@@ -80,8 +82,8 @@ public record Batch(
     }
 
     /**
-     * Returns the amendment in a transaction's metadata, or empty if the metadata is a batch of changes or not a batch
-     * at all.
+     * Returns the amendment (new consortium version) in a ledger transaction's metadata. Returns empty if the metadata
+     * holds ordinary changes or is not a batch.
      */
     public static Optional<Amendment> amendmentIn(Map<String, Object> metadata) {
         try {

@@ -58,8 +58,8 @@ public final class BatchValidator {
     }
 
     /**
-     * Validates the changes in order and applies the valid ones to {@code state}. An invalid change leaves the state
-     * untouched, and also invalidates its group and the changes that depend on it.
+     * Validates a batch's changes in order and applies the valid ones to {@code state}. An invalid change is not
+     * applied. Changes that depend on it, or that must be committed atomically with it, are invalid too.
      */
     public List<ChangeVerdict> validateAndApply(Batch batch, MutableLaneState state) {
         List<ChangeVerdict> verdicts = new ArrayList<>(batch.changes().size());
@@ -185,8 +185,8 @@ public final class BatchValidator {
     }
 
     /**
-     * Returns whether a change is a well-formed handover, which replaces the parties of a card. It must be based on the
-     * change that last set the parties, so that two concurrent handovers conflict.
+     * Returns whether a change is allowed to replace the parties of its card (a handover). The change must name the
+     * change that last set the parties as its base version. This makes two concurrent handovers conflict.
      */
     public boolean mayHandOver(Header header) {
         return epoch.allows(ProtocolFeature.HANDOVER)
@@ -195,8 +195,8 @@ public final class BatchValidator {
     }
 
     /**
-     * Returns the violation that prevents a change from being applied to the given lane state. Ignores signatures and
-     * review responses.
+     * Checks whether a change can follow the changes that are already in the lane. Returns the violated condition, or
+     * empty if there is none. Signatures, approvals and refusals are not checked.
      */
     public Optional<BatchCondition> continuityViolation(EndorsedChange change, LaneState state) {
         Header header = change.header();
@@ -249,8 +249,8 @@ public final class BatchValidator {
 
     /**
      * Returns whether an approval or refusal of the change is valid. Its organization must be allowed to review the
-     * change, and its signature must verify. An approval must cover the {@code content} if the organization can read
-     * the section, and only the {@code header} otherwise.
+     * change, and its signature must verify. An approval also states what was reviewed. That must be {@code content} if
+     * the organization can read the section, and {@code header} otherwise.
      */
     public boolean isValidResponse(ReviewResponse response, Header header) {
         OrganizationId organization = response.organization();
@@ -276,8 +276,8 @@ public final class BatchValidator {
     }
 
     /**
-     * Returns whether an approval or refusal is signed with its organization's key of this epoch. The signature may
-     * have been made for the current or any earlier version of the consortium document.
+     * Returns whether an approval or refusal has a valid signature by its organization's key in this epoch. The signed
+     * data includes a consortium version, which can be the current one or any earlier one.
      */
     public boolean hasValidSignature(ReviewResponse response) {
         List<Epoch> all = epoch.all();

@@ -93,7 +93,10 @@ public final class CanonicalJson {
         out.append(string.substring(plain)).append('"');
     }
 
-    /** Returns the index of the low surrogate of the pair. Rejects a lone surrogate, which has no UTF-8 encoding. */
+    /**
+     * Checks that the character at index {@code at} starts a surrogate pair, and returns the index of the pair's low
+     * surrogate. A lone surrogate is rejected, because it has no UTF-8 encoding.
+     */
     private static int requirePair(String string, int at) {
         boolean pair = Character.isHighSurrogate(string.charAt(at))
                 && at + 1 < string.length()

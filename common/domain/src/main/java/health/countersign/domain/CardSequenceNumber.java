@@ -17,8 +17,7 @@ public record CardSequenceNumber(long number, Optional<ChangeId> before) {
 
     public CardSequenceNumber {
         if (number < 1 || before.isPresent() != number > 1) {
-            throw new IllegalArgumentException("a change's sequence number on its card must be at least 1;"
-                    + " number 1 must not name a previous change, and every higher number must");
+            throw new IllegalArgumentException("invalid sequence number for a card's change: the number must be at least 1, and a" + " previous change must be named exactly when the number is greater than 1");
         }
     }
 

@@ -6,9 +6,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Selected fields of a change's content, each with a Merkle proof. A citation discloses these fields to an organization
- * that cannot read the section. The recipient verifies them against the content hash (commitment) in the change's
- * header.
+ * Discloses selected fields of a change to an organization that cannot read the change's section. Each field comes with
+ * a Merkle proof. The recipient verifies the proofs against the content hash (commitment) in the change's header.
  *
  * @param leaves the total number of leaves in the content's Merkle tree
  */
@@ -22,9 +21,7 @@ public record Citation(ChangeId change, int leaves, List<Leaf> opened) {
         opened = List.copyOf(opened);
         if (opened.isEmpty() || leaves < 1 || leaves % LEAVES_PER_ENTRY != 0) {
             throw new IllegalArgumentException(
-                    "a citation (selected fields of a change, with Merkle proofs) must disclose at least"
-                            + " one field, and 'leaves' must be a positive multiple of the number of fields per"
-                            + " entry");
+                    "invalid citation (proof of selected fields of a change): it must disclose at least" + " one field, and 'leaves' must be a positive multiple of the number of disclosable" + " fields per resource");
         }
     }
 
@@ -40,7 +37,7 @@ public record Citation(ChangeId change, int leaves, List<Leaf> opened) {
             path = List.copyOf(path);
             if (random.length() != 32 || entry < 0) {
                 throw new IllegalArgumentException(
-                        "a disclosed field must have a 32-byte salt and a non-negative entry index");
+                        "a field disclosed in a Merkle proof must have a 32-byte salt and a non-negative" + " entry index");
             }
         }
 

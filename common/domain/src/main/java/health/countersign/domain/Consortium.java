@@ -7,12 +7,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The consortium file, which every organization receives and from which an audit starts. It contains the consortium
- * document (members and policies), an annex, and the members' signatures. The annex identifies the lanes on the ledger
- * and, if there is one, the ledger's chain.
+ * The content of the consortium file, which every organization receives and which auditors use as their root of trust.
+ * It contains the consortium document (members and policies), an annex, and the members' signatures. The annex lists
+ * the first transaction of each lane, and can also identify the ledger's blockchain.
  *
  * @param lanes the ids of the lanes' genesis transactions, indexed by lane
- * @param chain the blockchain whose nodes commit the lanes; empty for a ledger without commit proofs
+ * @param chain the blockchain whose nodes commit the lanes; empty if the ledger provides no proofs of commitment
  * @param signatures each member's signature over the document, made with its approval key
  * @param annexSignatures each member's signature over the annex, made with its approval key
  */
@@ -47,8 +47,8 @@ public record Consortium(
     }
 
     /**
-     * Returns the bytes that members sign for the annex, which ties the document to its lanes and blockchain. The
-     * format version is 2 if a chain is given, and 1 otherwise.
+     * Returns the bytes that members sign to bind the consortium document to its lanes and blockchain. This signed
+     * statement is called the annex. Its format version is 2 if a blockchain is given, and 1 otherwise.
      */
     public static byte[] annexBytes(ConsortiumDocument document, List<String> lanes, Optional<LedgerChain> chain) {
         Map<String, Object> annex = JsonTrees.object(
@@ -88,8 +88,9 @@ public record Consortium(
     }
 
     /**
-     * Parses a consortium strictly. Use {@link #signedByAll} to verify the signatures. Whitespace and field order may
-     * vary, because an editor may change them, but the signed values must be exactly as the members signed them.
+     * Parses a consortium file strictly, but does not verify its signatures; use {@link #signedByAll} for that.
+     * Whitespace and field order are ignored, because a text editor may change them. The values must be exactly as the
+     * members signed them.
      */
     public static Consortium of(Object tree) {
         StrictObjectReader fields = StrictObjectReader.of(tree);
@@ -103,8 +104,7 @@ public record Consortium(
         if (!CanonicalJson.text(consortium.tree()).equals(CanonicalJson.text(tree))) {
             throw new MalformedException(
                     "/document",
-                    "a policy or list is not in the canonical form that members sign (get a new copy of"
-                            + " the file from a member)");
+                    "the consortium file contains a policy or list that is not in the canonical form" + " that members sign; get a new copy of the file from a member");
         }
         return consortium;
     }

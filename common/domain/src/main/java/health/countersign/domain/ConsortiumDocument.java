@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 
 /**
  * The agreement between the member organizations. It lists the members and their keys, the number of lanes, and who
- * must seal a batch. For each section, it defines who may write, who may read and who must approve a change.
+ * must seal a batch. For each section, it defines who is allowed to write and read, and who must approve a change.
  *
  * <p>The constructor rejects an endorsement policy that some author could never satisfy. It also rejects one that could
  * be satisfied without any approver reading the content.
@@ -23,8 +23,8 @@ import java.util.stream.Collectors;
  * @param lanes the number of lanes, from 1 to 256; it never changes
  * @param sealPolicy the policy that defines which organizations must seal a batch
  * @param ledger the name of the ledger's chain
- * @param partners for each member, the other members that become parties of the cards it creates, in ascending order;
- *     if the map is empty, all members become parties
+ * @param partners the key is a member, and the value lists the other parties of the cards that it creates, in ascending
+ *     order. If the map is empty, all members become parties
  */
 public record ConsortiumDocument(
         ConsortiumVersion version,
@@ -85,8 +85,8 @@ public record ConsortiumDocument(
     /**
      * Determines which organizations must approve a change, given its section, its card's parties and its author.
      *
-     * @throws UnsatisfiablePolicyException if the parties cannot satisfy the section's policy, or could satisfy it
-     *     without a reader of the section
+     * @throws UnsatisfiablePolicyException if the parties cannot satisfy the section's policy, or if the change could
+     *     be approved without any approver being able to read it
      */
     public ResolvedPolicy resolve(Section section, Parties parties, OrganizationId author) {
         SectionAccessRules terms = terms(section).orElseThrow(() -> new UnsatisfiablePolicyException(section.wire()));
@@ -94,8 +94,8 @@ public record ConsortiumDocument(
     }
 
     /**
-     * Determines which organizations must seal a batch, by replacing the roles in the seal policy with members. A batch
-     * has no author, so no member is excluded.
+     * Determines which organizations must seal a batch, by replacing each role in the seal policy with the members that
+     * have it. Unlike for a change's approval, no member is excluded as the author.
      */
     public ResolvedPolicy resolvedSealPolicy() {
         return resolveSeal(organizations, sealPolicy);
@@ -138,8 +138,7 @@ public record ConsortiumDocument(
                     || others.isEmpty()
                     || others.contains(member)) {
                 throw new IllegalArgumentException(
-                        ("the partner list of %s is invalid: the organization must be a consortium"
-                                        + " member, and must list other members to share its new cards with")
+                        ("the partner list of %s (the organizations that share its new cards) is" + " invalid: it must belong to a consortium member, must not be empty, and" + " must contain only other members")
                                 .formatted(member));
             }
             checked.put(member, JsonTrees.ascending(others, PARTNERS));
@@ -170,7 +169,8 @@ public record ConsortiumDocument(
     }
 
     /**
-     * Resolves the section's policy, and checks that it cannot be satisfied without an approver that reads the content.
+     * Determines which organizations must approve a change to the section. Fails if the change could be approved
+     * without any approver being able to read it.
      */
     private static ResolvedPolicy resolve(
             Section section, SectionAccessRules terms, Map<OrganizationId, Set<Role>> roles, OrganizationId author) {
@@ -234,8 +234,8 @@ public record ConsortiumDocument(
     }
 
     /**
-     * Parses the {@code partners} field, which maps each member to the other members that become parties of the cards
-     * it creates.
+     * Parses the {@code partners} field. The key is a member, and the value lists its partners. When a member creates a
+     * card, its partners become parties of that card.
      */
     public static Map<OrganizationId, List<OrganizationId>> partners(Object tree) {
         StrictObjectReader fields = StrictObjectReader.of(tree);

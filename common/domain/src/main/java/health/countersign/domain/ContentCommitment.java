@@ -4,8 +4,8 @@ import java.util.List;
 
 /**
  * Computes the commitment, the hash that binds a change's header to its content. It covers the root of the content's
- * Merkle tree and the number of leaves. The count is needed because a Merkle path can also be valid at another position
- * in a larger tree. Without it, a leaf could be presented as a different field or as part of a different entry.
+ * Merkle tree and the number of leaves. Without that number, a Merkle path could also be valid at another position in a
+ * larger tree. An attacker could then pass off a leaf as a different field, or as part of a different resource.
  */
 public final class ContentCommitment {
     private ContentCommitment() {}
@@ -18,7 +18,10 @@ public final class ContentCommitment {
         return of(leaves.size(), MerkleTree.root(leaves));
     }
 
-    /** Returns the SHA-256 of {@code [leaves, root]}, encoded with the domain separation label {@code commitment}. */
+    /**
+     * Computes the commitment (content hash) from a Merkle tree's leaf count and root. It is the SHA-256 of {@code
+     * [leaves, root]}, encoded with the domain separation label {@code commitment}.
+     */
     public static Digest of(int leaves, Digest root) {
         return Digest.of(SigningDomain.COMMITMENT.bytes(List.of((long) leaves, root.hex())));
     }

@@ -19,7 +19,10 @@ public enum DisclosableField {
      * there are none.
      */
     CODE,
-    /** The start and end as given in the resource, joined by {@code /}; empty if there is no period. */
+    /**
+     * The start and end of the resource's period, as given in the resource and joined by {@code /}; empty if there is
+     * no period.
+     */
     PERIOD,
     /** The encounter reference as given in the resource; empty if there is none. */
     ENCOUNTER,

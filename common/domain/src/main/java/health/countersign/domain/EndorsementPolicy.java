@@ -10,9 +10,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Defines which organizations must approve a change, as written in the consortium document. A policy is a single
- * organization, or {@code 2 of (…)}, {@code all(…)} or {@code any(…)} over organizations, {@code role:…} terms and
- * nested lists. {@link PolicyParser} parses a policy and {@link #text()} formats it.
+ * Defines which organizations must approve a change, as written in the consortium document. A policy is either one
+ * organization or a list with a quorum: {@code 2 of (…)}, {@code all(…)} or {@code any(…)}. A list can contain
+ * organizations, {@code role:…} terms and nested lists. {@link PolicyParser} parses a policy and {@link #text()}
+ * formats it.
  */
 public sealed interface EndorsementPolicy {
     /** Returns a string that {@link PolicyParser#parse} parses to an equal policy. */
@@ -22,8 +23,8 @@ public sealed interface EndorsementPolicy {
      * Turns this policy into one that names only concrete organizations, for one card and author. Each role is replaced
      * by the parties that have it, without duplicates and without the author.
      *
-     * @param roles the roles of each party of the card
-     * @param author the organization to exclude; empty if there is no author, as for seals
+     * @param roles the key is a party of the card, and the value is its roles
+     * @param author the organization to exclude; empty when resolving who must seal a batch, which has no author
      * @throws UnsatisfiablePolicyException if no party has a required role, or a list has too few elements left to
      *     reach its threshold
      */
@@ -109,7 +110,7 @@ public sealed interface EndorsementPolicy {
     }
 
     /**
-     * The required number of list elements: a fixed number, all or any.
+     * The number of elements in a policy's list that must be satisfied: a fixed number, all or any.
      *
      * @param needed the required number, or 0 for all elements
      */

@@ -120,14 +120,14 @@ public final class Epoch {
         return found;
     }
 
-    /** Returns the party list for a new card that is shared with all current members. */
+    /** Returns the value of {@code Parties} that shares a new card with all current members. */
     public Parties allMemberParties() {
         return members().stream().allMatch(founders::include) ? Parties.ALL : Parties.of(members());
     }
 
     /**
-     * Returns the parties as an explicit list. A card that lists no parties belongs to the consortium's founding
-     * members only, even if others have joined since.
+     * Returns a card's parties as an explicit list. If the card lists no parties, the result is the consortium's
+     * founding members. Members that joined later are not included.
      */
     public Parties explicitParties(Parties parties) {
         return parties.listed().isPresent() ? parties : founders;
@@ -152,8 +152,8 @@ public final class Epoch {
     }
 
     /**
-     * Returns the given parties plus the given readers, which are organizations that may read the card because the
-     * patient consented.
+     * Returns the union of a card's parties and the given readers. Readers are organizations that the patient has
+     * allowed to read the card.
      */
     public Parties withReaders(Parties parties, List<OrganizationId> readers) {
         return readers.isEmpty()
@@ -172,8 +172,8 @@ public final class Epoch {
     }
 
     /**
-     * Returns the members that have a copy of the data that an erasure deletes, in ascending order. The erasure's
-     * author is included. The list is empty if the change is not an erasure.
+     * Returns the members that have a copy of the data that the given change erases, in ascending order. The change's
+     * author is included. The list is empty if the change erases nothing.
      */
     public List<OrganizationId> holders(Header header) {
         return header.erasure().stream()
@@ -193,8 +193,8 @@ public final class Epoch {
     }
 
     /**
-     * Returns the organizations that receive a section's keys on a card with the given parties. Each is mapped to its
-     * public encryption key.
+     * Returns the organizations that receive a section's keys on a card with the given parties. The map's key is the
+     * organization, and the value is its public encryption key.
      */
     public Map<OrganizationId, PublicKey> audience(Section section, Parties parties) {
         return readers(section, parties).stream()
@@ -206,8 +206,8 @@ public final class Epoch {
     /**
      * Determines which organizations must approve a change, given its section, its card's parties and its author.
      *
-     * @throws UnsatisfiablePolicyException if the parties cannot satisfy the section's policy, or could satisfy it
-     *     without a reader of the section
+     * @throws UnsatisfiablePolicyException if the parties cannot satisfy the section's policy, or if the change could
+     *     be approved without any approver being able to read it
      */
     public ResolvedPolicy resolve(Section section, Parties parties, OrganizationId author) {
         return document.resolve(section, explicitParties(parties), author);
@@ -261,10 +261,10 @@ public final class Epoch {
     }
 
     /**
-     * Returns whether the consortium document was amended, after the change was created, in a way that invalidates the
-     * change. Any of the following does so. The author has a new key or may no longer write to the section. The
-     * section's policy has changed or become unsatisfiable. A party has gained or lost read access to the section. The
-     * change creates keys, and their recipients have changed.
+     * Returns whether a change has become invalid because the consortium was amended after the change was created. This
+     * happens in four cases. First, the author has a new key or is no longer allowed to write to the section. Second,
+     * the section's approval policy has changed or can no longer be satisfied. Third, a party has gained or lost read
+     * access to the section. Fourth, the change creates section keys, and their recipients have changed.
      */
     public boolean invalidates(Header header) {
         return at(header.consortium())

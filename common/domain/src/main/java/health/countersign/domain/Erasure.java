@@ -3,8 +3,8 @@ package health.countersign.domain;
 import java.util.List;
 
 /**
- * The scope of an erasure: one section or the whole card. An erasure is a change without content, and every
- * organization that has a copy of the data must approve it.
+ * The scope of an erasure: one section or the whole card. An erasure is a change that has no content and orders data to
+ * be deleted. Every organization that has a copy of the data must approve it.
  *
  * @param others the organizations that have a copy but are not parties of the card, in ascending order
  */

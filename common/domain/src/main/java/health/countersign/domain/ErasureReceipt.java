@@ -16,8 +16,8 @@ public record ErasureReceipt(ChangeId change, OrganizationId organization, Signa
     }
 
     /**
-     * Returns whether this deletion confirmation has a valid signature. The organization's approval key of the given
-     * epoch or of any earlier one is accepted.
+     * Returns whether this deletion confirmation has a valid signature. It can be signed with the approval key that the
+     * organization has in the given epoch, or had in any earlier one.
      */
     public boolean verifies(Epoch epoch, SignatureVerifier verifier) {
         byte[] bytes = signedBytes(change, organization);

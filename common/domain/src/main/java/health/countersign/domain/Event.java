@@ -11,7 +11,7 @@ import java.util.OptionalInt;
  * their wire format.
  */
 public sealed interface Event {
-    /** Returns the zero-based lane that the event names, or empty if the event does not name a lane itself. */
+    /** Returns the zero-based lane number stored in this event, or empty if this type of event has no lane number. */
     default OptionalInt statedLane() {
         if (this instanceof TimeAsked asked) {
             return OptionalInt.of(asked.lane());
@@ -52,15 +52,19 @@ public sealed interface Event {
     record ApprovalRefused(Refusal refusal) implements Event {}
 
     /**
-     * The validator asks for a clock tick on an idle lane, because a change's deadline may have passed. The validator
-     * does not write to the Kafka topic of approvals and refusals, so a member writes {@link Ticked} there.
+     * The validator's request to advance the time of an idle lane, because a change's deadline may have passed. A
+     * member responds by writing {@link Ticked} to the Kafka topic of approvals and refusals. The validator does not
+     * write to that topic itself.
      */
     record TimeAsked(int lane) implements Event {}
 
-    /** Advances the time of an idle lane, so that the deadlines of pending proposals are detected. */
+    /**
+     * A clock tick. Its Kafka timestamp advances the time of an idle lane, so that the validator can detect expired
+     * proposals.
+     */
     record Ticked(int lane) implements Event {}
 
-    /** A change has reached its quorum. It still has to be sealed and committed. */
+    /** A change has received enough approvals. It still has to be sealed and committed. */
     record ProposalEndorsed(ChangeRef subject, List<OrganizationId> approving) implements Event {
         public ProposalEndorsed {
             approving = List.copyOf(approving);
@@ -113,15 +117,15 @@ public sealed interface Event {
     /** A proposal will never be committed. */
     record ProposalRejected(ChangeRef subject, Rejection rejection) implements Event {}
 
-    /** The deadline of a proposal passed before it reached its quorum. */
+    /** The deadline of a proposal passed before it received enough approvals. */
     record ProposalExpired(ChangeRef subject, Instant deadline) implements Event {}
 
-    /** A reader of a section requests missing keys or contents from the other readers. */
+    /** An organization asks the other readers of a section for the keys or encrypted change contents that it lacks. */
     record KeysAsked(KeyRequest request) implements Event {}
 
     /**
-     * An organization that can read a section supplies its keys to another that requested them. The same Kafka record
-     * also carries the encrypted content of the change that created the keys.
+     * An organization sends a section's keys to another organization that requested them. The same Kafka record also
+     * carries the encrypted content of the change that created the keys.
      */
     record KeysGiven(Wrap index, Wrap section) implements Event {}
 
@@ -134,10 +138,13 @@ public sealed interface Event {
     /** A member signed an amendment. Other copies of the amendment may carry different signatures. */
     record AmendmentSigned(Amendment amendment) implements Event {}
 
-    /** A member asks the validator to start the epoch of a fully signed amendment on a lane. */
+    /**
+     * A member asks the validator to start a new epoch on a lane. The event carries the fully signed amendment (new
+     * consortium version) that defines the epoch.
+     */
     record EpochAsked(Amendment amendment) implements Event {}
 
-    /** A member has seen an epoch on the ledger. */
+    /** A member reports that it has seen the start of a new epoch on the ledger. */
     record EpochEntered(EpochStartAttestation witness) implements Event {}
 
     /** An organization confirmed that it has deleted its copy of the data covered by an erasure. */

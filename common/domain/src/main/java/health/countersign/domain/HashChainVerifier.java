@@ -2,7 +2,10 @@ package health.countersign.domain;
 
 import java.util.Optional;
 
-/** Verifies a log whose rows form a {@link HashChainPosition}, from the first row to the last. */
+/**
+ * Verifies a hash-chained log row by row, starting with the first. Each row's hash covers the previous row; see {@link
+ * HashChainPosition}.
+ */
 public final class HashChainVerifier {
     private final Optional<String> checkpoint;
     private HashChainPosition end = HashChainPosition.EMPTY;
@@ -13,8 +16,8 @@ public final class HashChainVerifier {
     /**
      * Creates a verifier.
      *
-     * @param checkpoint the hash of a row that was recorded earlier as a checkpoint. Without it, removing the last rows
-     *     or rewriting all rows goes undetected, because the result is still an intact chain.
+     * @param checkpoint a row's hash that was saved earlier and must still occur in the log. Without it, the verifier
+     *     cannot detect that the last rows were removed or that all rows were rewritten.
      */
     public HashChainVerifier(Optional<String> checkpoint) {
         this.checkpoint = checkpoint;
@@ -39,8 +42,9 @@ public final class HashChainVerifier {
     }
 
     /**
-     * Accepts the next row of the log without checking its hash, because the row was redacted after it was hashed. The
-     * caller must have checked the redacted text. The following row's hash still covers this row's original hash.
+     * Accepts a redacted row as the next row of the log. Its hash is not checked, because redaction changed the row
+     * after it was hashed. The caller must have checked the redacted text. The next row's hash still covers this row's
+     * original hash.
      */
     public boolean acceptRedacted(HashChainPosition position) {
         if (advance(position, position.length() == end.length() + 1)) {

@@ -16,12 +16,12 @@ import java.util.Set;
  * @param parties the parties of the card before the change, or its initial parties if the change creates the card
  * @param touches the keys that the change touches, sorted by key; at least one and at most {@value #MAX_TOUCHES}
  * @param requires changes of the same card that must be committed before or with this one, in ascending order
- * @param commitment the hash that covers the Merkle tree of the content's salted fields
+ * @param commitment a hash of the unencrypted content, computed from a Merkle tree of its salted fields
  * @param content the digest of the ciphertext and the id of the section key that encrypts it
  * @param policy the text of the section's current endorsement policy, which defines who must approve
  * @param deadline the latest Kafka append time at which an approval or refusal is accepted, with millisecond precision
  * @param nonce 128 random bits, so that proposing the same content twice creates two changes
- * @param extensions the fields that version 1 of the format does not have
+ * @param extensions the optional fields that were added in version 2 of the header format
  */
 public record Header(
         ConsortiumVersion consortium,
@@ -42,8 +42,8 @@ public record Header(
     public static final int MAX_TOUCHES = 256;
 
     /**
-     * The maximum time from now to a change's review deadline. Code that checks a deadline set by another organization
-     * must add a tolerance for clock skew.
+     * The maximum time from now until a change's review deadline. When checking a deadline that another organization
+     * set, add a tolerance for clock skew.
      */
     public static final Duration MAX_DEADLINE = Duration.ofDays(30);
 
@@ -59,8 +59,7 @@ public record Header(
         JsonTrees.ascending(touches.stream().map(Touch::key).toList(), "touches");
         if (!extensions.group().isEmpty() && !extensions.group().contains(commitment)) {
             throw new IllegalArgumentException(
-                    "a group of changes that are committed together must list each of its changes, but"
-                            + " this change is missing");
+                    "this change belongs to a group of changes that are committed together, but is" + " missing from that group's list of changes");
         }
         deadline = Instant.ofEpochMilli(deadline.toEpochMilli());
     }
@@ -126,8 +125,8 @@ public record Header(
     }
 
     /**
-     * Returns the changes that this one depends on: those listed in {@code requires}, and those that wrote the previous
-     * version of anything it touches.
+     * Returns the changes that this change depends on. These are the changes listed in {@code requires}, and those that
+     * wrote the versions that this change replaces.
      */
     public Set<ChangeId> dependencies() {
         Set<ChangeId> dependencies = new HashSet<>(requires);
@@ -151,8 +150,8 @@ public record Header(
     }
 
     /**
-     * Returns this change's touch of the given name, if it has one. The name must be one whose key needs no secret,
-     * such as {@link TouchKey#CARD} or {@link TouchKey#keys}.
+     * Finds this change's touch for a card-level item, such as the card's parties or a section's keys. The name must be
+     * one whose touch key can be derived without a secret, such as {@link TouchKey#CARD} or {@link TouchKey#keys}.
      */
     public Optional<Touch> structuralTouch(String name) {
         TouchKey key = TouchKey.structural(card, name);
@@ -177,8 +176,8 @@ public record Header(
     }
 
     /**
-     * Returns the header as a JSON tree without {@code commitment} and {@code content}. The encryption of the content
-     * is bound to this tree.
+     * Returns the header fields that the content's encryption is bound to, as a JSON tree. These are all fields except
+     * {@code commitment} and {@code content}.
      */
     public Map<String, Object> boundTree() {
         Map<String, Object> tree = JsonTrees.object(

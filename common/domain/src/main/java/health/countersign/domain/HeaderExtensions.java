@@ -7,14 +7,15 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * The fields that only a version 2 header has. Each may be used only if its {@link ProtocolFeature} is enabled.
+ * The optional header fields that were added in version 2 of the format. Each is allowed only if its {@link
+ * ProtocolFeature} is enabled.
  *
  * @param handover the new parties of the card, if the change replaces them
- * @param readers the organizations that are not parties, but may read this and all earlier changes because the patient
- *     consented, in ascending order
+ * @param readers the organizations that the patient has allowed to read this change and all earlier ones, although they
+ *     are not parties; in ascending order
  * @param group the content hashes (commitments) of all changes that must be committed together, including this one, in
  *     order; empty if there is no such group
- * @param erasure the scope of the erasure, if the change is one; an erasure has no other extension
+ * @param erasure the data to delete, if the change is an erasure; an erasure has no other extension
  */
 public record HeaderExtensions(
         Optional<Handover> handover, List<OrganizationId> readers, List<Digest> group, Optional<Erasure> erasure) {
@@ -23,7 +24,7 @@ public record HeaderExtensions(
     public static final HeaderExtensions NONE =
             new HeaderExtensions(Optional.empty(), List.of(), List.of(), Optional.empty());
 
-    /** The maximum number of changes in a group, whose changes are committed together or not at all. */
+    /** The maximum number of changes that can be grouped for an all-or-nothing commit. */
     public static final int MAX_GROUP = 8;
 
     private static final String HANDOVER = "handover";
@@ -35,12 +36,11 @@ public record HeaderExtensions(
         readers = JsonTrees.ascending(readers, READERS);
         group = List.copyOf(group);
         if (group.size() == 1 || group.size() > MAX_GROUP || Set.copyOf(group).size() < group.size()) {
-            throw new InvalidChangeException("a group must have 2 to " + MAX_GROUP + " distinct changes");
+            throw new InvalidChangeException("a group of changes that are committed together must have 2 to " + MAX_GROUP + " distinct changes");
         }
         if (erasure.isPresent() && (handover.isPresent() || !readers.isEmpty() || !group.isEmpty())) {
             throw new IllegalArgumentException(
-                    "an erasure cannot also change the card's parties, name organizations that read by"
-                            + " patient consent, or belong to a group of changes");
+                    "a change that erases data is not allowed to also replace the card's parties, grant" + " read access by patient consent, or belong to a group of changes");
         }
     }
 

@@ -31,7 +31,7 @@ final class JsonTrees {
         return map;
     }
 
-    /** Returns the element that has the given wire name. */
+    /** Returns the element of {@code all} whose serialized name is {@code name}. */
     static <T> T byWireName(T[] all, Function<T, String> wire, String name, String what) {
         for (T each : all) {
             if (wire.apply(each).equals(name)) {

@@ -4,12 +4,13 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A request for the keys of a card's section, which one organization sends to the others that can read the section. It
- * can also ask for the encrypted content of changes.
+ * A request for the keys of a card's section, which one organization sends to the section's other readers. It can also
+ * ask for the encrypted content of changes.
  *
  * @param contents the committed changes of the section whose ciphertext the requester lacks, at most {@value
  *     #MAX_CONTENTS}
- * @param attempt the number of earlier requests; each attempt selects a different organization to respond first
+ * @param attempt how often this request was sent before; the number determines which organization responds first, so a
+ *     retry goes to a different one
  */
 public record KeyRequest(
         ConsortiumVersion consortium,

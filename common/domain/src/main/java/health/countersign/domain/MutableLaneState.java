@@ -49,7 +49,7 @@ public final class MutableLaneState implements LaneState {
         header.newParties().ifPresent(next -> parties.put(header.card(), next));
     }
 
-    /** Sets the version of the consortium document that applies from the next transaction on. */
+    /** Switches the lane to the given version of the consortium document, starting with the next transaction. */
     public void enter(long next) {
         version = next;
     }

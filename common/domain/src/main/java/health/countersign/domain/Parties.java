@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The organizations that share a card. If the list is absent, the parties are the consortium's founding members,
- * excluding any that joined afterward.
+ * The organizations that share a card. If no list is given, the parties are the consortium's founding members. Members
+ * that joined later are then not parties.
  */
 public record Parties(Optional<List<OrganizationId>> listed) {
     /** The parties of a card that lists none: all founding members of the consortium. */
@@ -21,8 +21,9 @@ public record Parties(Optional<List<OrganizationId>> listed) {
     }
 
     /**
-     * Returns whether the organization is a party. If no parties are listed, this is true for any organization,
-     * although only the founding members are parties. For other organizations, use {@link Epoch#isParty}.
+     * Returns whether the organization is a party, assuming that it is a founding member of the consortium. A card that
+     * lists no parties is shared by the founding members, but this method then returns true for any organization. If
+     * the organization may have joined later, use {@link Epoch#isParty}.
      */
     public boolean include(OrganizationId organization) {
         return listed.map(list -> Collections.binarySearch(list, organization) >= 0)

@@ -11,7 +11,7 @@ public sealed interface Rejection {
             "stale", "Another change based on the same version was committed first.",
             "requirement-rejected", "This change depends on another change that was rejected or has expired.",
             "unsealable", "The change cannot be committed because too many organizations objected to its batch.",
-            "consortium-changed", "The change was created under a different version of the consortium document.");
+            "consortium-changed", "The consortium's members, keys or policies were amended after this change was" + " created, so the change is no longer valid.");
 
     /** Returns the stable rejection code, which is also shown to users. */
     String code();
@@ -81,7 +81,10 @@ public sealed interface Rejection {
         }
     }
 
-    /** The lane has entered a consortium version that {@linkplain Epoch#invalidates invalidates} the change. */
+    /**
+     * The change is no longer valid, because its lane has switched to a new consortium version; see {@link
+     * Epoch#invalidates}.
+     */
     record ConsortiumChanged(long version) implements Rejection {
         @Override
         public String code() {

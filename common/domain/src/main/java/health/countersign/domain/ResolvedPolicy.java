@@ -8,7 +8,10 @@ import java.util.TreeSet;
 
 /** An {@link EndorsementPolicy} resolved for one card and author, so that it names only organizations and no roles. */
 public sealed interface ResolvedPolicy {
-    /** The maximum number of signers in a policy. A ledger node would reject a spending condition with more keys. */
+    /**
+     * The maximum number of signers in a policy. BigchainDB would reject a spending condition (the keys that must sign
+     * a transaction) with more keys.
+     */
     int MAX_LEAVES = 64;
 
     boolean satisfiedBy(Set<OrganizationId> organizations);
@@ -17,8 +20,8 @@ public sealed interface ResolvedPolicy {
     Set<OrganizationId> organizations();
 
     /**
-     * Selects, from the available organizations, a subset that satisfies the policy. Each threshold takes only as many
-     * sub-policies as it needs, preferring the lowest organization ids. Returns empty if there is no such subset.
+     * Selects a subset of the available organizations that satisfies the policy, or returns empty if there is none. For
+     * an "n of m" policy, only n sub-policies are used. Lower organization ids are preferred.
      */
     Optional<Set<OrganizationId>> choose(Set<OrganizationId> available);
 

@@ -109,7 +109,7 @@ public sealed interface ReviewResponse {
                     fields.value("signature", Signature::new));
         }
 
-        /** Returns the tuple that is stored next to the change in a batch. */
+        /** Returns this approval as the JSON array that is stored next to its change in a batch. */
         List<Object> tuple() {
             return List.of(
                     organization.value(),
@@ -118,7 +118,7 @@ public sealed interface ReviewResponse {
                     signature.base64());
         }
 
-        /** Strictly parses the tuple that is stored in a batch. */
+        /** Strictly parses an approval from the JSON array that is stored in a batch. */
         public static Approval of(ChangeId change, Object tree) {
             List<?> tuple = JsonTrees.tuple(tree, 4);
             return new Approval(
@@ -180,7 +180,7 @@ public sealed interface ReviewResponse {
                     fields.value("signature", Signature::new));
         }
 
-        /** Returns the tuple that is stored next to the change in a batch. */
+        /** Returns this refusal as the JSON array that is stored next to its change in a batch. */
         List<Object> tuple() {
             return List.of(organization.value(), JsonTrees.list(reasons, ReviewFinding::tree), signature.base64());
         }
@@ -193,8 +193,8 @@ public sealed interface ReviewResponse {
         }
 
         /**
-         * Returns the JSON array that stores a refusal which arrived after its change was already in a batch. Unlike
-         * the regular array, it includes the change id.
+         * Returns this refusal as the JSON array for a late refusal. A refusal is late if its change is already in an
+         * earlier batch. The array therefore includes the change id, unlike the one from {@link #tuple()}.
          */
         List<Object> lateTuple() {
             return List.of(

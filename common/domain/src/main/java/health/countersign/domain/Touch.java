@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One item that a change modifies, identified by an opaque key. {@code base} is the earlier change that the author saw
- * as the item's current version, and is empty for a new item.
+ * One item that a change modifies, identified by an opaque key. {@code base} is the version that the change replaces,
+ * given as the id of the change that wrote it. It is empty for a new item.
  */
 public record Touch(TouchKey key, Optional<ChangeId> base) {
     List<Object> tree() {

@@ -10,7 +10,10 @@ import java.util.List;
  * key, so conflicts can be detected without reading the content.
  */
 public record TouchKey(String hex) implements Comparable<TouchKey> {
-    /** The name that a change touches when it creates a card or replaces the card's parties. */
+    /**
+     * The name from which the touch key of the card itself is derived. A change touches that key when it creates the
+     * card or replaces its parties.
+     */
     public static final String CARD = "card";
 
     public TouchKey {
@@ -26,21 +29,24 @@ public record TouchKey(String hex) implements Comparable<TouchKey> {
     }
 
     /**
-     * Derives the touch key for one of the names {@link #CARD}, {@link #keys} and {@link #erasure}. No secret is
-     * involved, so anyone can compute it.
+     * Derives the public touch key for a card's parties ({@link #CARD}), a section's keys ({@link #keys}) or an erasure
+     * ({@link #erasure}). No secret is involved, so anyone can compute it.
      */
     public static TouchKey structural(CardId card, String name) {
         return first16(Sha256.of(SigningDomain.TOUCH.bytes(List.of(card.value(), name))));
     }
 
-    /** Returns the name that a change touches when it creates or rotates a section's keys. */
+    /**
+     * Returns the name from which the touch key for a section's encryption keys is derived. A change touches it when it
+     * creates or rotates those keys.
+     */
     public static String keys(Section section) {
         return "keys|" + section.wire();
     }
 
     /**
-     * Returns the name that a change touches when it erases a section. The erasure of a whole card uses the identity
-     * section.
+     * Returns the name from which the touch key for erasing a section is derived. To erase a whole card, pass the
+     * identity section.
      */
     public static String erasure(Section section) {
         return "erasure|" + section.wire();

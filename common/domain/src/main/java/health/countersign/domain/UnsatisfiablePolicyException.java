@@ -9,7 +9,10 @@ public final class UnsatisfiablePolicyException extends IllegalArgumentException
         super("the policy term '" + part + "' cannot be satisfied");
     }
 
-    /** Creates the exception for a policy that organizations could satisfy without reading the content. */
+    /**
+     * Creates the exception for a policy under which a change could be approved although no approver can read its
+     * content.
+     */
     UnsatisfiablePolicyException(Section section, OrganizationId author) {
         super(("the endorsement policy of section %s is invalid:"
                         + " a change by %s could be approved without any approver being able to read it")

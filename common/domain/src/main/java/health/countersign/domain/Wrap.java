@@ -22,7 +22,7 @@ public record Wrap(
 
     /** The purpose of the wrapped key. */
     public enum Purpose {
-        /** The key from which touch keys are derived. It is never rotated. */
+        /** The section's secret key from which touch keys are derived. It is never rotated. */
         INDEX,
         /** The key from which the content encryption keys are derived. */
         SECTION;
@@ -36,7 +36,10 @@ public record Wrap(
         }
     }
 
-    /** Returns the context of a wrapped key, which is bound to the encryption as the HPKE info parameter. */
+    /**
+     * Returns the metadata that describes a wrapped key. It is passed to HPKE as the info parameter, so decryption
+     * fails if the metadata is altered.
+     */
     public static Map<String, Object> context(
             ConsortiumVersion consortium,
             CardId card,

@@ -36,27 +36,31 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Moves the attachments of a FHIR write request into the file store, before the request is processed further. The
- * resources get file references instead.
+ * Moves the attachments of a FHIR write request into the file store, before the request is processed further. In each
+ * resource, the attachment data is replaced by a reference to the stored file.
  */
 record AttachmentExtractor(StoreExecutor store, AttachmentFileService files, BinaryUploadService uploads) {
     private static final Pattern FILE = Pattern.compile("[0-9a-f]{64}");
 
     /**
-     * The maximum size of a resource in bytes. A larger one does not fit in a Kafka record, because it is
+     * The maximum size of a resource in bytes. A larger resource would not fit in a Kafka record, where it is
      * base64-encoded twice.
      */
     private static final int MAX_RESOURCE_BYTES = EventLog.MAX_RECORD_BYTES / 16 * 9;
 
     /**
-     * A Bundle whose attachments have been moved to the file store.
+     * A Bundle whose attachments have been moved to the file store. Its Binary entries are marked as reads, so that
+     * they are not written to a card.
      *
-     * @param responses the response entries for the Binaries, by index; in the Bundle they look like reads, so that
-     *     they are not written to a card
+     * @param responses the key is the index of a Binary entry in the Bundle, and the value is the response for that
+     *     entry
      */
     record Extraction(BundleRequest bundle, Map<Integer, ObjectNode> responses) {}
 
-    /** Parses the id of a Binary as the hash that names its file. Returns empty if the id is not such a hash. */
+    /**
+     * Parses a Binary's id, which is the hash that identifies the stored file. Returns empty if the id is not a valid
+     * hash.
+     */
     static Optional<Digest> file(String id) {
         return Optional.of(id).filter(FILE.asMatchPredicate()).map(Digest::new);
     }
@@ -112,8 +116,8 @@ record AttachmentExtractor(StoreExecutor store, AttachmentFileService files, Bin
     }
 
     /**
-     * Returns whether a Bundle entry may have attachments to extract. This quick check avoids parsing most resources.
-     * It returns false if the caller may not write the entry, so that no file is stored for it.
+     * Returns whether a Bundle entry might have attachments to extract. This quick check avoids parsing most resources.
+     * It returns false if the caller is not allowed to write the entry, so that no file is stored for it.
      */
     private static boolean mayHaveFiles(BundleRequest bundle, Entry entry, Map<String, Binary> bundled) {
         String text = new String(entry.resource().orElse(new byte[0]), StandardCharsets.ISO_8859_1);
@@ -126,7 +130,10 @@ record AttachmentExtractor(StoreExecutor store, AttachmentFileService files, Bin
                                 bundle.sender().caller().access(permission, entry.type()) != FhirAccessLevel.NONE);
     }
 
-    /** Extracts the files of one entry. Invalid JSON is left unchanged, and is rejected later as usual. */
+    /**
+     * Moves the attachments of one Bundle entry to the file store. An entry with invalid JSON is left unchanged, and a
+     * later step rejects it.
+     */
     private Future<Entry> extract(BundleRequest bundle, Entry entry, Map<String, Binary> bundled) {
         return store.read(session -> link(session, bundle.sender(), entry.body(), bundled))
                 .compose(this::requireFiles)
@@ -144,8 +151,8 @@ record AttachmentExtractor(StoreExecutor store, AttachmentFileService files, Bin
     }
 
     /**
-     * Adds file references to a resource's links to Binaries. An unknown Binary is an error, except in lenient mode,
-     * because imported records refer to Binaries on other servers.
+     * Adds a reference to the stored file next to each URL in a resource that points to a Binary. An unknown Binary is
+     * an error. Lenient mode accepts it, because imported records can refer to Binaries on other servers.
      */
     private static byte[] link(SqlSession session, Sender sender, byte[] resource, Map<String, Binary> bundled) {
         Function<Digest, Optional<Binary>> lookup = file -> {

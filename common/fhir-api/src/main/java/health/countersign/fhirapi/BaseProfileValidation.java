@@ -21,7 +21,7 @@ final class BaseProfileValidation {
 
     private Optional<BaseProfileValidator> validation = Optional.empty();
 
-    /** Loads HAPI's validator if the mode requires it. */
+    /** Loads HAPI's FHIR validator if the configured validation mode needs it. */
     Future<Void> start(Vertx vertx, ValidationMode mode) {
         return mode == ValidationMode.STRUCTURE
                 ? Future.succeededFuture()

@@ -28,8 +28,8 @@ import java.util.UUID;
 import java.util.function.Supplier;
 
 /**
- * The endpoints that stream files: {@code POST /fhir/Binary}, and {@code GET} of an uploaded file or of a file that an
- * entry references.
+ * The endpoints that upload and download files as FHIR Binaries. {@code POST /fhir/Binary} uploads a file. {@code GET}
+ * returns an uploaded file, or a file that a resource on a card references.
  */
 record BinaryApi(
         StoreExecutor store,
@@ -39,7 +39,10 @@ record BinaryApi(
         AccessAuditor auditor) {
     private static final String PATH = "/fhir/" + BinaryLookup.TYPE;
 
-    /** Returns whether the request body is the raw file. A JSON body may instead be a Binary resource. */
+    /**
+     * Returns whether the request uploads a raw file that can be streamed. A JSON upload is not streamed, because it
+     * could be a Binary resource.
+     */
     static boolean isStream(HttpServerRequest request) {
         String type = String.valueOf(request.getHeader("content-type")).toLowerCase(Locale.ROOT);
         return request.method().equals(HttpMethod.POST)
@@ -96,7 +99,10 @@ record BinaryApi(
         return uploads.upload(caller, request.getHeader("content-type"), request);
     }
 
-    /** Stores a JSON body. JSON that is not a Binary resource is treated as an ordinary file. */
+    /**
+     * Stores an upload that has a JSON content type. If the body is not a Binary resource, it is stored as an ordinary
+     * file.
+     */
     private Future<Binary> uploadJson(RoutingContext context, Caller caller) {
         Supplier<byte[]> sent = FhirRequestParser.body(context);
         String type = context.request().getHeader("content-type");

@@ -11,10 +11,10 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Adds a file reference next to each {@code url} that points to a Binary on this server. Other organizations need the
- * reference to fetch and decrypt the file.
+ * Adds a reference to the stored file next to each {@code url} that points to a Binary on this server. Other
+ * organizations need the reference to fetch and decrypt the file.
  *
- * @param bundled the Binaries of the same Bundle, by their {@code fullUrl} and their ids in the Bundle
+ * @param bundled the Binaries of the same Bundle; the key is a Binary's {@code fullUrl} or its id in the Bundle
  * @param lookup looks up a stored Binary; an empty result leaves the link unchanged
  */
 record BinaryLinkResolver(String baseUrl, Map<String, Binary> bundled, Function<Digest, Optional<Binary>> lookup) {
@@ -30,7 +30,7 @@ record BinaryLinkResolver(String baseUrl, Map<String, Binary> bundled, Function<
             find(node.get("url").textValue()).ifPresent(binary -> link(node, at.toString(), binary, edits));
         }
         if (node.has("data") && node.at("/_data/extension/0/url").asText().equals(Attachment.URL)) {
-            edits.remove(at + "/_data"); // new inline data replaces the file reference
+            edits.remove(at + "/_data"); // the client sent new inline data, so drop the reference to the old file
         }
         node.properties().forEach(field -> visit(field.getValue(), at.appendProperty(field.getKey()), edits));
         for (int i = 0; node.isArray() && i < node.size(); i++) {

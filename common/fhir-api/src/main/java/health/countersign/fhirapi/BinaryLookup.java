@@ -20,7 +20,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Finds the files that a caller may read as a Binary: the files of entries, and uploads that no entry references yet.
+ * Finds the files that a caller is allowed to read as a FHIR Binary. These are the attachments of resources on cards,
+ * and uploads that no resource references yet.
  */
 record BinaryLookup(SqlSession session, Caller caller) {
     static final String TYPE = "Binary";

@@ -22,8 +22,8 @@ import java.util.Map;
  */
 record BinaryResponseWriter(AttachmentFileService files) {
     /**
-     * Sends a JSON response, with its file references converted back to the attachments that the client originally
-     * sent.
+     * Sends a JSON response with its attachments restored. Each reference to a stored file is replaced by the
+     * attachment as the client originally sent it.
      */
     Future<Void> send(RoutingContext context, ApiResponse response) {
         byte[] json = response.body().getBytes();

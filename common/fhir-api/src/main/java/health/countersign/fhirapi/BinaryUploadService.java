@@ -34,8 +34,7 @@ record BinaryUploadService(LocalMember self, StoreExecutor store, AttachmentFile
                     422,
                     "amendment-missing",
                     "Protocol feature not enabled",
-                    "Attachments are not enabled yet; the consortium must enable them with an amendment."
-                            + " Until then, a resource is limited to about 500 kB."));
+                    "Attachments are not enabled yet. The consortium's members must enable them by" + " amending the consortium. Until then, a resource is limited to about 500 kB."));
         }
         return files.hasStorage()
                 ? Optional.empty()
@@ -47,7 +46,7 @@ record BinaryUploadService(LocalMember self, StoreExecutor store, AttachmentFile
                                 + " 'store.attachments'. Until then, a resource is limited to about 500 kB."));
     }
 
-    /** Rejects a caller that may not upload Binaries, and every caller while uploads are unavailable. */
+    /** Fails if the caller is not allowed to upload Binaries, or if this service does not currently accept files. */
     void require(Caller caller) {
         if (caller.access(Permission.CREATE, BinaryLookup.TYPE) == FhirAccessLevel.NONE) {
             throw Problems.forbidden("The token has no scope to write this resource type.");

@@ -29,8 +29,8 @@ record CapabilityStatementBuilder(LocalMember self, ValidationMode validation) {
     private static final List<String> WRITE_INTERACTIONS = List.of("create", "update", "patch");
 
     /**
-     * Types that reference no patient. They can be written only in a Bundle, together with a resource that references
-     * them.
+     * The resource types that have no reference to a patient. Such a resource can be written only in a Bundle, together
+     * with another resource that references it.
      */
     private static final Set<String> BUNDLE_ONLY_TYPES = Set.of(
             "Practitioner",
@@ -72,7 +72,10 @@ record CapabilityStatementBuilder(LocalMember self, ValidationMode validation) {
             "_has",
             "special"));
 
-    /** A reverse include that every organization supports, regardless of the sections that it reads. */
+    /**
+     * The {@code _revinclude} value for Provenance. Every organization supports it, whichever sections it is allowed to
+     * read.
+     */
     private static final String PROVENANCE_INCLUDE = "Provenance:target";
 
     /**

@@ -20,8 +20,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Adds a {@link DuplicatePatientWarningPolicy} to the response entry of each newly created Patient that resembles an
- * existing one.
+ * Adds a possible-duplicate warning to the response for each newly created Patient that resembles an existing one.
+ * {@link DuplicatePatientWarningPolicy} decides which Patients get it.
  */
 final class DuplicatePatientWarningWriter {
     private static final Pattern PATIENT_URL = Pattern.compile(".*/Patient/([^/]+)");
@@ -47,8 +47,8 @@ final class DuplicatePatientWarningWriter {
     }
 
     /**
-     * Returns the response to a single-resource request. Its body is the resource, so any possible-duplicate warning
-     * goes into a header.
+     * Builds the HTTP response to a single-resource request. A warning about a possible duplicate Patient goes into a
+     * header, because the body holds the resource.
      *
      * @param outcomeWanted whether the client sent {@code Prefer: return=OperationOutcome}
      */
@@ -76,8 +76,8 @@ final class DuplicatePatientWarningWriter {
     }
 
     /**
-     * Adds the possible-duplicate warning to a response entry, unless it already has one. That can happen because
-     * identical entries of a Bundle share one response entry.
+     * Adds a warning about a possible duplicate Patient to a response entry, at most once. Identical entries of a
+     * Bundle share one response entry, so it may already have the warning.
      */
     private static void addIssue(ObjectNode entry) {
         if (hasIssue(entry)) {

@@ -121,7 +121,7 @@ public record FhirReadApi(LocalMember self, StoreExecutor store, FhirRequestPars
                 : response;
     }
 
-    /** Returns a reader for callers that read back the data that they have just written. */
+    /** Returns a FHIR reader with which a write request can read back the data that it has just written. */
     public static FhirReader reader(SqlSession session, Caller caller, Permission permission, String baseUrl) {
         return reader(session, caller, permission, SearchVisibility.ALL, baseUrl);
     }

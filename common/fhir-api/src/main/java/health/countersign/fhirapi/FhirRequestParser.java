@@ -32,14 +32,20 @@ public record FhirRequestParser(
         OrganizationId self, FhirSettings settings, InstantSource clock, BinaryResponseWriter downloads) {
     private static final String PATH = "/fhir";
 
-    /** Returns the caller, which must belong to this organization and accept JSON. */
+    /**
+     * Returns the authenticated caller. Rejects the request if the caller belongs to another organization or does not
+     * accept a JSON response.
+     */
     public Caller caller(RoutingContext context) {
         Caller caller = callerOfAnyFormat(context);
         requireJsonAccepted(context.request());
         return caller;
     }
 
-    /** Returns the caller without requiring JSON, for requests whose response may be a file. */
+    /**
+     * Returns the authenticated caller without checking that it accepts JSON. Use it for requests whose response can be
+     * a file.
+     */
     Caller callerOfAnyFormat(RoutingContext context) {
         Caller caller = BearerAuthHandler.ownCaller(BearerAuthHandler.caller(context), self);
         if (!caller.hasResourceScope()) {
@@ -79,8 +85,8 @@ public record FhirRequestParser(
     }
 
     /**
-     * Sends a response that may contain resources. Their file references are converted back to the original
-     * attachments.
+     * Sends a response that can contain resources, with their attachments restored. Each reference to a stored file is
+     * replaced by the original attachment.
      */
     Future<Void> send(RoutingContext context, ApiResponse response) {
         return downloads.send(context, response);

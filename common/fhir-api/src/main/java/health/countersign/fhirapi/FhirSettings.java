@@ -8,16 +8,17 @@ import java.util.Optional;
 /**
  * Settings of the FHIR API.
  *
- * @param publicUrl the base URL that clients use, such as {@code https://records.example.org/fhir}. Links start with
- *     it, or with the host in the request if it is not set
- * @param writeTimeout how long a request waits for the outcome of its change, unless the client asks for another wait
+ * @param publicUrl the base URL for links in responses, such as {@code https://records.example.org/fhir}. If it is not
+ *     set, links use the host in the request
+ * @param writeTimeout how long a write request waits for the outcome of its change, unless the client specifies a
+ *     different time
  * @param validation how thoroughly written resources are validated
  */
 public record FhirSettings(
         Optional<URI> publicUrl,
         @Default("8s") Duration writeTimeout,
         @Default("structure") ValidationMode validation) {
-    /** The maximum time that a request may wait. */
+    /** The maximum time that a write request can wait for the outcome of its change. */
     static final Duration MAX_WAIT = Duration.ofSeconds(25);
 
     public FhirSettings {

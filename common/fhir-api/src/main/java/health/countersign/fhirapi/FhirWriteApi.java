@@ -128,7 +128,10 @@ record FhirWriteApi(
                         .map(conversion.bundle()));
     }
 
-    /** Returns the stored result of an identical earlier request whose client never received the response. */
+    /**
+     * Looks up the stored result of an identical earlier request. Such a result exists if the client is retrying
+     * because it never received the response.
+     */
     private Future<Optional<StoredResult>> findExisting(BundleRequest bundle) {
         return writer.findExisting(FhirIdempotencyKey.request(bundle.sender().caller(), bundle.fingerprint()));
     }
@@ -219,7 +222,7 @@ record FhirWriteApi(
                 .map(result);
     }
 
-    /** Audits a write whose response reveals existing data. */
+    /** Records a write request in the access audit log as a read, if its response reveals existing data. */
     private Future<Void> auditReads(WriteResult result) {
         Sender sender = result.bundle().sender();
         List<CardId> disclosed = List.copyOf(result.plan().disclosedCards());
@@ -271,8 +274,8 @@ record FhirWriteApi(
     }
 
     /**
-     * Sends the response to a write. If the client has disconnected, the request's idempotency keys are kept, so that a
-     * retry gets the same changes instead of new ones.
+     * Sends the response to a write, and then releases the request's idempotency keys. The keys are kept if the client
+     * has disconnected. A retry then returns the original changes instead of creating new ones.
      */
     private Future<Void> send(RoutingContext context, WriteResult result, ApiResponse response) {
         boolean disconnected = context.response().closed();

@@ -31,8 +31,8 @@ final class InlineAttachmentFinder {
     record DataField(int begin, int end, Bytes bytes) {}
 
     /**
-     * Returns the inline {@code data} fields to move to separate files, in document order. Fields that could not be
-     * restored faithfully are skipped.
+     * Returns the inline {@code data} fields to move to separate files, in document order. A field is skipped if it
+     * could not be restored faithfully from the file.
      */
     static List<DataField> find(byte[] resource, JsonNode tree) {
         List<DataField> fields = new ArrayList<>();
@@ -55,8 +55,8 @@ final class InlineAttachmentFinder {
     }
 
     /**
-     * Returns the field at the parser's position if it is attachment data. {@code SampledData} also has a {@code data}
-     * field, which is text.
+     * Returns the {@code data} field at the parser's position, if it holds attachment data. The {@code data} field of
+     * {@code SampledData} is ignored, because it holds text.
      */
     private static Optional<DataField> field(JsonParser parser, JsonNode holder) throws IOException {
         String text = holder.path("data").asText();

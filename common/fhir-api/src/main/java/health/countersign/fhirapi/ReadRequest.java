@@ -34,9 +34,10 @@ record ReadRequest(String path, Permission permission, Function<FhirReader, Resu
     private static final String MAX = "max";
 
     /**
-     * The result of a read.
+     * The result of a read or search.
      *
-     * @param resource empty if the response is not a resource version, but the Bundle or Parameters in {@code page}
+     * @param resource the resource that was read; empty if the result is a Bundle or Parameters resource, which is then
+     *     in {@code page}
      */
     record Result(Optional<RenderedResource> resource, FhirReader.Page page) {
         private static Result of(FhirReader.Page page) {

@@ -11,8 +11,8 @@ import java.util.Comparator;
 import java.util.stream.Stream;
 
 /**
- * Removes stored content from the response to a write if the caller may not read the resource. The caller still gets
- * the resource's id and version. A resource that contains only what the caller has just sent is returned in full.
+ * Hides stored content in the response to a write if the caller is not allowed to read the resource. The caller still
+ * gets the resource's id and version. A resource is returned in full if it contains only what the caller has just sent.
  */
 record WriteResponseFilter(Caller caller) {
     private static final String RESOURCE = "resource";
@@ -30,7 +30,8 @@ record WriteResponseFilter(Caller caller) {
     }
 
     /**
-     * Returns whether the caller's scopes allow reading a resource type on every card on which they allow writing it.
+     * Returns whether the caller is allowed to read a resource type wherever it is allowed to write it. The token's
+     * scopes decide both.
      */
     private boolean mayRead(String type) {
         FhirAccessLevel read = widest(type, Permission.READ, Permission.SEARCH);
@@ -45,9 +46,9 @@ record WriteResponseFilter(Caller caller) {
     }
 
     /**
-     * Returns whether the stored resource contains only what the caller sent. This is false after a 200 with an
-     * OperationOutcome, which means that the request was not stored. It is also false if the server added an
-     * identifier, as it does to a reference to another card.
+     * Returns whether the stored resource contains only what the caller sent. This is false in two cases. First, the
+     * sent resource was not stored, which a 200 response with an OperationOutcome indicates. Second, the server added
+     * an identifier, as it does for each reference to another card.
      */
     private static boolean isEcho(Entry request, ObjectNode response, JsonNode stored) {
         JsonNode result = response.path("response");

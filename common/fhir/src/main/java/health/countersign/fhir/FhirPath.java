@@ -14,12 +14,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The subset of FHIRPath with which patches address elements: names, {@code [0]}, {@code first()}, {@code last()},
- * {@code ofType()}, {@code extension('url')}, and {@code where()} with {@code =}, {@code !=}, {@code exists()}, {@code
- * empty()}, {@code and} and {@code or}.
+ * A parsed FHIRPath expression with which a patch addresses elements. Only a subset of FHIRPath is supported: names,
+ * {@code [0]}, {@code first()}, {@code last()}, {@code ofType()}, {@code extension('url')}, and {@code where()}. A
+ * {@code where()} clause supports {@code =}, {@code !=}, {@code exists()}, {@code empty()}, {@code and} and {@code or}.
  *
- * @param parent selects the parents of the last element; it is the whole path if the path does not end with a name
- * @param name the name of the last element
+ * @param parent evaluates the path without its final element name; if the path does not end with a name, it evaluates
+ *     the whole path
+ * @param name the final element name; empty if the path does not end with a name
  */
 record FhirPath(UnaryOperator<List<FhirPathElement>> parent, Optional<String> name) {
     private static final int MAX_LENGTH = 1_000;
@@ -56,8 +57,8 @@ record FhirPath(UnaryOperator<List<FhirPathElement>> parent, Optional<String> na
     }
 
     /**
-     * Returns the child elements with this name. Fails if FHIR defines no such child for any of the parents, so that a
-     * misspelled name is not mistaken for an absent element.
+     * Returns the child elements with this name. Fails if FHIR defines the name for none of the parents. A misspelled
+     * name is therefore not mistaken for an absent element.
      */
     private static List<FhirPathElement> children(List<FhirPathElement> parents, String name) {
         if (!parents.isEmpty()

@@ -67,8 +67,8 @@ record FhirPathPatch(FhirPathElement resource) {
             values.set(element.index(), typedValue.value());
             parent.set(element.key(), values);
         } else {
-            // The choice element changes its type, and therefore its JSON name. Set the new field before removing the
-            // old one, so that the parent is never empty.
+            // The patch changes the type of a choice element such as value[x], so its JSON field name changes too. Set
+            // the new field before removing the old one, so that the parent is never empty.
             parent.set(typedValue.key(), List.of(typedValue.value()));
             parent.set(element.key(), List.of());
         }
@@ -172,7 +172,7 @@ record FhirPathPatch(FhirPathElement resource) {
                 .filter(number -> number.scale() == 0 && number.signum() >= 0)
                 .orElseThrow(() -> PatchException.malformed("'" + name + "' must be a non-negative integer."));
         if (position.compareTo(BigDecimal.valueOf(max)) > 0) {
-            throw PatchException.notApplicable("'" + name + "' is beyond the end of the list.");
+            throw PatchException.notApplicable("The index in '" + name + "' is beyond the end of the list.");
         }
         return position.intValue();
     }

@@ -37,8 +37,8 @@ public record ResourceSubsetter(Summary summary, Set<String> elements) {
     }
 
     /**
-     * Returns the subsetter for resources that a search adds with {@code _include} or {@code _revinclude}. Only element
-     * names with a type prefix, such as {@code Patient.name}, apply to them.
+     * Returns the subsetter for resources that a search adds with {@code _include} or {@code _revinclude}. An {@code
+     * _elements} name applies to those resources only if it has a type prefix, as in {@code Patient.name}.
      */
     public ResourceSubsetter forIncludes() {
         return new ResourceSubsetter(
@@ -141,8 +141,8 @@ public record ResourceSubsetter(Summary summary, Set<String> elements) {
     }
 
     /**
-     * Returns whether a resource has the SUBSETTED tag that {@link #subset} adds. SUBSETTED tags from other servers do
-     * not match, because their display text differs.
+     * Returns whether a resource has the SUBSETTED tag that {@link #subset} adds. A SUBSETTED tag from another server
+     * is ignored; it is recognized by its different display text.
      */
     public static boolean isSubsetted(JsonNode resource) {
         ObjectNode tagged = JsonNodeFactory.instance.objectNode();

@@ -45,8 +45,8 @@ final class StructureTableReader {
     }
 
     /**
-     * Registers the code list, resource or type that a line of the table names. This is a separate first pass, because
-     * types refer to each other.
+     * First pass over a line of the structure table: registers the name of the code list, resource or type that the
+     * line declares. All names must be registered before the elements are read, because types refer to each other.
      */
     private void declare(String[] tokens) {
         switch (tokens[0]) {
@@ -74,8 +74,8 @@ final class StructureTableReader {
     }
 
     /**
-     * Adds an element from the tokens of a line such as {@code  +status 1..1 code observation-status}. The first token
-     * is empty.
+     * Adds an element to a type, from one line of the structure table such as {@code +status 1..1 code
+     * observation-status}. The line is indented, so its first token is empty.
      */
     private void addElement(TypeDefinition structure, String[] tokens) {
         boolean choice = tokens[1].endsWith(CHOICE);

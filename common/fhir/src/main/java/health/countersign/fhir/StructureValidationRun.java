@@ -10,8 +10,8 @@ import java.util.regex.Pattern;
 final class StructureValidationRun {
     private static final int MAX_ISSUES = 100;
     /**
-     * The maximum nesting depth of elements. It is far above that of real resources, and far too low to overflow the
-     * stack.
+     * The maximum nesting depth of elements. Real resources are far shallower, and validating to this depth cannot
+     * overflow the stack.
      */
     private static final int MAX_DEPTH = 200;
 
@@ -20,8 +20,8 @@ final class StructureValidationRun {
 
     private final Map<String, TypeDefinition> structures;
     /**
-     * The type of a primitive's extension field, such as {@code _given}. Unlike other objects, it is valid with nothing
-     * but an id, because the value is in the sibling field.
+     * The type of the field that holds a primitive's extensions, such as {@code _given}. Unlike other objects, this one
+     * is valid if it contains only an id. The primitive's value is in the sibling field, such as {@code given}.
      */
     private final TypeDefinition extensionsOfPrimitive;
 
@@ -113,8 +113,8 @@ final class StructureValidationRun {
     }
 
     /**
-     * Validates one JSON field. Returns the bit that marks its element as present if the element is required or a
-     * choice, and 0 otherwise.
+     * Validates one JSON field. For a required or choice element, returns its bit in the mask of elements that are
+     * present. Returns 0 for other elements.
      */
     private long checkProperty(
             JsonNode object, Map.Entry<String, JsonNode> property, TypeDefinition structure, ElementLocation location) {

@@ -61,7 +61,10 @@ final class TypeDefinition {
         return required;
     }
 
-    /** Returns the name of the element that the lowest set bit of the mask represents. */
+    /**
+     * Returns the name of the element for the lowest bit that is set in the mask. Each required or choice element has
+     * its own bit.
+     */
     String elementOf(long slotBits) {
         return slots.get(Long.numberOfTrailingZeros(slotBits));
     }

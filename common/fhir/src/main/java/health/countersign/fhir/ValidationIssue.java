@@ -5,8 +5,8 @@ package health.countersign.fhir;
  *
  * @param expression the FHIRPath of the element, such as {@code Observation.component[0].code}
  * @param code a FHIR issue-type code, such as {@code required} or {@code value}
- * @param message how to fix the issue. Messages from {@link StructureValidator} never echo values. Those of other
- *     validators do, so they may be returned to the sender but must never be logged.
+ * @param message how to fix the issue. Messages from {@link StructureValidator} never quote values from the resource.
+ *     Messages from other validators do quote values, so they can be returned to the sender but must never be logged.
  */
 public record ValidationIssue(Severity severity, String expression, String code, String message) {
     /** Creates an issue with the severity {@code ERROR}. */

@@ -40,12 +40,12 @@ public final class BaseProfileValidator {
     }
 
     /**
-     * Starts a validator. The definitions are loaded once per JVM and never released, which costs 18 seconds of CPU
-     * time, 200 MB of heap and 90 MB off-heap. Each resource then takes 60 ms of CPU time, or 30 ms after a few
-     * thousand.
+     * Starts a validator. The FHIR definitions are loaded once per JVM and never released. Loading them takes 18
+     * seconds of CPU time, 200 MB of heap and 90 MB off-heap. Validating a resource then takes 60 ms of CPU time, which
+     * drops to 30 ms after a few thousand resources.
      *
      * @param threads the number of resources that are validated concurrently
-     * @param queue the number of additional resources that may wait, at least 1
+     * @param queue the number of additional resources that can wait, at least 1
      */
     public static Future<BaseProfileValidator> start(Vertx vertx, int threads, int queue) {
         BaseProfileValidator validator = new BaseProfileValidator(vertx, new WorkerPool(threads, queue));

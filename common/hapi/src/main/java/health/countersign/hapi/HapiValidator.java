@@ -60,8 +60,8 @@ final class HapiValidator {
     }
 
     /**
-     * Retries a validation that hit a regex timeout. HAPI allows each pattern half a second of wall-clock time, so a
-     * pause of this process could make a valid value look invalid.
+     * Retries a validation in which a regular expression timed out. HAPI limits each match to half a second of
+     * wall-clock time. A pause of the JVM could therefore make a valid value look invalid.
      */
     static List<SingleValidationMessage> retryOnRegexTimeout(Supplier<List<SingleValidationMessage>> validation) {
         List<SingleValidationMessage> messages = validation.get();

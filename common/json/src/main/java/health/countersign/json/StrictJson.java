@@ -58,7 +58,7 @@ public final class StrictJson {
         } catch (StreamConstraintsException numberTooLong) {
             throw new MalformedJsonException(Reason.NOT_AN_INT64, offsetOf(numberTooLong));
         } catch (IOException notJson) {
-            // Jackson's messages quote the input, which our messages must never do.
+            // Do not pass on Jackson's error message: it quotes the input, which our error messages must never do.
             throw new MalformedJsonException(Reason.SYNTAX, offsetOf(notJson));
         }
     }

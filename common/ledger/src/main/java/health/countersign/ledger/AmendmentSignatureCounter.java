@@ -52,7 +52,10 @@ public final class AmendmentSignatureCounter {
                 .isPresent();
     }
 
-    /** Returns the members that signed an amendment with the recovery key that they had in the preceding epoch. */
+    /**
+     * Returns the members that signed an amendment with their existing recovery key, which is the one listed in the
+     * epoch {@code before}.
+     */
     static Set<OrganizationId> agreeing(Epoch before, Amendment amendment, SignatureVerifier verifier) {
         return new AmendmentSignatureCounter(before, amendment, verifier).agreeing;
     }
@@ -77,8 +80,8 @@ public final class AmendmentSignatureCounter {
     }
 
     /**
-     * Returns whether an amendment may follow an epoch, which requires it to be well-formed and to have enough
-     * signatures.
+     * Returns whether an amendment (a new version of the consortium document) is a valid successor to the given epoch.
+     * It must be well-formed and have enough signatures.
      */
     public static boolean isValid(Epoch before, Amendment amendment, SignatureVerifier verifier) {
         return AmendmentValidator.findViolation(before, amendment).isEmpty()
@@ -91,9 +94,10 @@ public final class AmendmentSignatureCounter {
     }
 
     /**
-     * Returns whether all signatures that are mandatory for this member are present. Every member must sign the first
-     * amendment. A member that joins or changes its keys must sign with its new recovery key. One that changes its keys
-     * must also sign with its old recovery key; if that key is lost, all other members must sign instead.
+     * Returns whether the amendment has all signatures that are mandatory for this member. Every member must sign the
+     * consortium's first amendment. A joining member must sign with its new recovery key. A member that changes its
+     * keys must sign with both its old and its new recovery key. If the old key is lost, the signatures of all other
+     * members replace the signature with that key.
      */
     private boolean hasRequiredSignatures(Organization member) {
         OrganizationId id = member.id();

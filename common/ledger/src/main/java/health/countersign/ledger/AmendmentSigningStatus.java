@@ -5,13 +5,13 @@ import health.countersign.domain.OrganizationId;
 import java.util.List;
 
 /**
- * The signing status of an amendment.
+ * The signing status of an amendment (a new version of the consortium document).
  *
  * @param amendment the amendment with only its valid signatures
  * @param signed the organizations that have given all signatures required of them, in ascending order
- * @param missing the organizations that may sign but have not, in ascending order
- * @param required the missing organizations without which the amendment cannot take effect, in ascending order
- * @param isComplete whether the amendment has enough signatures for its epoch to be sealed
+ * @param missing the organizations that are entitled to sign but have not signed, in ascending order
+ * @param required those organizations in {@code missing} whose signature is mandatory, in ascending order
+ * @param isComplete whether the amendment has enough signatures to be written to the ledger as a new epoch
  */
 public record AmendmentSigningStatus(
         Amendment amendment,

@@ -19,13 +19,14 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Consumes the Kafka topic of amendments (new versions of the consortium document). It tracks who signed each
- * amendment, and who saw it take effect on each lane. Data without valid signatures is discarded. Thread-safe.
+ * Tracks amendments (new versions of the consortium document) by consuming their Kafka topic. For each amendment, it
+ * records the members that signed it. It also records the members that reported that the amendment took effect on a
+ * lane. Data without valid signatures is discarded. Thread-safe.
  */
 public final class AmendmentTracker {
     /**
-     * The maximum number of incompletely signed amendments that are retained for each set of signers. A member that
-     * floods the Kafka topic therefore evicts only its own oldest amendments.
+     * The maximum number of amendments to retain while they still lack signatures. The limit applies separately to each
+     * set of signers. A member that floods the Kafka topic therefore evicts only its own oldest amendments.
      */
     private static final int MAX_OPEN = 16;
 
@@ -43,8 +44,8 @@ public final class AmendmentTracker {
     }
 
     /**
-     * Registers the given epoch and its predecessors as confirmed by the ledger, even if the Kafka topic has no events
-     * for them.
+     * Registers an epoch that was read from the ledger, together with all earlier epochs. The tracker then knows these
+     * epochs even if the Kafka topic of amendments has no events for them.
      */
     public synchronized void registerEpochs(Epoch latest) {
         latest.all().forEach(epoch -> byDocument.put(epoch.hash(), epoch));
@@ -60,8 +61,8 @@ public final class AmendmentTracker {
     }
 
     /**
-     * Returns the status that an amendment would have together with the signatures received so far. The result is empty
-     * if the amendment is malformed or no current member signed it.
+     * Merges an amendment's signatures with those already received for it, and returns the resulting signing status.
+     * The result is empty if the amendment is malformed or no current member signed it.
      */
     public synchronized Optional<AmendmentSigningStatus> statusOf(Amendment amendment) {
         AmendmentSigningStatus known = statuses.get(amendment.fingerprint());
@@ -127,7 +128,10 @@ public final class AmendmentTracker {
         return Optional.ofNullable(statuses.get(fingerprint));
     }
 
-    /** Returns the amendments that could follow an epoch, in the order in which they were first received. */
+    /**
+     * Returns the amendments that have been proposed as successors to an epoch. They are listed in the order in which
+     * they were first received.
+     */
     public synchronized List<AmendmentSigningStatus> candidatesAfter(Epoch epoch) {
         Optional<Digest> hash = Optional.of(epoch.hash());
         return statuses.values().stream()
@@ -135,14 +139,17 @@ public final class AmendmentTracker {
                 .toList();
     }
 
-    /** Returns the members that reported seeing a lane enter the epoch of an amendment, in ascending order. */
+    /**
+     * Returns the members that have reported that an amendment took effect on a lane. They are listed in ascending
+     * order.
+     */
     public synchronized List<OrganizationId> witnesses(Digest amendment, int lane) {
         return List.copyOf(witnesses.getOrDefault(amendment, Map.of()).getOrDefault(lane, Set.of()));
     }
 
     /**
-     * Returns the current epoch of lane 0, according to the members' signed reports of what they saw on the ledger. If
-     * the reports disagree, the epoch that most members reported is chosen.
+     * Returns the current epoch of lane 0 according to the members. Each member publishes a signed report when it sees
+     * a new epoch on the ledger. If the reports disagree, the epoch with the most reports is chosen.
      */
     public synchronized Epoch witnessedEpoch() {
         Epoch epoch = first;

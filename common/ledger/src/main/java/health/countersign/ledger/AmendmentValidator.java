@@ -31,8 +31,8 @@ public final class AmendmentValidator {
     }
 
     /**
-     * Checks whether an amendment may follow the given epoch, ignoring its signatures. Returns a human-readable error,
-     * or empty if the amendment is valid.
+     * Checks whether an amendment is a valid successor to the given epoch, ignoring its signatures. Returns a
+     * human-readable error, or empty if the amendment is valid.
      */
     public static Optional<String> findViolation(Epoch before, Amendment amendment) {
         AmendmentValidator validator = new AmendmentValidator(before, amendment);
@@ -50,7 +50,7 @@ public final class AmendmentValidator {
                         && before.version() == before.all().size()
                         && next.previous().equals(Optional.of(old.hash()));
         return unless(
-                follows, "the amendment is not the successor to version " + before.version() + " of this consortium");
+                follows, "the amendment is not based on version " + before.version() + " of this consortium's document");
     }
 
     private Optional<String> checkImmutableFields() {
@@ -67,9 +67,9 @@ public final class AmendmentValidator {
     }
 
     /**
-     * Checks that the consortium's first amendment changes no members or policies, except to remove members. That
-     * amendment exists to prove that every member's software supports epochs, so members that never upgrade may be
-     * removed.
+     * Checks the restrictions on the consortium's first amendment. It is not allowed to change members or policies,
+     * except to remove members. Its purpose is to prove that every member's software supports epochs. Removal is
+     * allowed so that a member that never upgrades cannot block it.
      */
     private Optional<String> checkFirstAmendment() {
         boolean removes = next.organizations().size() < old.organizations().size();
@@ -97,8 +97,7 @@ public final class AmendmentValidator {
                                 .allMatch(contact -> next.organization(contact.organization())
                                         .filter(this::hasNewKeys)
                                         .isPresent()),
-                        "the amendment has a service address for an organization that is neither joining"
-                                + " nor rotating its keys"));
+                        "the amendment is not allowed to set an organization's service address unless" + " that organization is joining or rotating its keys"));
     }
 
     private Optional<String> checkMember(Organization member, Set<PublicKey> used) {

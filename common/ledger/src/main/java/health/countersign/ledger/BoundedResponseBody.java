@@ -28,8 +28,8 @@ public final class BoundedResponseBody implements BodyStream<Buffer> {
     }
 
     /**
-     * Returns a codec that reads bodies within the given limits. It stops reading a body that exceeds them, so that the
-     * request times out.
+     * Returns a codec that reads response bodies within the given limits. If a body exceeds a limit, the codec stops
+     * reading, and the request then times out.
      *
      * @param maxDuration the maximum time from the start of the body to its end
      */

@@ -8,8 +8,9 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Caches an organization's recent verification results, so that a signature verified during review is not verified
- * again when sealing and applying. Never share an instance between organizations.
+ * Caches an organization's recent signature verification results. A signature that was verified during a change's
+ * review is then not verified again when its batch is sealed and applied. Never share an instance between
+ * organizations.
  */
 public final class CachingSignatureVerifier implements SignatureVerifier {
     private final SignatureVerifier verifier;

@@ -4,10 +4,11 @@ import java.util.Base64;
 import java.util.HexFormat;
 
 /**
- * The compact form of a ledger spending condition: its type, hash and cost, without its keys. Signed inputs and
- * condition URIs refer to a condition in this form.
+ * The compact form of a ledger spending condition, which defines the signatures needed to spend an output. It has the
+ * condition's type, hash and cost, but not its keys. Signed inputs and condition URIs refer to a condition in this
+ * form.
  *
- * @param threshold true for a threshold condition, false for a single key
+ * @param threshold true for an m-of-n condition, false for a single key
  * @param hash the SHA-256 hash, as 64 lower-case hex digits
  * @param cost the maximum verification cost, in the units of the IETF crypto-conditions draft
  */

@@ -5,7 +5,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Parses a condition's details from JSON, and enforces the depth and key limits while descending. */
+/**
+ * Parses a spending condition from a transaction's {@code condition.details} JSON. It enforces the limits on nesting
+ * depth and number of keys while it parses.
+ */
 final class ConditionReader {
     private static final Set<String> KEY_FIELDS = Set.of("type", "public_key");
     private static final Set<String> THRESHOLD_FIELDS = Set.of("type", "threshold", "subconditions");
@@ -14,7 +17,7 @@ final class ConditionReader {
 
     SpendingCondition read(Object details, int depth) {
         if (!(details instanceof Map<?, ?> map)) {
-            throw new IllegalArgumentException("condition details must be a JSON object");
+            throw new IllegalArgumentException("a transaction's 'condition.details' must be a JSON object");
         }
         if (SpendingCondition.ED25519.equals(map.get("type")) && map.keySet().equals(KEY_FIELDS)) {
             return key(map.get("public_key"));
@@ -30,7 +33,7 @@ final class ConditionReader {
         leaves++;
         if (leaves > SpendingCondition.MAX_LEAVES) {
             throw new IllegalArgumentException(
-                    "the condition exceeds the limit of %d keys".formatted(SpendingCondition.MAX_LEAVES));
+                    "the transaction's spending condition exceeds the limit of %d keys".formatted(SpendingCondition.MAX_LEAVES));
         }
         if (!(publicKey instanceof String text)) {
             throw new IllegalArgumentException("'public_key' in a condition must be a string");
@@ -40,7 +43,7 @@ final class ConditionReader {
 
     private SpendingCondition threshold(Map<?, ?> map, int depth) {
         if (depth > SpendingCondition.MAX_DEPTH) {
-            throw new IllegalArgumentException("the condition has thresholds nested more than %d levels deep"
+            throw new IllegalArgumentException(("the transaction's spending condition nests threshold (m-of-n) conditions more than %d" + " levels deep")
                     .formatted(SpendingCondition.MAX_DEPTH));
         }
         if (!(map.get("threshold") instanceof Long needed) || !(map.get("subconditions") instanceof List<?> subs)) {

@@ -68,7 +68,7 @@ public final class ConsortiumFile {
         if (!consortium.signedByAll(verifier)) {
             throw new MalformedException(
                     "/signatures",
-                    "a member's signature on the consortium document or its lanes is missing or invalid");
+                    "the consortium file is invalid: a member's signature on the consortium document or" + " on the lane ids is missing or does not verify");
         }
         return consortium;
     }

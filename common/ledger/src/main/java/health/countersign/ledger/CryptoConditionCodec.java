@@ -16,8 +16,8 @@ import net.i2p.crypto.eddsa.spec.EdDSAPublicKeySpec;
 
 /**
  * Encodes, decodes and hashes crypto-conditions (the ledger's multi-signature format) with the BigchainDB driver. This
- * class adds checks for canonical encoding and size. It also allows only one call at a time, because the driver shares
- * one digest between all its objects.
+ * class adds checks for canonical encoding and size. It allows only one call at a time, because all of the driver's
+ * objects share a single message digest instance.
  */
 final class CryptoConditionCodec {
     private static final Object LIBRARY_LOCK = new Object();

@@ -17,8 +17,9 @@ import java.util.HexFormat;
 import java.util.Optional;
 
 /**
- * Ed25519 (RFC 8032, cofactorless) with the same verification result on every machine. It accepts only fully valid
- * public keys and canonical, non-degenerate signatures, regardless of the provider.
+ * Signs and verifies with Ed25519 (RFC 8032, cofactorless). Verification gives the same result on every machine,
+ * regardless of the crypto provider. To ensure this, it accepts only fully valid public keys and canonical,
+ * non-degenerate signatures.
  */
 public final class Ed25519 implements SignatureVerifier {
     private static final byte[] X509_PREFIX = HexFormat.of().parseHex("302a300506032b6570032100");
@@ -118,7 +119,7 @@ public final class Ed25519 implements SignatureVerifier {
         try {
             return keyFactory().generatePublic(new X509EncodedKeySpec(concat(X509_PREFIX, key.bytes())));
         } catch (GeneralSecurityException impossible) {
-            throw new IllegalStateException("cannot decode a validated Ed25519 public key", impossible);
+            throw new IllegalStateException("the crypto provider cannot decode an Ed25519 public key, although the key passed validation", impossible);
         }
     }
 

@@ -13,8 +13,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
 
 /**
- * Tracks the sequence of epochs that this process has read from lane 0 so far. If two proposed epochs compete, the one
- * committed on lane 0 wins, and all other lanes follow the same sequence. Thread-safe.
+ * Tracks the epochs that this process has read from lane 0 so far. Lane 0 determines the order of epochs for all lanes.
+ * If two proposed epochs compete, the one committed on lane 0 wins. Thread-safe.
  */
 public final class EpochRegistry {
     private final SignatureVerifier verifier;
@@ -50,8 +50,8 @@ public final class EpochRegistry {
     }
 
     /**
-     * Returns whether a lane may apply the amendment. Lane 0 may apply any valid amendment, and other lanes only the
-     * one that lane 0 applied.
+     * Returns whether a lane is allowed to apply an amendment (a new version of the consortium document). Lane 0 can
+     * apply any valid amendment. Every other lane must apply the same amendment as lane 0.
      */
     public boolean admits(LaneState lane, Amendment amendment) {
         return AmendmentSignatureCounter.isValid(at(lane.version()).epoch(), amendment, verifier)
@@ -61,7 +61,10 @@ public final class EpochRegistry {
                                 .equals(Optional.of(amendment.fingerprint())));
     }
 
-    /** Records that lane 0 has entered the epoch of an already validated amendment. Idempotent. */
+    /**
+     * Records that an amendment has taken effect on lane 0 and started a new epoch. The caller must already have
+     * validated the amendment. Idempotent.
+     */
     public synchronized void enter(Amendment amendment) {
         if (amendment.version() > entered.size()) {
             entered.add(
@@ -70,7 +73,8 @@ public final class EpochRegistry {
     }
 
     /**
-     * Returns whether the author's signature is valid, using its key in the consortium version that the header names.
+     * Returns whether a proposed change has a valid signature from its author. The author's key is taken from the
+     * consortium version that the change's header names.
      */
     public boolean hasAuthorSignature(Proposal proposal) {
         return at(Math.min(proposal.header().consortium().version(), latest().version()))

@@ -4,8 +4,8 @@ import health.countersign.domain.Signature;
 import java.util.List;
 
 /**
- * The signatures that allow a transaction to spend an output. A fulfillment is either one key's signature, or a list of
- * as many nested fulfillments as a threshold condition requires.
+ * The signatures that allow a transaction to spend an output. For a single-key condition, a fulfillment is one
+ * signature. For an m-of-n (threshold) condition, it is a list of m nested fulfillments.
  */
 public sealed interface Fulfillment {
     /** The maximum size of a fulfillment that we write or read, in DER bytes. */

@@ -11,8 +11,8 @@ import java.util.Optional;
 
 /**
  * Reads lanes from the ledger continuously, starting at a checkpoint. It passes each transaction to a handler once, in
- * lane order. Commit notifications only trigger a fetch: each transaction is read from a node, and must spend the
- * output of the previous one.
+ * lane order. A commit notification only triggers a fetch. The transaction itself is read from a ledger node, and must
+ * spend the output of the lane's previous transaction.
  */
 public final class LaneFollower {
     /** The default initial polling interval for a lane without events. The interval grows while the lane stays idle. */
@@ -83,8 +83,8 @@ public final class LaneFollower {
     }
 
     /**
-     * Returns a future that succeeds once all transactions that the ledger held at startup are delivered. It fails if
-     * the follower is closed first.
+     * Returns a future that succeeds once the handlers have received every transaction that was on the ledger at
+     * startup. The future fails if this follower is closed first.
      */
     public Future<Void> caughtUp() {
         return Future.all(catchUps.values().stream()

@@ -16,9 +16,9 @@ import java.util.Optional;
 import java.util.TreeSet;
 
 /**
- * The ledger condition that a lane's next transaction must satisfy. Enough organizations to meet the seal policy must
- * sign, either all with their seal keys or all with their offline recovery keys. The second option ensures that losing
- * online keys never blocks a lane.
+ * Defines the signatures that the ledger requires on a lane's next transaction. The signers must satisfy the seal
+ * policy, which lists the organizations that must sign a batch. They all sign with their online seal keys, or all with
+ * their offline recovery keys. The recovery keys ensure that losing online keys never blocks a lane.
  */
 public final class LaneSpendingCondition {
     /** The type of key with which the organizations sign. */
@@ -82,7 +82,10 @@ public final class LaneSpendingCondition {
         return condition;
     }
 
-    /** Returns the organization whose seal key or recovery key, as selected by {@code branch}, is the given key. */
+    /**
+     * Returns the organization that owns the given public key. {@code branch} selects whether seal keys or recovery
+     * keys are searched.
+     */
     public Optional<OrganizationId> owner(Branch branch, String publicKey) {
         return keys.get(branch).entrySet().stream()
                 .filter(entry -> entry.getValue().equals(publicKey))
@@ -96,12 +99,12 @@ public final class LaneSpendingCondition {
     }
 
     /**
-     * Combines signatures into the fulfillment (multi-signature) of a transaction input, or returns empty if there are
-     * too few. It uses only as many as the policy needs, preferring the lowest organization ids, so the result is
-     * deterministic.
+     * Combines signatures into the fulfillment (multi-signature) of a transaction input. Returns empty if there are too
+     * few signatures. To keep the result deterministic, it uses only as many as the seal policy needs and prefers the
+     * lowest organization ids.
      *
-     * @param signatures verified signatures over the input's message, made with the type of key that {@code branch}
-     *     selects
+     * @param signatures each organization's verified signature over the input's message; {@code branch} specifies
+     *     whether they were made with seal keys or recovery keys
      */
     public Optional<SignedFulfillment> fulfill(Branch branch, Map<OrganizationId, Signature> signatures) {
         Branch other = branch == Branch.SEAL ? Branch.RECOVERY : Branch.SEAL;

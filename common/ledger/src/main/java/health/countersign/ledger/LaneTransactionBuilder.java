@@ -52,7 +52,8 @@ public final class LaneTransactionBuilder {
     }
 
     /**
-     * Returns the unsigned genesis transaction of a lane. Each founder signs its {@code message(0)} with its seal key.
+     * Returns the unsigned first (genesis) transaction of a lane. Each founding member signs the returned transaction's
+     * {@code message(0)} with its seal key.
      */
     public TransactionBody genesis(int lane) {
         if (lane < 0 || lane >= document.lanes()) {
@@ -85,8 +86,8 @@ public final class LaneTransactionBuilder {
     }
 
     /**
-     * Returns the founding members that must sign a lane's first transaction. These are all of them, unless a
-     * transaction cannot hold that many signatures. In that case, only those named in the seal policy sign.
+     * Returns the founding members that must sign a lane's first transaction. Normally all founding members must sign.
+     * If a transaction cannot hold that many signatures, only the members named in the seal policy sign.
      */
     private Stream<Organization> genesisSigners() {
         boolean all = document.organizations().size() <= SpendingCondition.MAX_LEAVES;
@@ -105,8 +106,8 @@ public final class LaneTransactionBuilder {
     }
 
     /**
-     * Returns the unsigned transaction that carries the batch on the lane. If the batch starts an epoch, the output
-     * uses the new epoch's spending condition.
+     * Builds the unsigned transaction that writes a batch to a lane. If the batch starts a new epoch, the transaction's
+     * output requires the signatures that the new epoch defines.
      */
     public UnsignedTransaction draft(String laneId, Batch batch) {
         LaneSpendingCondition after = batch.amendment()
@@ -122,8 +123,8 @@ public final class LaneTransactionBuilder {
     }
 
     /**
-     * Parses an unsigned transaction that was received for a lane. It is accepted only if rebuilding it from its batch
-     * with {@link #draft} gives the same JSON.
+     * Parses and checks an unsigned transaction that was received for a lane. The transaction is rebuilt from its batch
+     * with {@link #draft}, and must have the same JSON as the rebuilt one.
      *
      * @throws MalformedException if the transaction differs or does not contain a batch
      */
@@ -142,7 +143,7 @@ public final class LaneTransactionBuilder {
         }
         throw new MalformedException(
                 "",
-                "the transaction to be sealed differs from the one that its batch should produce" + " on this lane");
+                "cannot seal the batch: the received ledger transaction does not match the transaction" + " rebuilt from that batch");
     }
 
     /**

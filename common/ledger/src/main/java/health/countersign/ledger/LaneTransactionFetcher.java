@@ -23,13 +23,14 @@ final class LaneTransactionFetcher {
     private static final Logger LOG = LoggerFactory.getLogger(LaneTransactionFetcher.class);
 
     /**
-     * The maximum number of undelivered transactions held in memory. If more are missing, they are read block by block.
+     * The maximum number of fetched transactions that wait in memory for the handler. If the handler is further behind
+     * than this, the lane is read block by block instead.
      */
     private static final int MAX_LINKS = 64;
 
     /**
-     * The backoff between polls, in timer ticks. Polling is expensive, because a node searches all its data for the
-     * lane's latest transaction and returns the whole batch.
+     * The backoff between polls, in timer ticks. Each poll is expensive: the ledger node searches all its data for the
+     * lane's latest transaction, and then returns that transaction's whole batch.
      */
     private static final Backoff POLL_TICKS = Backoff.doubling(1, 8);
 
@@ -66,8 +67,8 @@ final class LaneTransactionFetcher {
     }
 
     /**
-     * Returns a future that succeeds once the handler has caught up with the lane. That is, it has received the
-     * transaction that a node reported as the latest after startup.
+     * Returns a future that succeeds once the handler has caught up with the lane. After startup, a ledger node is
+     * asked for the lane's latest transaction. The handler has caught up when it has received that transaction.
      */
     Future<Void> caughtUp() {
         return caughtUp.future();
@@ -121,7 +122,7 @@ final class LaneTransactionFetcher {
         long pause = RETRY_MILLIS.delay(failures);
         failures++;
         if (cause instanceof UnsupportedTransactionException unsupported && unsupported.isEarly()) {
-            LOG.debug("Lane {} is waiting for lane 0 to enter a new epoch", lane.id());
+            LOG.debug("Lane {} is paused: it starts a new epoch that has not been read from lane 0 yet", lane.id());
         } else {
             LOG.warn("Failed to read lane {}; retrying in {} ms: {}", lane.id(), pause, cause.toString());
         }
@@ -170,8 +171,9 @@ final class LaneTransactionFetcher {
     }
 
     /**
-     * Fetches the predecessors of the first transaction in {@code links} and prepends them, until it reaches the last
-     * delivered transaction. Yields false if too many are missing to hold in memory.
+     * Fills the gap between the last delivered transaction and the first one in {@code links}. It fetches the missing
+     * transactions, newest first, and prepends each to {@code links}. The result is false if too many are missing to
+     * hold in memory.
      */
     private Future<Boolean> collectAncestors(Deque<Transaction> links) {
         Transaction first = links.element();
@@ -206,8 +208,8 @@ final class LaneTransactionFetcher {
     }
 
     /**
-     * Reads the blocks from {@code height} to {@code last} and delivers the lane's transactions in them. It completes
-     * one promise instead of chaining futures, because the number of blocks is unbounded.
+     * Reads the blocks from {@code height} to {@code last}, and passes this lane's transactions in them to the handler.
+     * It completes a single promise instead of chaining futures, because the number of blocks is unbounded.
      */
     private void walkBlocks(long height, long last, Promise<Void> done) {
         if (height > last || closed) {
@@ -238,8 +240,8 @@ final class LaneTransactionFetcher {
                 .compose(at -> onContext(lane.handler().handle(tx, at)))
                 .onSuccess(handled -> {
                     delivered = Optional.of(tx.id());
-                    // If polling found this transaction, its commit notification was missed. The next may be missed
-                    // too, so poll again soon.
+                    // Poll again soon if this transaction was found by polling. Its commit notification was missed, so
+                    // the next notification might be missed too.
                     ticksBetweenPolls = knownHeight.isPresent() ? TICKS_AFTER_HINT : 1;
                     ticksUntilPoll = ticksBetweenPolls;
                     recentIds.add(tx.id());
@@ -269,8 +271,8 @@ final class LaneTransactionFetcher {
     }
 
     /**
-     * Returns a future with the same result that completes asynchronously on this object's Vert.x context, so that the
-     * call stack does not grow.
+     * Returns a future that completes with the given future's result, but asynchronously on this object's Vert.x
+     * context. This keeps the call stack from growing.
      */
     private <T> Future<T> onContext(Future<T> future) {
         Promise<T> promise = Promise.promise();

@@ -5,8 +5,8 @@ import java.util.List;
 /**
  * The result of verifying a whole lane.
  *
- * @param head the last transaction that continues the chain
- * @param transactions the verdicts for the supplied transactions, starting with the genesis
+ * @param head the id of the last transaction that correctly extends the lane's chain
+ * @param transactions the result for each supplied transaction, starting with the lane's first (genesis) transaction
  */
 public record LaneVerdict(int lane, String head, List<TransactionVerdict> transactions) {
     public LaneVerdict {

@@ -40,8 +40,9 @@ public final class LedgerVerifier {
     }
 
     /**
-     * Verifies a lane's transactions in order, starting with the first. Stops at a transaction that uses an unknown
-     * protocol feature or an epoch not yet seen on lane 0. Lane 0 must therefore be verified before the others.
+     * Verifies a lane's transactions in order, starting with the first. Verification stops at a transaction that uses
+     * an unknown protocol feature. It also stops at an epoch that has not been seen on lane 0 yet, so verify lane 0
+     * before the other lanes.
      */
     public LaneVerdict verifyLane(int lane, Iterable<Transaction> chain) {
         MutableLaneState state =
@@ -75,8 +76,9 @@ public final class LedgerVerifier {
     }
 
     /**
-     * Verifies the next transaction of a lane and applies each valid change to the state. A transaction that spends the
-     * lane's latest output advances the lane even if it is invalid, because the ledger has committed it.
+     * Verifies the next transaction of a lane and applies each valid change to the lane's state. Even an invalid
+     * transaction becomes the lane's latest transaction if it spends the previous one's output, because the ledger has
+     * committed it.
      *
      * @throws UnsupportedTransactionException if the transaction cannot be verified; the state is then unchanged
      */
@@ -85,8 +87,8 @@ public final class LedgerVerifier {
     }
 
     /**
-     * Verifies and applies the next transaction of a lane without revalidating its batch. The batch must already have
-     * been validated against this state for sealing.
+     * Verifies the next transaction of a lane and applies it to the lane's state, but skips the validation of its
+     * batch. Use it only if the batch was already validated against the same state before it was sealed.
      */
     public TransactionVerdict verify(Transaction tx, MutableLaneState state, Batch validated) {
         return verify(tx, state, () -> {
@@ -119,9 +121,9 @@ public final class LedgerVerifier {
     }
 
     /**
-     * Verifies a transaction that starts a new epoch. The epoch starts if the amendment (the new consortium document)
-     * is valid and the output has the new epoch's spending condition. Any other violation is reported, but does not
-     * prevent the epoch from starting.
+     * Verifies a transaction that starts a new epoch. The epoch starts if two conditions hold. The amendment (the new
+     * consortium document) must be valid. The transaction's output must require the signatures that the new epoch
+     * defines. Any other violation is reported, but does not prevent the epoch from starting.
      */
     private TransactionVerdict verifyEpoch(
             Transaction tx, MutableLaneState state, LaneSpendingCondition lock, Amendment amendment) {
@@ -148,7 +150,10 @@ public final class LedgerVerifier {
         return new TransactionVerdict(tx.id(), seq, violation, List.of());
     }
 
-    /** Returns the violation, if any, in the way the transaction spends the lane's previous output. */
+    /**
+     * Checks that the transaction correctly spends the output of the lane's previous transaction. Returns the
+     * violation, if any.
+     */
     private Optional<LedgerViolation> inputViolation(Transaction tx, int lane, LaneSpendingCondition lock) {
         if (!tx.assetId().equals(consortium.lanes().get(lane))) {
             return Optional.of(LedgerViolation.UNKNOWN_LANE);
@@ -203,8 +208,8 @@ public final class LedgerVerifier {
     }
 
     /**
-     * Returns whether the batch uses a feature that was added after version 1 of the protocol. Older releases cannot
-     * read such a batch, so none of its changes is valid during the first epoch.
+     * Returns whether the batch uses a feature that was added after version 1 of the protocol. During the consortium's
+     * first epoch, every change in such a batch is invalid, because older releases cannot read the batch.
      */
     private static boolean usesLaterFeature(Batch batch) {
         return !batch.numbers().isEmpty()
@@ -213,8 +218,9 @@ public final class LedgerVerifier {
     }
 
     /**
-     * Returns whether the transaction's batch has a newer format than this program can read. This is always false in
-     * the first epoch, because the members cannot have agreed on a newer format yet.
+     * Returns whether the transaction's batch has a newer format than this program can read. The result is always false
+     * in the consortium's first epoch. A newer format requires an amendment of the consortium, which starts a new
+     * epoch.
      */
     private static boolean isOfLaterFormat(Transaction tx, LaneState state) {
         return state.version() > 1

@@ -13,7 +13,7 @@ public final class MalformedFulfillmentException extends RuntimeException {
         this.recursesEndlessly = recursesEndlessly;
     }
 
-    /** Returns true if BigchainDB's own DER reader would recurse on these bytes until it fails. */
+    /** Returns true if these bytes would send BigchainDB's own DER parser into endless recursion. */
     boolean recursesEndlessly() {
         return recursesEndlessly;
     }

@@ -12,9 +12,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Converts a ledger node's HTTP 400 response to an exception. Only a defect in the transaction itself is a permanent
- * failure. {@code InputDoesNotExist} is not, because the node may be lagging. Neither is {@code DoubleSpend}, which
- * resending a committed transaction can cause.
+ * Converts a ledger node's HTTP 400 response to an exception. The failure is permanent only if the transaction itself
+ * is defective. {@code InputDoesNotExist} is not permanent, because the node might be lagging. {@code DoubleSpend} is
+ * not permanent either, because resending an already committed transaction can cause it.
  */
 final class NodeErrorParser {
     private static final Pattern CLASS = Pattern.compile("^Invalid transaction \\(([A-Za-z]+)\\)");

@@ -3,9 +3,9 @@ package health.countersign.ledger;
 import java.math.BigInteger;
 
 /**
- * Rejects encodings of a signature R ‖ S on which verifiers disagree. S must be less than the group order, and R must
- * be the canonical encoding of a point other than the identity. The ledger uses libsodium, which rejects all other
- * encodings.
+ * Rejects Ed25519 signatures that some crypto libraries accept and others reject. A signature consists of a curve point
+ * R and a scalar S. S must be less than the group order. R must be the canonical encoding of a point other than the
+ * identity. The ledger uses libsodium, which rejects all other encodings.
  */
 final class SignatureEncodingCheck {
     private static final BigInteger P = BigInteger.TWO.pow(255).subtract(BigInteger.valueOf(19));

@@ -5,8 +5,8 @@ import java.security.Signature;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
- * A pool of signature objects for one key, each used by one thread at a time. With a native provider, initializing an
- * object costs more than using it.
+ * A pool of initialized {@code java.security.Signature} objects for one key. Each object is used by one thread at a
+ * time. They are pooled because, with a native provider, initializing one costs more than using it.
  */
 final class SignaturePool {
     /** An action on an initialized signature object that is ready for a new message. */

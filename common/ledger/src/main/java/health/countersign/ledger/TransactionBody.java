@@ -100,8 +100,8 @@ public final class TransactionBody {
     }
 
     /**
-     * Returns the canonical JSON with {@code null} in place of the id and the signatures. Signers sign the hash of this
-     * string followed by the reference to the spent output.
+     * Returns the canonical JSON with {@code null} in place of the id and the signatures. To compute the message to
+     * sign, append the reference to the spent output to this string and hash the result.
      */
     public String text() {
         return parts.text(unsigned());

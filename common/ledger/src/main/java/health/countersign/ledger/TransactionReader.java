@@ -29,7 +29,7 @@ record TransactionReader(Object tree) {
             checkIdWithUnexpectedFields(map);
             TransactionSchemaCheck.check(map);
             throw new IllegalStateException(
-                    "the schema check accepted a set of fields that the transaction reader does not support");
+                    "internal error: a transaction with unsupported or missing fields passed the schema check");
         }
         CanonicalTransactionBytes parts = CanonicalTransactionBytes.of(map);
         byte[] inputs = CanonicalTransactionBytes.canonical(map.get("inputs"));
@@ -121,8 +121,8 @@ record TransactionReader(Object tree) {
         SpendingCondition condition;
         try {
             condition = SpendingCondition.of(lock.get("details"));
-            // Computing the fingerprint rejects any key that is not a curve point. Nobody could ever sign with such a
-            // key.
+            // Compute the fingerprint only to validate the keys: it fails for a key that is not a point on the Ed25519
+            // curve. Nobody could ever sign with such a key.
             CryptoConditionCodec.fingerprint(condition);
         } catch (IllegalArgumentException unsupported) {
             throw new InvalidTransactionException(BigchainDbError.VALIDATION, unsupported.getMessage());

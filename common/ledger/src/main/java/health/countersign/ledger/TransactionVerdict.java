@@ -7,8 +7,9 @@ import java.util.Optional;
 /**
  * The result of verifying one transaction on the ledger.
  *
- * @param seq the transaction's position in its lane, where the genesis is 0
- * @param violation the reason why the whole transaction is invalid; empty if each change is validated individually
+ * @param seq the transaction's position in its lane, starting at 0
+ * @param violation the reason why the whole transaction is invalid; empty if the transaction itself is valid, although
+ *     individual changes can still be invalid
  * @param changes the verdict for each change, in batch order; empty if the whole transaction is invalid
  */
 public record TransactionVerdict(

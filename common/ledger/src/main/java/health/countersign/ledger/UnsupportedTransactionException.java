@@ -21,16 +21,16 @@ public final class UnsupportedTransactionException extends IllegalStateException
     }
 
     /**
-     * Returns true if the transaction starts an epoch that has not yet been read from lane 0, so that a retry can
-     * succeed. Returns false if the transaction needs a newer version of this program.
+     * Returns whether a retry can succeed. It can if the transaction starts an epoch that has not been read from lane 0
+     * yet. It cannot if the transaction needs a newer version of this program.
      */
     public boolean isEarly() {
         return early;
     }
 
     /**
-     * Returns this failure as a ledger violation, for a verifier's report. Use it only after all of lane 0 has been
-     * read, because a missing epoch could otherwise still appear.
+     * Converts this exception to a violation for a verification report. Call it only after all of lane 0 has been read.
+     * Until then, an epoch that seems to be missing could still appear on lane 0.
      */
     public LedgerViolation violation() {
         return early ? LedgerViolation.EPOCH_EARLY : LedgerViolation.UNKNOWN_FORM;

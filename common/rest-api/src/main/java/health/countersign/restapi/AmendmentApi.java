@@ -39,8 +39,8 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The endpoints for amendments (new versions of the consortium document), both adopted and still being signed, and for
- * the consortium's status.
+ * The REST endpoints for the consortium's status and for amendments (new versions of the consortium document). They
+ * cover adopted amendments and amendments that are still collecting signatures.
  */
 record AmendmentApi(
         LocalMember self,
@@ -53,8 +53,9 @@ record AmendmentApi(
     private static final ObjectMapper JSON = new ObjectMapper();
 
     /**
-     * Mounts the routes that need no token. Amendments are on the ledger, so they are as public as the consortium file.
-     * Dashboards request the status from other origins, and a browser's CORS preflight carries no token.
+     * Mounts the routes that need no token. Amendments (new versions of the consortium document) need none, because
+     * they are already public on the ledger. CORS preflight requests for the consortium's status need none either.
+     * Dashboards on other origins cause these requests, and browsers send them without a token.
      */
     void mountOpen(Router router) {
         router.get("/v1/consortium/amendments").handler(this::listInForce);
@@ -109,7 +110,7 @@ record AmendmentApi(
                         422,
                         "amendment-unsigned",
                         "Amendment not signed",
-                        "No member has signed the amendment with its current recovery key."));
+                        "The amendment has no valid signature. At least one member must sign it with its" + " current recovery key."));
     }
 
     private static boolean isEntered(Amendment amendment, Epoch latest) {
@@ -128,8 +129,7 @@ record AmendmentApi(
                     409,
                     "amendment-outdated",
                     "Amendment based on another version",
-                    ("The amendment is not based on the current version of the consortium document, %d."
-                                    + " Create a new amendment from that version.")
+                    ("The amendment is not based on the current consortium document (version %d)." + " Create a new amendment from that version.")
                             .formatted(latest.version()));
         }
         Optional<String> flaw = AmendmentValidator.findViolation(latest, amendment)

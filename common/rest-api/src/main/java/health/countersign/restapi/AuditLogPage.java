@@ -42,8 +42,8 @@ record AuditLogPage(long after, int limit) {
     }
 
     /**
-     * Renders a page of audit log entries, from all cards, in which an organization requested proof of care but then
-     * submitted no claim.
+     * Renders a page of the report on unclaimed access. The report lists audit log entries from all cards. In each
+     * entry, an organization requested proof that a patient was treated, but did not submit a claim afterward.
      */
     ApiResponse unclaimed(List<LoggedAccess> page) {
         return page(

@@ -25,9 +25,9 @@ import io.vertx.ext.web.RoutingContext;
 import java.util.Optional;
 
 /**
- * Handles {@code GET /v1/cards/{card}/visits}, which finds the visit that a bill refers to. A service that cannot read
- * medical data forwards its own callers' requests to services that can. Every request is recorded in the access audit
- * log, regardless of its result.
+ * Handles {@code GET /v1/cards/{card}/visits}, which finds the visit that a bill refers to. If this organization has no
+ * read access to medical data, it forwards requests from its own users to an organization that has. Every request is
+ * recorded in the access audit log, regardless of its result.
  */
 record BillableVisitSearchApi(
         LocalMember self, StoreExecutor store, ClaimCitationCollector citations, AccessAuditor auditor) {
@@ -61,8 +61,7 @@ record BillableVisitSearchApi(
         if (!self.document().reads(requester, Section.MEDICAL)
                 && !self.document().writes(requester, Section.BILLING)) {
             throw Problems.forbidden(
-                    "Only organizations that write claims or have read access to the medical section may"
-                            + " search for visits.");
+                    "To search for visits, an organization must be allowed to write claims or to read" + " the medical section.");
         }
         if (!self.reads(Section.MEDICAL) && !requester.equals(self.id())) {
             throw Problems.forbidden(

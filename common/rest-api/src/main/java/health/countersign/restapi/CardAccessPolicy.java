@@ -29,7 +29,9 @@ record CardAccessPolicy(Caller caller) {
         return new CardAccessPolicy(patient ? caller : BearerAuthHandler.ownCaller(context, ApiScopes.READ, self));
     }
 
-    /** Requires access to a card. A patient gets 404 for the cards of other people. */
+    /**
+     * Checks that the caller is allowed to read the card. If a patient requests another person's card, fails with 404.
+     */
     void require(SqlSession session, CardId card) {
         if (isPatient() && !ownCards(session).contains(card)) {
             throw Problems.notFound();

@@ -16,12 +16,15 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
- * Sends a card or its history as an HTTP response. A large attachment is sent in two forms, for compatibility. Clients
- * of release 5511a7d0 read the inline {@code data}, and clients of release 9781805c read the file reference in {@code
- * _data}.
+ * Sends a card or its history as an HTTP response. A large attachment is sent both inline and as a file reference, so
+ * that older clients keep working. Clients built from commit 5511a7d0 read the inline {@code data}. Clients built from
+ * commit 9781805c read the file reference in {@code _data}.
  */
 record CardResponseWriter(StoreExecutor store, AttachmentFileService files) {
-    /** A serialized response body, and the positions in it where a file reference replaces inline data. */
+    /**
+     * A serialized response, with a list of the attachment fields in it that hold a file reference instead of inline
+     * data.
+     */
     private record Serialized(ApiResponse response, List<AttachmentField> references) {
         static Serialized of(ObjectNode body) {
             ApiResponse response = ReadApi.json(body);
@@ -63,8 +66,8 @@ record CardResponseWriter(StoreExecutor store, AttachmentFileService files) {
     }
 
     /**
-     * Returns whether an attachment's file is available. A failure of the file store counts as false, so that the rest
-     * of the card, such as its allergies, is still sent.
+     * Returns whether an attachment's file is available. Returns false if the file store fails, so that the rest of the
+     * card (allergies, for example) can still be sent.
      */
     private Future<Boolean> isAvailable(AttachmentField reference) {
         return files.has(reference.attachment().file()).otherwise(false);

@@ -45,7 +45,10 @@ record CitationApi(
         InstantSource clock,
         AccessAuditor auditor,
         CitedContentCache contents) {
-    /** The reason that is written to the audit log if an organization that writes claims states none. */
+    /**
+     * The default access reason for the audit log. It is used if the request gives no reason and the calling
+     * organization is allowed to write claims.
+     */
     private static final String CLAIM = "claim";
 
     void mount(Router router) {
@@ -88,8 +91,8 @@ record CitationApi(
     }
 
     /**
-     * Responds with a citation (proof of a committed entry). A request for a missing entry is audited too, because it
-     * tells an authorized caller that the entry does not exist.
+     * Responds with a citation (proof that a card entry was committed). The request is written to the audit log even if
+     * the entry does not exist, because that response also reveals information about the card.
      */
     private void respond(
             RoutingContext context, Caller caller, CardId card, String wanted, Function<SqlSession, Citation> citing) {
@@ -116,9 +119,10 @@ record CitationApi(
     }
 
     /**
-     * A citation (proof of a committed entry), and the visit for which it was requested.
+     * A citation (proof that a card entry was committed), and the visit for which it was requested.
      *
-     * @param visit the billed visit, by its name on the card; a claim may use the same name
+     * @param visit the name under which the card stores the billed visit; a claim can use this name to refer to the
+     *     visit
      */
     private record CitationResult(Citation citation, Optional<String> visit) {
         private String what() {

@@ -11,13 +11,14 @@ import io.vertx.core.json.JsonObject;
 import java.util.function.Supplier;
 
 /**
- * Adds a {@link DuplicatePatientWarningPolicy} to the response to {@code POST /v1/cards} if a similar Patient already
- * has a card.
+ * Adds a duplicate-patient warning to the response to {@code POST /v1/cards} if a similar Patient already has a card.
+ * {@link DuplicatePatientWarningPolicy} decides when the warning applies.
  */
 record DuplicateCardWarningDecorator(StoreExecutor store, Caller caller) {
     /**
-     * Submits a change, and warns if it creates a card for a Patient that resembles an existing one. The lookup runs
-     * first, so that its failure cannot hide an accepted change, and the new Patient cannot match itself.
+     * Submits a change. If the change creates a card and a similar Patient already exists, adds a warning to the
+     * response. The search for similar Patients runs before the submission, so the new Patient cannot match itself.
+     * This order also prevents a failed search from turning an accepted change into an error response.
      */
     Future<ApiResponse> around(Submission submission, Supplier<Future<ApiResponse>> submit) {
         if (submission.opens().isEmpty() || !DuplicatePatientWarningPolicy.isVisibleTo(caller)) {

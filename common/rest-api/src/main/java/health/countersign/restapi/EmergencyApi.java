@@ -35,8 +35,8 @@ import java.util.Optional;
 
 /**
  * Handles {@code POST /v1/cards/{card}/emergency}, which requests emergency read access to a card. A clinician calls
- * their own organization's service. Unless that organization is a party of the card, it forwards the request to the
- * same endpoint of a party.
+ * their own organization's service. If that organization is not a party of the card, its service forwards the request
+ * to a party.
  */
 record EmergencyApi(
         LocalMember self,
@@ -84,8 +84,9 @@ record EmergencyApi(
     }
 
     /**
-     * Returns the card's parties that may write the Consent for emergency access. For a request from another service,
-     * this organization must be one of them, because such requests are not forwarded.
+     * Returns the card's parties that are allowed to write the Consent that grants emergency access. If another
+     * organization's service sent the request, fails with 404 unless this organization is one of those parties. Such a
+     * request is never forwarded again.
      */
     private List<OrganizationId> writers(SqlSession session, CardId card, boolean own) {
         Epoch epoch = self.epoch();

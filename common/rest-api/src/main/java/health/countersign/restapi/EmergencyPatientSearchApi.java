@@ -35,8 +35,9 @@ final class EmergencyPatientSearchApi {
     private static final Duration WINDOW = Duration.ofMinutes(10);
     private static final int MAX_QUERIES_PER_ORGANIZATION = 60;
     /**
-     * The maximum number of queries per user in one time window. It is lower than the organization's limit, so that one
-     * user cannot exhaust the organization's quota at the other members.
+     * The maximum number of emergency patient searches per user in one rate limit window. The other members also limit
+     * the searches of this organization as a whole. The per-user limit is lower, so that one user cannot use up that
+     * shared quota.
      */
     private static final int MAX_QUERIES_PER_USER = 30;
 
@@ -101,8 +102,8 @@ final class EmergencyPatientSearchApi {
     }
 
     /**
-     * Returns the other members that register patients. Only they are queried: an insurer must not learn who is in an
-     * emergency room.
+     * Returns the other organizations that register patients. Emergency patient searches are sent only to them, so that
+     * an insurer does not learn who is in an emergency room.
      */
     private List<OrganizationId> otherRegistrars() {
         Epoch epoch = self.epoch();

@@ -76,8 +76,7 @@ record EpochSealingApi(LocalMember self, StoreExecutor store, AmendmentHandler a
                         409,
                         "draft-outdated",
                         "No such pending epoch transaction",
-                        "The signature is not for the epoch transaction that is currently pending on"
-                                + " this lane, if there is one. Fetch the pending epoch transactions again."));
+                        "The signature does not match any pending transaction that starts a new epoch on" + " this lane. Fetch the pending epoch transactions again."));
     }
 
     private Seal verified(SqlSession session, Seal seal) {
@@ -91,7 +90,6 @@ record EpochSealingApi(LocalMember self, StoreExecutor store, AmendmentHandler a
                         422,
                         "seal-invalid",
                         "Invalid seal",
-                        "The signature was not made with this organization's recovery key that is"
-                                + " currently valid on this lane."));
+                        "The signature does not match this organization's current recovery key for this lane."));
     }
 }

@@ -79,7 +79,10 @@ record ErasureApi(
         return new ApiResponse(first.status(), first.headers(), body.toBuffer());
     }
 
-    /** Reads the section to erase from the request. {@code identity} in the result means the whole card. */
+    /**
+     * Returns the section that the request asks to erase. If the request is for the whole card, returns the {@code
+     * identity} section, which stands for the whole card.
+     */
     private static Section section(StrictObjectReader fields) {
         boolean whole = fields.has("wholeCard") && fields.bool("wholeCard");
         Section section = whole ? Section.IDENTITY : fields.value("section", Section::of);
@@ -134,8 +137,8 @@ record ErasureApi(
     }
 
     /**
-     * Parses the response to an erasure request. Returns the date until which the data must be retained for a refusal,
-     * or empty for an approval.
+     * Parses an organization's approval or refusal of an erasure request. For a refusal, returns the date until which
+     * the data must be retained. For an approval, returns empty.
      */
     private Optional<LocalDate> keepUntil(StrictObjectReader fields) {
         if (!fields.has("keepUntil")) {

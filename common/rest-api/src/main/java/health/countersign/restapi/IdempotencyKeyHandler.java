@@ -25,14 +25,16 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /**
- * Submits a change only once, however often it is sent with the same {@code Idempotency-Key} within three days. The
- * response is stored in the same transaction as the signed proposal. After a crash, a repeated request therefore gets
- * the response for the proposal that is being resent. Confined to one event loop.
+ * Ensures that requests with the same {@code Idempotency-Key} submit a change only once within three days. The HTTP
+ * response is stored in the same database transaction as the signed change. After a crash, the service resends the
+ * stored change, and a repeated request gets the stored response. Use this class on one event loop only.
  */
 record IdempotencyKeyHandler(StoreExecutor work, InstantSource clock) {
     private static final Pattern KEY_PATTERN = Pattern.compile("[\\x21-\\x7e]{1,255}");
 
-    /** Stores the response to a request, in the session that stores the signed proposal. */
+    /**
+     * A callback that stores a request's HTTP response. It runs in the database session that stores the signed change.
+     */
     @FunctionalInterface
     interface ResponseRecorder {
         void store(SqlSession session, ChangeId change, ApiResponse response);
@@ -70,8 +72,9 @@ record IdempotencyKeyHandler(StoreExecutor work, InstantSource clock) {
     }
 
     /**
-     * Returns the stored response to a repeated request. Throws 409 (in progress) if the first request's proposal has
-     * not appeared in Kafka yet, whichever replica handled that request.
+     * Returns the stored response to a repeated request. Fails with 409 (in progress) if the change from the first
+     * request has not appeared in Kafka yet. This also applies if another replica of the service handled the first
+     * request.
      */
     private static ApiResponse replay(SqlSession session, StoredResult storedResult, String digest) {
         if (!storedResult.digest().equals(digest)) {

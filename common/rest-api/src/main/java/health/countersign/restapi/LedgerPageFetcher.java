@@ -15,7 +15,8 @@ import java.util.List;
 /** Fetches transactions from the organization's ledger node, up to the size limit of one response. */
 record LedgerPageFetcher(Ledger ledger) {
     /**
-     * The total length of transactions at which a response page ends. The last transactions on a page may exceed it.
+     * The size limit for one response page of ledger transactions. No more transactions are fetched once their total
+     * length reaches it, so the last ones can exceed it.
      */
     private static final long MAX_BYTES = 16_000_000;
     /** The number of transactions that are fetched concurrently. */

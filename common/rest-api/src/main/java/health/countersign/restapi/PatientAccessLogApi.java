@@ -26,8 +26,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The endpoint at which a patient learns who read their card at any organization. The patient's own organization
- * forwards the request to the same endpoint of the other organization.
+ * The endpoint that shows a patient who read their card at a given organization. The patient calls their own
+ * organization's service. That service forwards the request to the organization whose audit log is requested.
  */
 record PatientAccessLogApi(LocalMember self, StoreExecutor store, RemoteAuditLogClient remote, AccessAuditor auditor) {
     private static final Logger LOG = LoggerFactory.getLogger(PatientAccessLogApi.class);
@@ -79,8 +79,8 @@ record PatientAccessLogApi(LocalMember self, StoreExecutor store, RemoteAuditLog
     }
 
     /**
-     * Responds with 404 unless the organization is a party of the card or has had read access to it. Only such
-     * organizations may exchange the card's audit log.
+     * Fails with 404 unless the organization is a party of the card or has had read access to it. Only such
+     * organizations are allowed to request or supply the card's access audit log.
      */
     private void requireParty(SqlSession session, CardId card, OrganizationId organization) {
         boolean hasRead = self.visibleParties(session, card).isPresent()

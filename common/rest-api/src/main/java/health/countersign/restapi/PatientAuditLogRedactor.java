@@ -5,19 +5,21 @@ import health.countersign.store.audit.AuditLogTable.AccessEvent;
 import java.util.regex.Pattern;
 
 /**
- * Redacts an audit log entry for the patient. One query can concern several patients and is logged for each of them, so
- * its parameters and its free-text purpose can name other people. Redacting on output also covers older entries.
+ * Removes information about other people from an audit log entry before a patient sees it. A query that concerns
+ * several patients is logged for each of them, so its parameters and free-text purpose can name other people. Entries
+ * are redacted when they are read, so that older entries are covered too.
  */
 final class PatientAuditLogRedactor {
     /**
-     * The part of an audit log description that may name other patients. It starts at a query string, the first {@code
-     * name=value} pair or the search text of a {@code trace} action, and runs to the end.
+     * Matches the part of an audit log description that may name other patients. The match starts at a URL query
+     * string, at the first {@code name=value} pair, or at the search text after the word {@code trace}. It extends to
+     * the end of the description.
      */
     private static final Pattern QUERY = Pattern.compile("(\\?| [^ ?=]*=|(?<=^trace) ).*", Pattern.DOTALL);
 
     /**
-     * The audited actions that concern a single card. Their free-text purpose is about that card's patient, so it need
-     * not be redacted.
+     * Matches the audit log descriptions of actions that concern only one card. The stated purpose of such an action is
+     * about that card's patient, so it needs no redaction.
      */
     private static final Pattern SINGLE_CARD_ACTION = Pattern.compile(
             "(card|history|proposals?|reads|proof|lane|(no )?citation|emergency|erasure|withdrawal|refused"

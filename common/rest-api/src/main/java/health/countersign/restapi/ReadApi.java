@@ -111,8 +111,8 @@ record ReadApi(
     private record Cards(List<CardId> page, ArrayNode flags) {}
 
     /**
-     * Returns the audit description of a listing. A search without results includes its query, which is the only record
-     * of who was searched for.
+     * Returns the audit log description of a request that lists or searches cards. If a search found nothing, the
+     * description includes the query, because nothing else records who was searched for.
      */
     private static String auditDescription(Optional<CardSearchParameter> search, List<CardId> found) {
         return search.map(wanted -> found.isEmpty() ? "search " + wanted.query() : "search")
@@ -167,8 +167,8 @@ record ReadApi(
     }
 
     /**
-     * Returns a card's access audit log. It first moves over any entries from their old location in the read model,
-     * where a replica that runs the first release may still write them.
+     * Responds with a card's access audit log. Before reading, it migrates the card's entries from the legacy audit
+     * table in the read model. A replica that still runs Countersign's first release may have written entries there.
      */
     private void reads(RoutingContext context) {
         CardAccessPolicy reader = CardAccessPolicy.of(context, self.id());

@@ -17,14 +17,16 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The response to a submitted change, and any matching changes for the same patient's linked cards.
+ * The result of submitting a change: the HTTP response, and any follow-up changes for other cards of the same patient.
  *
- * @param linked the changes for the linked cards; they are signed and stored, but not sent yet
+ * @param linked the changes that apply the same update to the patient's linked cards; they are signed and stored, but
+ *     not sent yet
  */
 record SubmissionResult(ApiResponse response, List<OutboxRecord> linked) {
     /**
-     * If a change replaces a card's parties, signs matching changes for the same patient's linked cards. The response
-     * warns of each linked card that could not be included.
+     * Extends a change of a card's parties to the same patient's linked cards, by signing an equivalent change for each
+     * of them. Other kinds of change are not extended. The response gets a warning for each linked card that could not
+     * be included.
      */
     static SubmissionResult withLinkedCards(
             LocalMember self, SqlSession session, Submitter submitter, Submission submission, OutboxRecord signed) {

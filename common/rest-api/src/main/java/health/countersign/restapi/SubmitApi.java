@@ -69,7 +69,10 @@ record SubmitApi(
                 .onFailure(context::fail);
     }
 
-    /** Submits a request. A 409 conflict is audited, because it reveals what other organizations wrote. */
+    /**
+     * Submits a change. A 409 (conflict) response is recorded in the access audit log, because it reveals what other
+     * organizations wrote.
+     */
     private Future<ApiResponse> submit(
             RoutingContext context,
             Caller caller,
@@ -91,8 +94,9 @@ record SubmitApi(
     }
 
     /**
-     * Signs and submits a change. If it replaces a card's parties, the matching changes for linked cards are signed in
-     * the same database transaction, so a crash cannot separate them.
+     * Signs and submits a change. If the change replaces a card's parties, equivalent changes are signed for the same
+     * patient's linked cards. All of them are stored in one database transaction, so that a crash cannot leave only
+     * some of them stored.
      */
     private Future<ApiResponse> sign(
             ChangeRequest request,

@@ -38,8 +38,7 @@ record TraceApi(LocalMember self, StoreExecutor store, ChangeTracer tracer, Acce
         Optional<String> purpose = PurposeOfUseParser.of(context.request());
         String text = context.pathParam("anything").strip();
         if (text.isEmpty() || text.length() > MAX_LENGTH || text.chars().anyMatch(Character::isISOControl)) {
-            throw Problems.malformed("The value to trace must be an identifier or id, on one line of at most "
-                    + MAX_LENGTH + " characters.");
+            throw Problems.malformed("The search value must be an id or a business identifier, on one line of at most " + MAX_LENGTH + " characters.");
         }
         store.read(session -> tracer.of(session, text))
                 .compose(traceResult -> auditor.record(

@@ -68,7 +68,10 @@ record WithdrawalApi(
                 .onFailure(context::fail);
     }
 
-    /** Audits the request, because every response reveals the state of the change. */
+    /**
+     * Records the withdrawal request in the access audit log, because every response to it reveals the state of the
+     * change.
+     */
     private Future<Void> audit(Caller caller, ChangeId change, Optional<String> purpose) {
         return store.read(session -> new ProposalTable(session).summary(change))
                 .compose(summary -> summary.isEmpty()

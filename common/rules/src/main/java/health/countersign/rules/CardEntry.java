@@ -17,8 +17,8 @@ public record CardEntry(String type, String id, JsonNode resource, Section secti
     }
 
     /**
-     * Returns the name used for this entry in a change's touches and in references within its card, such as {@code
-     * Observation/123}.
+     * Returns the entry's type and id, such as {@code Observation/123}. This name identifies the entry in a change's
+     * touches and in references within the card.
      */
     public String name() {
         return type + "/" + id;

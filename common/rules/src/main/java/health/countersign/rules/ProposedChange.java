@@ -16,9 +16,9 @@ import java.util.stream.Stream;
 /**
  * A decrypted change as input to the review rules. Its content has been checked against its signed header.
  *
- * @param touches maps each touched name ({@code Observation/123}, {@code paid|Claim/9}) to the earlier change that the
- *     author saw as its current version, or to empty for a new name. The caller has checked that the names match the
- *     header's touches exactly.
+ * @param touches a map whose key is a touched name, such as {@code Observation/123} or {@code paid|Claim/9}. The value
+ *     is the last change to that name that the author saw, or empty for a new name. The caller has checked that the
+ *     names match the header's touches exactly.
  * @param citations fields of other resources that the author disclosed with proofs; only those verified against the
  *     ledger are included
  */
@@ -38,8 +38,8 @@ public record ProposedChange(
     }
 
     /**
-     * Returns the citation (disclosed fields, with proof that they were committed) of the resource that a reference
-     * points to, or empty if this change has none.
+     * Returns the fields that the change's author disclosed from the referenced resource, with proof that they were
+     * committed. Returns empty if the change includes no such proof for that resource.
      */
     public Optional<CitedEntry> findCitation(FhirReference reference) {
         return citations.stream()
@@ -68,16 +68,17 @@ public record ProposedChange(
     }
 
     /**
-     * Returns the earlier change that the author saw as the current version of a touched name, such as {@code
-     * Observation/123}. Returns empty if the name is new or not touched.
+     * Returns the version on which this change's update of a name, such as {@code Observation/123}, is based. A version
+     * is identified by the change that wrote it. Returns empty if the name is new, or if this change does not touch it.
      */
     public Optional<ChangeId> base(String name) {
         return touches.getOrDefault(name, Optional.empty());
     }
 
     /**
-     * Returns the resource type of a reference's target. Looks in the reference itself, then in this change's citations
-     * (proven excerpts of other resources), then in its own resources.
+     * Returns the resource type of a reference's target. The type is taken from the reference itself if possible.
+     * Otherwise the target is looked up among the resources that the change includes proofs for, and then among the
+     * resources that it writes.
      */
     public Optional<String> typeOf(FhirReference reference) {
         return reference

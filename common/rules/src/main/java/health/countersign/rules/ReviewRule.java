@@ -37,8 +37,9 @@ public interface ReviewRule {
     }
 
     /**
-     * Creates a finding (a reported defect). Findings are sent unencrypted, so the JSON pointer is cut off before any
-     * field name that does not look like a FHIR name.
+     * Creates a finding, which reports one defect at a JSON pointer. The pointer is truncated before the first field
+     * name that does not look like a FHIR element name. Such a name could contain patient data, and findings are sent
+     * unencrypted.
      */
     private static ReviewFinding finding(String code, String pointer) {
         return new ReviewFinding(code, JsonPointerSanitizer.safePrefix(pointer));

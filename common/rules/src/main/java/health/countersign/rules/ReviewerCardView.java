@@ -7,8 +7,9 @@ import java.util.stream.Stream;
 
 /**
  * One organization's view of a card while it reviews a change. It holds the current resources of the sections that the
- * organization can read. These include resources from pending changes that were proposed earlier. If several versions
- * of a resource are pending, the view shows the one that the reviewed change builds on, or else the latest.
+ * organization can read, including resources from earlier changes that are still pending. A resource can have several
+ * pending versions. In that case, the view shows the version on which the reviewed change is based. If there is no such
+ * version, it shows the latest.
  */
 public interface ReviewerCardView {
     /** Returns whether this organization can read the section. If not, this view has none of its entries. */
@@ -20,12 +21,13 @@ public interface ReviewerCardView {
     Optional<CardEntry> find(FhirReference reference);
 
     /**
-     * Resolves a reference, but only to a committed resource or to one from a change that the reviewed change depends
-     * on. Other pending changes are ignored, because they may already have been rejected.
+     * Resolves a reference to a resource that the reviewed change can rely on. The resource must be committed, or come
+     * from a change that the reviewed change depends on. Other pending changes are ignored, because they may already
+     * have been rejected.
      */
     Optional<CardEntry> findInBase(FhirReference reference);
 
-    /** Returns the entries of a FHIR type in the order of their arrival. */
+    /** Returns the card's entries of a FHIR resource type, in the order in which this organization received them. */
     Stream<CardEntry> entries(String type);
 
     /**

@@ -55,7 +55,10 @@ public final class RuleSet {
         }
     }
 
-    /** Returns a map from each rule's code to its explanation, in evaluation order. */
+    /**
+     * Returns the descriptions of all rules, in evaluation order. The key is a rule's code, and the value is its
+     * explanation.
+     */
     public Map<String, String> catalog() {
         Map<String, String> catalog = new LinkedHashMap<>();
         STRUCTURAL_RULES.forEach(rule -> catalog.put(rule.code(), rule.sentence()));

@@ -16,11 +16,12 @@ import java.util.TreeMap;
 /**
  * An organization's configuration of its review rules.
  *
- * @param cents the tolerance for monetary totals, in the currency's main unit
- * @param encounterSlack how long before or after its encounter a resource may begin without being reported
- * @param within by FHIR type, how long before or after its encounter a resource may begin until it is reported as far
- *     outside; overrides the defaults in {@code ResourceSectionTable}
- * @param severities severities by rule code, which override the rule set's defaults
+ * @param cents the rounding tolerance for monetary totals, in the currency's main unit (such as dollars)
+ * @param encounterSlack how long before or after its encounter a resource can begin without being reported
+ * @param within the limits beyond which a resource is reported as far outside its encounter. The key is a FHIR type,
+ *     and the value is the maximum time before or after the encounter. Overrides the defaults in {@code
+ *     ResourceSectionTable}.
+ * @param severities a map from rule code to severity; overrides the rule set's defaults
  */
 public record RuleSettings(
         BigDecimal cents, Duration encounterSlack, Map<String, Duration> within, Map<String, Severity> severities) {
@@ -65,8 +66,8 @@ public record RuleSettings(
     }
 
     /**
-     * Returns how long before or after its encounter a resource of this type may begin, or empty if this is not
-     * checked.
+     * Returns the maximum allowed time between a resource of this type and its encounter. It applies to resources that
+     * begin before or after the encounter. Returns empty if the type has no such limit.
      */
     public Optional<Duration> within(String type) {
         Optional<Duration> set = Optional.ofNullable(within.get(type));

@@ -240,8 +240,8 @@ public final class MemberServiceRuntime {
     }
 
     /**
-     * Repeats an indexing step until it is done, so that entries written by an earlier release are indexed before FHIR
-     * clients query them.
+     * Runs an indexing step repeatedly until it reports that no work remains. This indexes the entries that an earlier
+     * release wrote, before FHIR clients query them.
      */
     private Future<Void> reindex(Predicate<ResourceIndex> step) {
         return store.write(session -> step.test(new ResourceIndex(session, self.id())))
@@ -270,7 +270,10 @@ public final class MemberServiceRuntime {
         fhir.mount(router);
     }
 
-    /** Returns the service endpoints of the other members, as published in amendments. */
+    /**
+     * Returns the registry of the other members' service URLs, which they publish in updates of the consortium
+     * document.
+     */
     MemberEndpointRegistry endpoints() {
         return endpoints;
     }
@@ -315,8 +318,7 @@ public final class MemberServiceRuntime {
         }
         return self.keys(self.epoch()).isPresent()
                 ? Optional.empty()
-                : Optional.of(("version %d of the consortium document does not list the organization %s, or lists"
-                                + " keys for it that this service does not have")
+                : Optional.of(("version %d of the consortium document does not list the organization %s, or this" + " service lacks the private keys that match that organization's listed keys")
                         .formatted(self.epoch().version(), self.id()));
     }
 

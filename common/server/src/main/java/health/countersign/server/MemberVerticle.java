@@ -34,11 +34,15 @@ public final class MemberVerticle extends VerticleBase {
     private static final String STORE = "store";
     private static final String VIEW = "view";
     /**
-     * The time allowed for stopping the background work. Shutdown has 30 s in total. If Kafka is unavailable, pending
-     * requests use most of that, and closing the Kafka clients needs some too.
+     * The time allowed for stopping the background work, in seconds. It is a small part of the 30 s available for
+     * shutdown. If Kafka is unavailable, pending requests take most of the 30 s, and closing the Kafka clients also
+     * takes time.
      */
     private static final long STOP_TIMEOUT_SECONDS = 5;
-    /** How long startup waits for the brokers if the service can start without them. */
+    /**
+     * How long startup waits for the Kafka brokers before it continues without them. This applies only to a service
+     * whose database has completed its initial sync.
+     */
     private static final long BROKER_TIMEOUT_SECONDS = 10;
 
     private static final long RETRY_MILLIS = 5_000;
@@ -52,7 +56,10 @@ public final class MemberVerticle extends VerticleBase {
     private EventLog log;
     private BigchainDbLedger ledger;
     private MemberServiceRuntime member;
-    /** The HTTP server; null until it is listening. It is volatile because other threads check that. */
+    /**
+     * The HTTP server, or null until it is listening. The field is volatile, because other threads read it to check
+     * whether the server is listening.
+     */
     private volatile HttpServer server;
 
     public MemberVerticle(MemberSettings settings, VerticleDependencies platform, RuleSet rules) {
@@ -74,8 +81,8 @@ public final class MemberVerticle extends VerticleBase {
     }
 
     /**
-     * Creates the Kafka topics. A service whose database has completed its initial sync starts even if no broker
-     * responds.
+     * Creates the Kafka topics. If no broker responds, startup still continues, provided that the local database has
+     * caught up with Kafka and the ledger at least once.
      */
     private Future<Void> createTopics(int lanes) {
         Future<Void> created = Topics.create(vertx, settings.kafka(), lanes);
@@ -106,7 +113,10 @@ public final class MemberVerticle extends VerticleBase {
                 .compose(v -> vertx.executeBlocking(this::close));
     }
 
-    /** Returns whether the server accepts requests. During startup it only responds that it is starting. */
+    /**
+     * Returns whether the HTTP server is listening. This does not mean that the service is ready: during startup, the
+     * server only returns a "starting" response.
+     */
     public boolean isListening() {
         return server != null;
     }

@@ -19,17 +19,24 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Erases the content of changes from every table that holds any. A test fails for any table that is neither listed here
- * nor known to hold no content. {@link Database#scrub} removes the leftover bytes of deleted rows from the files.
+ * Erases the content of changes from all database tables that hold such content. A test ensures that every table is
+ * either handled by this class or known to hold no content. {@link Database#scrub} removes the leftover bytes of
+ * deleted rows from the files.
  */
 public record ChangeContentEraser(SqlSession session) {
 
-    /** A subquery for the local ordinals of the changes that are being erased. */
+    /**
+     * A SQL subquery that selects a card's changes that are marked as erased. It returns their local sequence numbers
+     * ({@code ord}).
+     */
     private static final String MARKED = "(SELECT ord FROM proposals WHERE card = ? AND content = 'erased')";
 
     private static final String MARKED_IDS = "(SELECT change_id FROM proposals WHERE card = ? AND content = 'erased')";
 
-    /** The erase statement for each table. Its only parameter is the card. */
+    /**
+     * The SQL statements that erase content. The key is a table name, and the value is the statement for that table.
+     * The only parameter of each statement is the card id.
+     */
     private static final Map<String, String> STATEMENTS = new TreeMap<>(Map.ofEntries(
             Map.entry("attachments", "DELETE FROM attachments WHERE ord IN " + MARKED),
             Map.entry("entries", "DELETE FROM entries WHERE ord IN " + MARKED),
@@ -45,8 +52,8 @@ public record ChangeContentEraser(SqlSession session) {
             Map.entry("signed_proposals", "UPDATE signed_proposals SET ciphertext = NULL WHERE ord IN " + MARKED),
             Map.entry("section_keys", "DELETE FROM section_keys WHERE change_id IN " + MARKED_IDS),
             Map.entry("outbox", "DELETE FROM outbox WHERE change_id IN " + MARKED_IDS),
-            // Only the idempotency rows of FHIR requests hold content. Other rows hold only an id and are retained, so
-            // that a repeated request is not written again.
+            // Delete only the idempotency records of FHIR requests, because only they contain patient data. The other
+            // records contain just an id. They are kept, so that a repeated request is still recognized.
             Map.entry(
                     "idempotency", "DELETE FROM idempotency WHERE key LIKE 'fhir %' AND change_id IN " + MARKED_IDS)));
 
@@ -56,7 +63,10 @@ public record ChangeContentEraser(SqlSession session) {
      */
     private static final String DELETE_FILES = OrphanFileTable.expireNowSql(" FROM attachments WHERE ord IN " + MARKED);
 
-    /** The erase statement for each per-section table. Its parameters are the card and the section. */
+    /**
+     * The SQL statements that erase the data stored per section. The key is a table name, and the value is the
+     * statement for that table. The parameters of each statement are the card id and the section.
+     */
     private static final Map<String, String> SECTION_STATEMENTS = Map.of(
             "index_keys", "DELETE FROM index_keys WHERE card = ? AND section = ?",
             "missing_contents", "DELETE FROM missing_contents WHERE card = ? AND section = ?");
@@ -69,9 +79,10 @@ public record ChangeContentEraser(SqlSession session) {
     }
 
     /**
-     * Erases the content of all changes that a committed erasure covers, whether or not they are decided.
+     * Carries out a committed erasure request by deleting the content of every change that it covers. This includes
+     * changes that are still pending.
      *
-     * @return whether this organization could read any of the erased content
+     * @return whether this organization had been able to read any of the erased content
      */
     public boolean erase(Proposal erasure) {
         CardId card = erasure.header().card();

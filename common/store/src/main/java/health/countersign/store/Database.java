@@ -33,18 +33,18 @@ public final class Database implements AutoCloseable {
     }
 
     /**
-     * Opens the store with the default timeout for callers, 30 seconds. An API without its own timeout setting uses the
-     * same value.
+     * Opens the database, assuming that callers time out after 30 seconds. That is also the default request timeout of
+     * the APIs.
      */
     public static Database open(StoreSettings settings) throws IOException, SQLException {
         return open(settings, DEFAULT_TIMEOUT);
     }
 
     /**
-     * Opens the store, creates it if it does not exist, and migrates its tables.
+     * Opens the database, creates it if it does not exist, and migrates its tables.
      *
-     * @param timeout the callers' timeout; a writer stops waiting for the write lock after half of it, so that callers
-     *     receive the error in time
+     * @param timeout the time after which callers give up. A write waits for the write lock for only half this time, so
+     *     that its caller still receives the error.
      */
     public static Database open(StoreSettings settings, Duration timeout) throws IOException, SQLException {
         Duration lockTimeout = timeout.dividedBy(2);
@@ -78,8 +78,8 @@ public final class Database implements AutoCloseable {
     }
 
     /**
-     * Like {@link #write}, for background work. The write is delayed briefly, so that it can share a transaction with
-     * the next urgent write.
+     * Runs a low-priority write, with the same guarantees as {@link #write}. The write is delayed briefly, so that it
+     * can share a transaction with the next regular write.
      */
     public <T> CompletableFuture<T> writeInBackground(Function<SqlSession, T> work) {
         return writer.submitBackground(work);
@@ -93,7 +93,8 @@ public final class Database implements AutoCloseable {
     }
 
     /**
-     * Returns a future that fails while the store cannot accept writes. If the last write failed, tries a test write.
+     * Checks whether the database accepts writes. The future fails if it does not. If the last write failed, this
+     * method tries a test write.
      */
     public CompletableFuture<Void> checkWritable() {
         return writer.isFailing()
@@ -115,8 +116,9 @@ public final class Database implements AutoCloseable {
     }
 
     /**
-     * Returns a future that completes when {@link #readCommitted} sees all earlier writes. It also completes if the
-     * store is unavailable, so that a store with a full disk can still be read in an emergency.
+     * Makes all earlier writes visible to {@link #readCommitted}. The future completes when they are visible. It also
+     * completes if the database is unavailable for writes, so that records can still be read in an emergency when the
+     * disk is full.
      */
     public CompletableFuture<Void> makeVisible() {
         return writer.makeVisible().exceptionally(failure -> {

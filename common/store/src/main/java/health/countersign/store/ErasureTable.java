@@ -21,8 +21,9 @@ public record ErasureTable(SqlSession session) {
     public record LatestErasure(Section section, ChangeId change, boolean wholeCard) {
 
         /**
-         * Returns whether this erasure applies to the data that the given change wrote to the erased section. A change
-         * that depends on the erasure is exempt, unless the whole card was erased.
+         * Returns whether this erasure applies to the data that the given change wrote to the erased section. If the
+         * whole card was erased, it always applies. Otherwise it does not apply to a change that lists the erasure as a
+         * dependency, because that change was written afterward.
          */
         boolean covers(Header header) {
             return wholeCard || !header.dependencies().contains(change);
@@ -53,22 +54,26 @@ public record ErasureTable(SqlSession session) {
                 card.value());
     }
 
-    /** Returns whether an erasure covers the content of a change, whether or not the change is stored yet. */
+    /**
+     * Returns whether any recorded erasure applies to the content of the change with this header. The change does not
+     * have to be stored yet.
+     */
     public boolean cover(Header header) {
         return cover(header, header.section());
     }
 
     /**
-     * Returns whether an erasure applies to the data that a change adds to the given section. For example, a change
-     * that gives a card new parties carries keys of other sections.
+     * Returns whether any recorded erasure applies to the data that a change holds for the given section. That section
+     * can differ from the change's own section. For example, a change that adds parties to a card carries the keys of
+     * other sections.
      */
     public boolean cover(Header header, Section section) {
         return of(header.card()).stream().anyMatch(latest -> latest.section() == section && latest.covers(header));
     }
 
     /**
-     * Records that this organization must still send a receipt (a signed confirmation of deletion) for an erasure. The
-     * rows are deleted, but their bytes may remain until the store's files are rewritten.
+     * Records that this organization must still send a signed confirmation that it carried out an erasure. At this
+     * point the erased rows are deleted, but their bytes may remain until the database files are rewritten.
      */
     public void addPendingReceipt(Proposal erasure) {
         session.update(

@@ -4,8 +4,8 @@ import health.countersign.store.engine.SqlSession;
 import health.countersign.store.engine.StoreMetadata;
 
 /**
- * Tracks whether a newly created store has caught up with the data that the event log and the ledger held when it was
- * created.
+ * Tracks whether a new local database has completed its initial sync. The sync is complete once the database has
+ * everything that Kafka and the ledger held when the database was created.
  */
 public record InitialSyncTracker(SqlSession session) {
     private static final String NAME = "filling";

@@ -47,8 +47,8 @@ record PreErasureProcessor(SqlSession session) {
                     }
                 });
         patients.forEach(patient -> tombstones.addPatient(card, patient));
-        // Redact only once. Rebuilding the read model replays the erasure, which must not redact audit entries written
-        // after the patient registered again.
+        // Redact the audit log only the first time that this card is erased. Rebuilding the read model replays the
+        // erasure. The replay must not redact entries that were written after the patient registered again.
         if (erasure.header().erasure().orElseThrow().wholeCard() && !tombstones.isWholeCard(card)) {
             redact(card, erasure.id(), patients);
             tombstones.addWholeCard(card);
@@ -56,8 +56,8 @@ record PreErasureProcessor(SqlSession session) {
     }
 
     /**
-     * Redacts the audit log entries of cards that an earlier release erased. The Patient resources of these cards are
-     * no longer known.
+     * Redacts the audit log for cards that were erased by an earlier Countersign release. The Patient resources of
+     * these cards are already deleted, so only each card's own audit entries are redacted.
      */
     void catchUp() {
         session.map(

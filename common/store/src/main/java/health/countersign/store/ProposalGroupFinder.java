@@ -14,12 +14,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Finds groups of proposals, which are committed together or not at all. */
+/** Finds the group to which a proposed change belongs. The changes of a group are committed together or not at all. */
 public record ProposalGroupFinder(SqlSession session) {
 
     /**
-     * Returns all proposals of an uncommitted proposal's group (changes that commit together), in group order. Returns
-     * only the given proposal if it has no group.
+     * Returns all proposals that must be committed together with the given uncommitted proposal, including that
+     * proposal, in order. If it belongs to no such group, the list contains only that proposal.
      */
     public List<StoredProposal> of(StoredProposal proposal) {
         Header header = proposal.header();
@@ -44,8 +44,9 @@ public record ProposalGroupFinder(SqlSession session) {
     }
 
     /**
-     * Returns the proposal whose rejection or expiry made the rest of its group (changes that commit together) fail.
-     * Returns empty while any proposal of the group is undecided.
+     * Returns the proposal that caused a group to fail by being rejected or expiring. A group is a set of proposals
+     * that are committed together or not at all. Returns empty while any proposal in the given proposal's group is
+     * undecided.
      */
     public Optional<StoredProposal> endCause(StoredProposal proposal) {
         List<StoredProposal> all = of(proposal);
@@ -60,8 +61,8 @@ public record ProposalGroupFinder(SqlSession session) {
     }
 
     /**
-     * Returns the changes that precede a committed change in its group (changes that commit together), in order,
-     * followed by the change itself.
+     * Returns the changes of a committed group in order, up to and including the given change. A group is a set of
+     * changes that are committed together.
      */
     public List<ChangeId> upTo(ChangeId change) {
         CommittedChangeTable changes = new CommittedChangeTable(session);

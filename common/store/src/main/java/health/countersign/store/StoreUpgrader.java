@@ -16,11 +16,14 @@ import java.util.function.Function;
 record StoreUpgrader(DatabaseDialect engine) {
     private static final String GENERATION = "generation";
 
-    /** Upgrades the store and returns its generation: the random id that it received when it was created. */
+    /**
+     * Upgrades the database and returns its generation id. This is a random id that is assigned when the database is
+     * created.
+     */
     String run(AuditLogContinuityCheck.StoreState storeState, boolean allowNewAuditLog)
             throws IOException, SQLException {
-        // Move legacy audit entries out of the read model first. The schema migration may tell the operator to delete
-        // the read model, which would lose them.
+        // Move old audit log entries out of the read model's tables before migrating the schema. If that migration
+        // tells the operator to delete the read model, any entries still in it would be lost.
         Optional<String> next = Optional.of("")
                 .filter(first ->
                         withSession(engine.reader(), session -> new LegacyAuditLogMigration(session).isPending()));
@@ -29,8 +32,8 @@ record StoreUpgrader(DatabaseDialect engine) {
             next = inTransaction(session -> new LegacyAuditLogMigration(session).migrate(after));
         }
         engine.migrate();
-        // Index missing Patients at every start, because a replica of an earlier release may have stored some since the
-        // previous start.
+        // Add unindexed Patients to the patient index. This runs at every start, because a replica that runs an earlier
+        // release may have stored Patients without indexing them.
         boolean more = true;
         while (more) {
             more = inTransaction(session -> new PatientIndex(session).catchUp());

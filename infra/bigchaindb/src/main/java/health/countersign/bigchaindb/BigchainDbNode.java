@@ -130,8 +130,8 @@ public final class BigchainDbNode {
     }
 
     /**
-     * Starts BigchainDB, unless it and Tendermint are both running. The two processes must always start as a pair, so
-     * if only one is running, it is stopped first.
+     * Starts BigchainDB, unless BigchainDB and Tendermint are both running already. If only one of them is running,
+     * that process is stopped first, because the two must always start together.
      */
     void startBigchainDb() {
         if (isAlive(BIGCHAINDB) && isAlive(TENDERMINT)) {
@@ -216,7 +216,7 @@ public final class BigchainDbNode {
 
     private ManagedProcess process(String name) {
         return ManagedProcess.find(directory, name)
-                .orElseThrow(() -> new IllegalStateException("%s is not running in %s".formatted(name, directory)));
+                .orElseThrow(() -> new IllegalStateException("process %s of the BigchainDB node in %s is not running".formatted(name, directory)));
     }
 
     private void end(String name) {

@@ -32,8 +32,10 @@ final class BundledFileExtractor {
     }
 
     /**
-     * Returns a cache key of twelve hex digits. It is a hash of the files that pin dependency versions, and of {@code
-     * target}, the Python version.
+     * Returns a cache key of twelve hex digits for a build. The key is a hash of the dependency lock files and the
+     * Python version.
+     *
+     * @param target the Python version
      */
     static String hash(String target) {
         try {

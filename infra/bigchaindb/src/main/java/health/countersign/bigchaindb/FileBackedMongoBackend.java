@@ -8,8 +8,8 @@ import java.util.Set;
 import org.h2.mvstore.MVStore;
 
 /**
- * Stores MongoDB documents in one file and commits each write command atomically. A kill during a command never leaves
- * a document without its index entry, or an index entry without its document.
+ * A MongoDB storage backend that keeps all documents in one file. It commits each write command atomically, so
+ * documents and indexes stay consistent even if the process is killed.
  */
 final class FileBackedMongoBackend extends H2Backend {
     private static final Set<String> WRITE_COMMANDS =

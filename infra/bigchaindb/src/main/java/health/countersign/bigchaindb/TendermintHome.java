@@ -88,7 +88,7 @@ record TendermintHome(Path directory) {
         }
         if (replaced != settings.size()) {
             throw new IllegalStateException(
-                    "%s is missing at least one of the settings %s".formatted(file, settings.keySet()));
+                    "the Tendermint configuration file %s lacks at least one of these expected settings: %s".formatted(file, settings.keySet()));
         }
         Uncheck.run(() -> Files.write(file, edited));
     }

@@ -31,7 +31,10 @@ public final class LoopbackPortChooser {
         return previous != 0 && isFree(previous) ? previous : anyFree();
     }
 
-    /** Returns a free port that differs from {@code other}, preferring the port of the previous start. */
+    /**
+     * Returns a free port other than {@code other}. Prefers {@code previous}, the port that the server used when it
+     * last ran.
+     */
     public static int chooseOtherThan(int previous, int other) {
         int port = choose(0, previous);
         while (port == other) {

@@ -11,10 +11,10 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Runs one fault injection test per random seed, and records each result in a journal file. Several runs share one
- * consortium.
+ * Runs one fault injection test per random seed, and records each result in a journal file. Several tests reuse the
+ * same running consortium.
  *
- * @param directory the directory for the journal, the consortiums, and the files that each run collects for checking
+ * @param directory the directory for the journal, the consortiums, and the files that each test collects for checking
  */
 record FaultCampaignRunner(
         SystemUnderTest.InfrastructureKind base,
@@ -30,7 +30,7 @@ record FaultCampaignRunner(
         List<Long> remaining = new ArrayList<>(seeds);
         remaining.removeAll(journal.seeds());
         progress.accept(
-                "%d seeds, %d of which have already been run".formatted(seeds.size(), seeds.size() - remaining.size()));
+                "%d fault injection tests requested (one per seed), %d of which have already been run".formatted(seeds.size(), seeds.size() - remaining.size()));
         ProgramClassPathBuilder classes = new ProgramClassPathBuilder();
         classes.prepare();
         List<RunResult> results = new ArrayList<>();
@@ -49,8 +49,8 @@ record FaultCampaignRunner(
     }
 
     /**
-     * Returns a directory path with this name that does not exist yet. A numeric suffix is added if an interrupted test
-     * series left such a directory behind.
+     * Returns an unused path for a directory with the given name. If an interrupted test left a directory of that name
+     * behind, a numeric suffix is added.
      */
     private Path unusedDirectory(String name) {
         Path unused = directory.resolve(name);

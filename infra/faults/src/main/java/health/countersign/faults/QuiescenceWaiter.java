@@ -31,8 +31,8 @@ final class QuiescenceWaiter {
     private static final long SUBSCRIBER_POLL_MILLIS = 250;
 
     /**
-     * The interval between polls of a card's history. It is long, because one history request costs the service more
-     * than all changes still in flight.
+     * The interval between polls of a card's history. It is long because history requests are expensive: one costs the
+     * service more than processing all changes that are still in flight.
      */
     private static final long HISTORY_POLL_MILLIS = 1_000;
 
@@ -46,8 +46,8 @@ final class QuiescenceWaiter {
     }
 
     /**
-     * A card with the ids of its known changes: those that a service acknowledged, and those that any replica lists in
-     * the card's history.
+     * A card and the ids of its known changes. A change is known if a service acknowledged it, or if any replica lists
+     * it in the card's history.
      */
     private record Card(String id, Set<String> changes) {}
 
@@ -83,7 +83,9 @@ final class QuiescenceWaiter {
         });
         boolean settled;
         int before;
-        do { // Repeat, because a replica that was polled early may not yet know a change that another one listed later.
+        // Poll all replicas again until no new changes turn up. One replica may list a change that was still unknown
+        // when the other replicas were polled.
+        do {
             before = countChanges(cards);
             settled = Future.all(replicas.organizations().stream()
                             .flatMap(organization -> replicas.of(organization).stream())
@@ -102,8 +104,8 @@ final class QuiescenceWaiter {
     }
 
     /**
-     * Waits, one card at a time, until a replica knows the outcomes of all changes. Polling in sequence costs little
-     * time, because all cards make progress meanwhile.
+     * Waits until a service replica knows the outcomes of all changes. The cards are polled one at a time. This adds
+     * little delay, because the service processes all cards in parallel.
      */
     private Future<Boolean> awaitReplica(RestClient replica, Deque<Card> cards) {
         if (cards.isEmpty()) {
@@ -136,7 +138,10 @@ final class QuiescenceWaiter {
                 .otherwise(false);
     }
 
-    /** Returns, for each change in a card's history response, whether it has a final outcome. */
+    /**
+     * Parses a card's history response into a map. The key is a change id. The value is true if that change has a final
+     * outcome.
+     */
     private static Map<String, Boolean> outcomesReported(Response history) {
         JsonObject card = history.json();
         return Stream.of("changes", "proposals")

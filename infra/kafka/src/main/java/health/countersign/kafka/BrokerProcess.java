@@ -108,7 +108,7 @@ record BrokerProcess(
                     .setReleaseVersion(MetadataVersion.LATEST_PRODUCTION)
                     .setIgnoreFormatted(true)
                     .run();
-        } catch (Exception e) { // Formatter.run declares no narrower exception
+        } catch (Exception e) { // Catch Exception, because Kafka's Formatter.run declares no more specific type.
             throw new ProcessFailedException(
                     "cannot format the data directory " + data + " for " + name() + ": " + e.getMessage(), e);
         }

@@ -24,8 +24,8 @@ public final class CertificateAuthority {
     private static final Duration VALIDITY = Duration.ofDays(365);
     private static final Duration RENEW_BEFORE = Duration.ofDays(30);
     /**
-     * How far a certificate's validity starts in the past, because a clock can step back and the clocks of different
-     * machines differ.
+     * How far the start of a certificate's validity is backdated. This keeps a new certificate valid if a clock is set
+     * back or differs between machines.
      */
     private static final Duration BACKDATED = Duration.ofMinutes(5);
 
@@ -54,8 +54,7 @@ public final class CertificateAuthority {
                     throw new FileAlreadyExistsException(
                             key.toString(),
                             null,
-                            "ca.pem is missing next to this key; restore it, or remove the key to create"
-                                    + " a new certificate authority");
+                            "ca.pem is missing from the directory of this key file; restore ca.pem, or" + " delete the key file to create a new certificate authority");
                 }
                 KeyPair pair = CertificateSigner.newKeys();
                 Instant now = clock.instant();
@@ -78,8 +77,8 @@ public final class CertificateAuthority {
     }
 
     /**
-     * Returns the owner-only file with the principal's key and certificate. Issues a new certificate if there is none
-     * or if it expires within thirty days.
+     * Returns the file that holds the principal's key and certificate. Only the file's owner can read it. A new
+     * certificate is issued first if none exists or the current one expires within thirty days.
      */
     public Path certificate(Principal principal) {
         Path file = file(principal);

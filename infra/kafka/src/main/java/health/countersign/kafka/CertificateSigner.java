@@ -28,7 +28,10 @@ import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
-/** Signs certificates with P-256 keys and with subjects that the brokers map to principals. */
+/**
+ * Signs TLS certificates with a P-256 key. The Kafka brokers derive a client's principal from the subject name in its
+ * certificate.
+ */
 record CertificateSigner(PrivateKey key, X509Certificate certificate) {
     private static final String LOOPBACK = "127.0.0.1";
     private static final X500Principal AUTHORITY = new X500Principal("CN=countersign laptop authority");

@@ -23,7 +23,7 @@ import org.apache.kafka.common.Uuid;
 record ClusterMetadata(String id, int heap, List<Node> nodes) {
     private static final String FILE = "cluster.properties";
 
-    /** A node and its ports for clients, for other brokers and for its controller. */
+    /** One Kafka node and its three listener ports: for clients, for other brokers, and for controller traffic. */
     record Node(int id, int clients, int brokers, int controller) {
         static Node of(int id, List<Integer> ports) {
             return new Node(id, ports.get(0), ports.get(1), ports.get(2));

@@ -35,10 +35,11 @@ public final class KafkaCluster {
     }
 
     /**
-     * Starts the directory's brokers that are not running, and returns once all are serving.
+     * Starts the cluster in the configured directory, and returns when all brokers are serving. Brokers that are
+     * already running are left alone.
      *
      * @throws health.countersign.processes.ProcessFailedException if a broker exits or is not serving within four
-     *     minutes; the brokers that this call started are then killed
+     *     minutes. The brokers that this call started are then killed.
      */
     public static KafkaCluster start(ClusterSettings settings) {
         ClusterMetadata metadata = ClusterMetadata.read(settings.directory()).orElseGet(() -> {

@@ -9,7 +9,10 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 
-/** Writes files that are owner-only from their creation and are replaced atomically. */
+/**
+ * Writes files that only their owner can access, from the moment they are created. An existing file is replaced
+ * atomically.
+ */
 final class PrivateFileWriter {
     private static final boolean POSIX =
             FileSystems.getDefault().supportedFileAttributeViews().contains("posix");

@@ -1,6 +1,6 @@
 /**
- * One or three real Kafka brokers as local processes, with TLS on every connection and certificate-based ACLs. It
- * reproduces on one machine what a consortium runs on many. The cluster outlives the program that started it and is
- * found again through its directory.
+ * Runs a Kafka cluster of one or three real brokers as local processes. As in a production consortium, every connection
+ * uses TLS, and ACLs are based on certificates. The brokers keep running after the starting program exits. A later
+ * program can find them through the cluster's directory.
  */
 package health.countersign.kafka;

@@ -24,7 +24,8 @@ public final class LabMain {
     }
 
     /**
-     * Converts a component's startup failure to a {@code CommandFailure}, because its message is meant for the user.
+     * Converts a component's startup exception to a {@code CommandFailure}, so that its message is shown to the user.
+     * Other exceptions are returned unchanged.
      */
     private static Exception translate(Exception failure) {
         boolean notStarted = failure instanceof MissingProgramException

@@ -15,9 +15,9 @@ import java.util.Optional;
 import org.apache.commons.io.file.PathUtils;
 
 /**
- * Creates and locates a PostgreSQL server's data directory, which is {@code data} inside the server's directory. When
- * we run as root, the server's account may be unable to access that location. In that case, {@code data} is a symbolic
- * link to a directory under {@code /var/tmp}.
+ * Creates and locates a PostgreSQL server's data directory, named {@code data} inside the server's directory. If this
+ * JVM runs as root, PostgreSQL runs as another user, who might not have access to that location. In that case, {@code
+ * data} is a symbolic link to a directory under {@code /var/tmp}.
  */
 record DataDirectory(Path directory) {
     private static final Path FALLBACK_DIRECTORY = Path.of("/var/tmp");
@@ -80,8 +80,8 @@ record DataDirectory(Path directory) {
 
     private static void initialize(Path data, PostgresInstallation programs, PostgresOsAccount account, String secret)
             throws IOException {
-        // Pass the password in a temporary file that the server's account owns. That account can read neither our files
-        // nor a pipe from us.
+        // Pass the password to initdb in a temporary file that PostgreSQL's OS account owns. That account cannot read
+        // this process's files or pipes.
         Path readable = Files.createTempFile(FALLBACK_DIRECTORY, "countersign-postgres-", ".password");
         try {
             account.takeOwnership(readable);

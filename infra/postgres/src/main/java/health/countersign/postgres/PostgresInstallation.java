@@ -39,8 +39,8 @@ record PostgresInstallation(Path directory) {
     }
 
     /**
-     * Finds the installation through the {@code PATH}. Resolves links, because a link may expose only one of its
-     * programs.
+     * Finds the PostgreSQL installation through the {@code PATH}. Symbolic links are followed, because the directory on
+     * the {@code PATH} might link to only one of PostgreSQL's programs.
      */
     private static Optional<PostgresInstallation> onPath() {
         return ExecutableLocator.onPath("postgres")

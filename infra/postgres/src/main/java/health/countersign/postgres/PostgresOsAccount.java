@@ -66,8 +66,8 @@ record PostgresOsAccount(Optional<UserPrincipal> other) {
     }
 
     /**
-     * Returns whether this account can access the directory. For a different account, the directory and all its
-     * ancestors must be searchable by others.
+     * Returns whether this account can access the directory. If the account is not the current user, the directory and
+     * all its ancestors must have the execute permission for "others".
      */
     boolean canAccess(Path directory) throws IOException {
         if (other.isEmpty()) {

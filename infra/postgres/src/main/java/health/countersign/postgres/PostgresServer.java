@@ -47,11 +47,12 @@ public final class PostgresServer {
     }
 
     /**
-     * Starts the server in a directory, on its previous port or else on a free one, and initializes its data if
-     * necessary. If the server is already running, it is returned unchanged.
+     * Starts the server in a directory, and initializes its data if necessary. The server reuses its previous port, or
+     * else picks a free one. A server that is already running is returned unchanged.
      *
      * @throws health.countersign.processes.MissingProgramException if PostgreSQL is not installed
-     * @throws ProcessFailedException if the server does not accept connections in time; it includes the end of the log
+     * @throws ProcessFailedException if the server does not accept connections in time; the message includes the end of
+     *     the log
      */
     public static PostgresServer start(Path directory) {
         Optional<PostgresServer> running = find(directory);
@@ -138,10 +139,11 @@ public final class PostgresServer {
     }
 
     /**
-     * Creates an empty database unless it exists. Only the given roles and the superuser may connect to it.
+     * Creates an empty database unless it exists. Only the given roles and the superuser are allowed to connect to it.
      *
-     * @param owner the role that may create tables
-     * @param users the roles that may connect, but may create tables only if the owner permits it
+     * @param owner the role that is allowed to create tables
+     * @param users further roles that are allowed to connect; they can create tables only if the owner grants that
+     *     privilege
      */
     public void createDatabase(String name, String owner, List<String> users) {
         execute("postgres", """
@@ -249,7 +251,8 @@ public final class PostgresServer {
         try {
             CommandRunner.run(PostgresInstallation.WORKING_DIRECTORY, arguments.toArray(String[]::new));
         } catch (ProcessFailedException alreadyExited) {
-            // Ignore the failure: one process had already exited, and kill still signals the others.
+            // Ignore the error. The kill command fails if one of the processes has already exited, but it still signals
+            // the others.
             return;
         }
     }

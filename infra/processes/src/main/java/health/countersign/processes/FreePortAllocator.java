@@ -28,8 +28,9 @@ public final class FreePortAllocator {
     private static final Set<Integer> TRIED = new HashSet<>();
 
     /**
-     * The lock file through which processes reserve ports: locking byte n reserves port n until this process exits. A
-     * port therefore stays reserved while its server is starting or has been killed.
+     * The lock file that processes share to reserve ports. A process reserves port n by locking byte n, and holds the
+     * lock until it exits. The port therefore stays reserved even while no server listens on it, such as during startup
+     * or after a kill.
      */
     private static final Optional<FileChannel> RESERVATIONS = reservations();
 
@@ -61,8 +62,8 @@ public final class FreePortAllocator {
             return Optional.of(FileChannel.open(
                     file, StandardOpenOption.CREATE, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS));
         } catch (IOException readOnly) {
-            // Continue without reservations. A read-only temporary directory is typical of a container, which has its
-            // own ports.
+            // Allocate ports without reserving them, because the lock file cannot be opened. This typically happens in
+            // a container with a read-only temporary directory, and a container does not share its ports.
             return Optional.empty();
         }
     }

@@ -115,7 +115,8 @@ public final class ManagedProcess {
     }
 
     /** Runs the action when the process exits, or immediately if it has already exited. */
-    @SuppressWarnings("FutureReturnValueIgnored") // the exit future cannot fail
+    // the future returned by onExit() never fails, so it is safe to ignore
+    @SuppressWarnings("FutureReturnValueIgnored")
     public void onExit(Runnable action) {
         process.onExit().thenRun(action);
     }
@@ -157,8 +158,7 @@ public final class ManagedProcess {
     }
 
     /**
-     * Asks the process to terminate and waits up to the timeout. Then kills the process and its children if they are
-     * still running.
+     * Stops the process gracefully. If it does not exit within the timeout, it is killed together with its children.
      */
     public void terminate(Duration timeout) {
         process.destroy();

@@ -20,11 +20,12 @@ import java.util.Set;
  * Settings of the gateway.
  *
  * @param service the URL of the organization's own service, without {@code /fhir}
- * @param auth the token issuers that the gateway trusts and, under {@code outbound}, how it obtains its own tokens for
- *     the service
- * @param mllp inbound HL7 v2 endpoints by name; a name must not change, because messages are stored under it
- * @param feeds external systems that receive other organizations' committed changes as HL7 v2, by name; these names
- *     must not change either
+ * @param auth the token issuers that the gateway trusts. Its {@code outbound} part configures how the gateway obtains
+ *     tokens for calling the service.
+ * @param mllp the inbound HL7 v2 endpoints, keyed by name. A name must not change, because messages are stored under
+ *     it.
+ * @param feeds the external systems that receive other organizations' committed changes as HL7 v2, keyed by name. These
+ *     names must not change either.
  */
 public record GatewaySettings(
         ManagementSettings management,

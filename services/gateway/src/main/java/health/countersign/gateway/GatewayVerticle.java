@@ -40,7 +40,7 @@ public final class GatewayVerticle extends VerticleBase {
     private final GatewaySettings settings;
     private final VerticleDependencies platform;
 
-    /** The stop actions of the started components, most recent first. */
+    /** The actions that stop the running components. The component that was started last comes first. */
     private final Deque<Supplier<Future<?>>> stopActions = new ArrayDeque<>();
 
     private final Map<String, Integer> mllpPorts = new ConcurrentHashMap<>();

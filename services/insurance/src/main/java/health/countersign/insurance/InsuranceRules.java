@@ -6,9 +6,9 @@ import health.countersign.rules.rule.SharedRuleCatalog;
 
 /**
  * The rules by which an insurer reviews proposed changes. A claim must refer to committed treatments and bill each only
- * once. A payment must pay a known claim. Before submitting its own claim responses, the insurer applies the rules that
- * the other members will apply. It cannot read the medical section, so it verifies treatments through citations
- * (disclosed fields with a Merkle proof).
+ * once. A payment must pay a known claim. The insurer also checks its own claim responses before submitting them, with
+ * the rules that the other members will apply. It is not allowed to read the medical section. It therefore verifies
+ * treatments through citations, which are disclosed fields with a Merkle proof.
  */
 public final class InsuranceRules {
     private InsuranceRules() {}

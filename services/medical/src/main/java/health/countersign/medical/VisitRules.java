@@ -14,16 +14,16 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Review rules that check that a clinical resource begins during the visit (Encounter) that it references. In real data
- * one in ten does not, because results and orders come hours to weeks after the visit (infra/synthea/data.md). These
- * rules therefore only warn and do not block a change.
+ * Review rules that check the start time of a clinical resource against the visit (Encounter) that it references. In
+ * real data, one resource in ten starts outside its visit, because results and orders come hours to weeks later
+ * (infra/synthea/data.md). These rules therefore only warn and do not block a change.
  */
 final class VisitRules {
     private VisitRules() {}
 
     /**
-     * Returns the rule that flags a resource that begins outside its visit, but no further from it than the configured
-     * limit for its resource type.
+     * Returns the rule that flags a resource that begins shortly before or after its visit. The maximum distance that
+     * counts as short is configured per resource type.
      */
     static ReviewRule outsideVisit(RuleSettings settings) {
         return ReviewRule.perEntry(

@@ -38,10 +38,11 @@ final class Dashboard {
     private Dashboard() {}
 
     /**
-     * Reads the files once and adds a route for each.
+     * Reads the dashboard's static files once and adds a route for each.
      *
      * @param signIn the sign-in configuration; if empty, users must supply a token
-     * @param services the member services that the page may query for data that only an organization's own service has
+     * @param services the organizations' own services; the page queries them for data that the notification service
+     *     lacks
      */
     static void mount(Router router, Optional<BrowserSignInConfiguration> signIn, Map<String, URI> services) {
         WebPage page = WebPage.read("/dashboard/", FILES);

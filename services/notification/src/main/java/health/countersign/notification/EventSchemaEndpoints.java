@@ -36,7 +36,10 @@ final class EventSchemaEndpoints {
                                 .with("access-control-allow-origin", "*")::send));
     }
 
-    /** Returns the schema of each event type's {@code data}, each under an anchor with the type's short name. */
+    /**
+     * Returns a JSON Schema document that describes the {@code data} field of every event type. Each type's schema has
+     * the type's short name as its anchor.
+     */
     static ObjectNode schemas() {
         ObjectNode document = JsonNodeFactory.instance.objectNode();
         document.put("$schema", "https://json-schema.org/draft/2020-12/schema");
@@ -67,7 +70,7 @@ final class EventSchemaEndpoints {
         return document;
     }
 
-    /** Copies the OpenAPI schemas that {@code part} refers to, directly or transitively, into {@code schemas}. */
+    /** Copies into {@code schemas} every OpenAPI schema that {@code part} references, directly or transitively. */
     private static void addReferenced(ObjectNode schemas, JsonNode part, JsonNode openApi) {
         for (String reference : part.findValuesAsText("$ref")) {
             String name = reference.substring(reference.lastIndexOf('/') + 1);

@@ -75,9 +75,9 @@ public record NotificationSettings(
      * Limits and options for subscribers.
      *
      * @param heartbeat how often a WebSocket is pinged and sent its current position
-     * @param slow how long a subscriber may accept no data while data is waiting for it
-     * @param session how long a WebSocket lasts before it must authenticate again, and how long an EventSource may
-     *     reconnect with its ticket
+     * @param slow how long a subscriber can block waiting data before it is disconnected
+     * @param session how long a WebSocket lasts before it must authenticate again; also how long a browser's
+     *     EventSource can reconnect with the ticket that opened its stream
      * @param connections maximum number of WebSockets and, separately, of SSE streams
      * @param origins other origins from which browsers may connect, such as {@code https://portal.example}
      * @param reads file of the access audit log, which records who was notified about which card; defaults to {@code

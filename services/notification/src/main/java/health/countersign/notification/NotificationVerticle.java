@@ -101,8 +101,8 @@ public final class NotificationVerticle extends VerticleBase {
     }
 
     /**
-     * Creates the codec for subscribers' cursors. It uses the first version of the consortium document, so that a new
-     * version does not invalidate cursors.
+     * Creates the codec for subscribers' cursors. Cursors are bound to the first version of the consortium, so they
+     * stay valid when the consortium is amended.
      */
     private CursorCodec cursors(ConsortiumConfig config, String topics) {
         ConsortiumDocument document = config.consortium().document();

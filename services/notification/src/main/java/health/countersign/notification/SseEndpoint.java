@@ -77,9 +77,9 @@ final class SseEndpoint {
     }
 
     /**
-     * Authenticates the request by its bearer token or by a one-time ticket in the URL. A browser's EventSource needs
-     * the ticket because it cannot send custom headers. On a reconnect it presents the used ticket and its last event
-     * id.
+     * Authenticates the request by its bearer token or by a one-time ticket in the URL. A browser's EventSource uses a
+     * ticket because it cannot send custom headers. When it reconnects, it presents the same ticket again, together
+     * with the id of the last event that it received.
      */
     void authenticate(RoutingContext context) {
         String ticket = context.request().getParam("ticket");
@@ -132,7 +132,7 @@ final class SseEndpoint {
             throw Problems.forbidden("Connections from this origin are not allowed.");
         }
         if (origin != null) {
-            // Without this header the browser hides the stream from a cross-origin page.
+            // Set the CORS header. Without it, the browser hides the stream from a cross-origin page.
             context.response().putHeader("access-control-allow-origin", origin).putHeader("vary", "origin");
         }
         if (sinks.size() >= limits.connections()) {

@@ -86,8 +86,8 @@ final class SseSink implements Subscription.Sink {
     }
 
     /**
-     * Sends an event id that authorizes reconnects for the whole session. The ids of notifications expire sooner, so
-     * this lets the browser's EventSource reconnect for as long as possible.
+     * Sends an SSE event id with which the browser's EventSource can reconnect until its session ends. The ids sent
+     * with notifications also allow a reconnect, but they expire sooner.
      */
     void sendSessionId() {
         if (sentVisibleId && ids.ticket().isPresent() && isReady()) {

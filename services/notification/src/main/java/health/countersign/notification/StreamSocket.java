@@ -203,8 +203,8 @@ final class StreamSocket {
     }
 
     /**
-     * Returns the close reason for a slow client. A close reason is limited to 123 bytes, so it holds the cursor if
-     * that fits, and otherwise the sequence number of the last notification.
+     * Returns the WebSocket close reason for a slow client. It includes the cursor to resume from, if that fits the
+     * limit of 123 bytes. Otherwise it includes the sequence number of the last notification.
      */
     private String slowReason() {
         if (sinks.size() == 1) {

@@ -37,7 +37,10 @@ final class StreamTicketService {
     private final InstantSource clock;
     private final AesGcm key;
     private final Duration session;
-    /** Redeemed tickets, each retained until it is too old to open a stream. */
+    /**
+     * The one-time tickets that have already been used, by their text. Each is retained until it is too old to open a
+     * stream.
+     */
     private final Map<String, Instant> used = new HashMap<>();
 
     /**

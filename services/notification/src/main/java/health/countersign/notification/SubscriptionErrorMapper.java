@@ -17,8 +17,8 @@ import java.util.Set;
 /** Maps the failures that prevent a subscription from starting to problem responses. */
 record SubscriptionErrorMapper(CursorCodec cursors) {
     /**
-     * The JSON pointers that mark an error as one in the structure of a subscription request. Any other pointer marks
-     * an invalid filter value.
+     * The JSON pointers to the top-level parts of a subscription request. A parse error at one of them means that the
+     * request is malformed. An error at any other pointer means that a filter value is invalid.
      */
     private static final Set<String> REQUEST_POINTERS = Set.of("", "/type", "/id", "/window", "/cursor", "/filter");
 
@@ -40,8 +40,8 @@ record SubscriptionErrorMapper(CursorCodec cursors) {
     }
 
     /**
-     * Returns the oldest usable cursor, if the subscription failed because the subscriber's cursor is too old or is for
-     * Kafka topics that were recreated. Empty for any other failure.
+     * Returns the oldest usable cursor for a subscriber whose own cursor has become unusable. A cursor becomes unusable
+     * when it is too old or when the Kafka topics are recreated. Returns empty for any other failure.
      */
     Optional<String> oldestCursor(Throwable failure, OrganizationId subscriber, SubscriptionPosition progress) {
         if (!(failure instanceof CursorExpiredException expired)) {
@@ -63,7 +63,7 @@ record SubscriptionErrorMapper(CursorCodec cursors) {
         if (failure instanceof MalformedException malformed) {
             String title = REQUEST_POINTERS.contains(malformed.pointer())
                     ? "Invalid request"
-                    : "The filter can never match an event";
+                    : "This filter cannot match any event";
             return Problem.of(400, "filter-unsatisfiable", title, malformed.getMessage())
                     .with(List.of(new RequestViolation(malformed.pointer(), "filter")));
         }

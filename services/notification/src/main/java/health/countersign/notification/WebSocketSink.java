@@ -49,8 +49,8 @@ final class WebSocketSink implements Subscription.Sink {
     }
 
     /**
-     * Signals that all past notifications have been sent. It uses a heartbeat message with a flag, because clients
-     * already in use know no other message type for this.
+     * Tells the client that all past notifications have been sent. The signal is a flag on a heartbeat message, because
+     * existing clients would not understand a new message type.
      */
     @Override
     public void caughtUp(SubscriptionPosition at) {

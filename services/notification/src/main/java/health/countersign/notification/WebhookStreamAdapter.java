@@ -26,7 +26,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Gives the webhook package access to the subscriptions that also feed WebSocket and SSE clients. */
+/**
+ * Adapts the notification streams for use by webhooks. Webhooks thus read the same kind of subscription as WebSocket
+ * and SSE clients.
+ */
 record WebhookStreamAdapter(Vertx vertx, SubscriptionDependencies streams) implements NotificationSource {
     @Override
     public Future<Start> start(Subscriber subscriber, String cursor) {
@@ -103,7 +106,10 @@ record WebhookStreamAdapter(Vertx vertx, SubscriptionDependencies streams) imple
                 new Caller(subscriber.organization(), Set.of(), subscriber.subject()), subscriber.purpose());
     }
 
-    /** A sink that is never ready, for a subscription that is started only to check that it can start. */
+    /**
+     * A sink that accepts no notifications. It is used for a trial run that only checks whether a subscription can
+     * start.
+     */
     private static final class ClosedSink implements Subscription.Sink {
         @Override
         public boolean isReady() {
@@ -112,23 +118,23 @@ record WebhookStreamAdapter(Vertx vertx, SubscriptionDependencies streams) imple
 
         @Override
         public void deliver(Map<String, Object> event, SubscriptionPosition at) {
-            throw new IllegalStateException("unexpected event: ClosedSink is never ready");
+            throw new IllegalStateException("internal error: a trial subscription, which accepts no data, received an event");
         }
 
         @Override
         public void lost(List<CursorExpiredException.Gap> gaps, SubscriptionPosition at) {
-            throw new IllegalStateException("unexpected gap: ClosedSink is never ready");
+            throw new IllegalStateException("internal error: a trial subscription, which accepts no data, received a report of" + " deleted events");
         }
 
         @Override
         public void failed(Throwable failure) {
-            throw new IllegalStateException("unexpected failure: ClosedSink is never ready", failure);
+            throw new IllegalStateException("internal error: a trial subscription, which accepts no data, received a read failure", failure);
         }
     }
 
     /**
      * Passes a subscription's notifications to a webhook. If Kafka has deleted undelivered events, it reports the gap
-     * and resumes after it, because there is no client that could choose another cursor.
+     * and resumes after it. Unlike a WebSocket client, a webhook cannot choose another cursor.
      */
     private final class WebhookSink implements Subscription.Sink, OpenStream {
         private final Subscriber subscriber;

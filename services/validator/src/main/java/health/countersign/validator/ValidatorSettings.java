@@ -32,8 +32,8 @@ public record ValidatorSettings(
     /**
      * The ledger nodes for posting transactions and reading lanes. The first node that responds is used.
      *
-     * @param apis addresses such as {@code http://localhost:9984}
-     * @param streams addresses such as {@code ws://localhost:9985}, in the same order
+     * @param apis the nodes' HTTP API URLs, such as {@code http://localhost:9984}
+     * @param streams the nodes' WebSocket URLs, such as {@code ws://localhost:9985}, in the same order as {@code apis}
      * @param timeout the maximum time to wait for one node
      * @param poll the polling interval for a lane that has had no events
      */

@@ -55,14 +55,13 @@ public final class AmendmentBuilder {
     }
 
     /**
-     * Fails unless the consortium has adopted at least one amendment (update of its members and policies). The first
-     * amendment must be empty; it only proves that all members have upgraded.
+     * Fails if the consortium has never been amended. Its first amendment (update of members and policies) must change
+     * nothing, and serves only to prove that all members have upgraded their software.
      */
     public void requireFirstAmendment() {
         if (before.amendment().isEmpty()) {
             throw new FoundingException(
-                    "the consortium must first adopt an empty amendment, which proves that all members"
-                            + " have upgraded; run 'consortium amend' without options to create it");
+                    "the consortium's first amendment must change nothing, to prove that all members" + " have upgraded their software; run 'consortium amend' without options to create" + " that amendment");
         }
     }
 
@@ -93,8 +92,8 @@ public final class AmendmentBuilder {
     }
 
     /**
-     * Assigns default partners (organizations that share a member's new cards) to each member whose current partners
-     * are not enough to approve a new card.
+     * Assigns default partners to the members that need them. A member's partners are the other parties of the cards
+     * that it creates. A member needs the defaults if its current partners are not enough to approve a new card.
      */
     public void useDefaultPartners() {
         useDefaultPartners = true;
@@ -102,8 +101,8 @@ public final class AmendmentBuilder {
     }
 
     /**
-     * Removes all partner lists, which limit who shares a member's new cards. Every member then becomes a party of
-     * every new card.
+     * Removes all partner lists, so that every member becomes a party of every new card. A partner list names the
+     * organizations with which one member shares the cards that it creates.
      */
     public void clearPartners() {
         partners.clear();
@@ -111,7 +110,7 @@ public final class AmendmentBuilder {
     }
 
     /**
-     * Returns a member with the edits collected so far applied.
+     * Returns a member as it will be after this amendment, including the edits made so far.
      *
      * @throws FoundingException if the organization is not a member
      */
@@ -221,9 +220,9 @@ public final class AmendmentBuilder {
     }
 
     /**
-     * Returns the policy for who must seal a batch, for use if the administrator specified none. If the current policy
-     * is a majority of all members, it is recomputed for the new membership. It stays unchanged if it is any other
-     * policy, or if the consortium already has more than {@code MAX_SIGNERS} members.
+     * Returns the default policy for who must seal a batch. It applies if the administrator specifies none. The current
+     * policy is normally kept. It is recomputed for the new membership only if it requires a majority of all members,
+     * and the consortium now has at most {@code MAX_SIGNERS} members.
      */
     private EndorsementPolicy defaultSealPolicy() {
         EndorsementPolicy old = before.document().sealPolicy();

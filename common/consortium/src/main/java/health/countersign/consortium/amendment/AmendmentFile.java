@@ -29,7 +29,8 @@ import java.util.TreeMap;
  * offline. All of its content is public.
  *
  * @param history the consortium's earlier versions, up to the one that the amendment replaces
- * @param introduction the members' service addresses and token keys; present only if an organization joins
+ * @param introduction each member's service address and the public keys that verify its access tokens; present only if
+ *     an organization joins
  */
 public record AmendmentFile(
         ConsortiumHistory history, Amendment amendment, Optional<SignedMemberContacts> introduction) {
@@ -43,8 +44,8 @@ public record AmendmentFile(
     }
 
     /**
-     * Reads copies of one amendment file that different members have signed, and merges their signatures. Each copy is
-     * verified through all earlier versions, starting from the consortium's first.
+     * Reads several copies of one amendment file, each signed by different members, and merges their signatures. Each
+     * copy is verified by following the consortium's history from its first version.
      */
     public static AmendmentFile read(List<Path> copies, SignatureVerifier verifier) {
         AmendmentFile all = read(copies.get(0), verifier);
@@ -99,9 +100,9 @@ public record AmendmentFile(
     }
 
     /**
-     * Returns the service address and token keys of each organization that is a member after the amendment, if known.
-     * Values from amendments, which the members have signed, take precedence over those that one member supplied in
-     * {@link #introduction()}.
+     * Returns the known contact details (service address and token verification keys) of the members after the
+     * amendment. They come from signed amendments and from the list that one member supplied in {@link
+     * #introduction()}. If both have details for a member, the amendments take precedence.
      */
     public List<Contact> contacts() {
         Map<OrganizationId, Contact> all = new TreeMap<>();

@@ -53,7 +53,7 @@ public final class AmendmentFormatter {
             file.amendment().chain().map(AgreementFormatter::chain).ifPresent(lines::addAll);
         }
         if (lines.isEmpty()) {
-            lines.add("Members, keys and terms (permissions and policies) are unchanged");
+            lines.add("The members, their keys, and all permissions and policies are unchanged");
         }
         if (!file.newFeatures().isEmpty()) {
             lines.add("All services must support these new protocol features: "
@@ -126,8 +126,7 @@ public final class AmendmentFormatter {
             return List.of();
         }
         if (next.partners().isEmpty()) {
-            return List.of("All partner lists (which limit who shares a member's new cards) are removed:"
-                    + " every member is a party to each new card that does not list its own parties");
+            return List.of("All partner lists (the organizations with which each member shares new cards) are" + " removed. New cards are shared with every member, unless a card lists its own parties");
         }
         DefaultCardPartiesAssigner partners = new DefaultCardPartiesAssigner(next);
         List<String> lines = new ArrayList<>();
@@ -214,7 +213,7 @@ public final class AmendmentFormatter {
         if (required.isEmpty() || required.equals(missing)) {
             return "Missing: " + (missing.isEmpty() ? list(status.required()) : list(missing));
         }
-        return "Missing: %s. Of these, %s must sign".formatted(list(missing), list(required));
+        return "Signatures are missing from %s. Of these members, %s must sign".formatted(list(missing), list(required));
     }
 
     private static String list(Collection<?> items) {

@@ -42,7 +42,7 @@ public record ConsortiumHistory(Consortium founded, Epoch latest) {
         return new ConsortiumHistory(founded, latest.all().get((int) version - 1));
     }
 
-    /** Returns the number of the first consortium version that lists the member with its current keys. */
+    /** Returns the number of the consortium version in which the member's current keys were first listed. */
     public long keysSince(Organization member) {
         return latest.all().stream()
                 .filter(epoch -> epoch.document()
@@ -54,7 +54,10 @@ public record ConsortiumHistory(Consortium founded, Epoch latest) {
                 .version();
     }
 
-    /** Returns each organization's latest address and token keys, as set by amendments. */
+    /**
+     * Returns the latest contact details that amendments have set. The key is an organization. The value is its service
+     * address and the keys that verify its access tokens.
+     */
     public Map<OrganizationId, Contact> contacts() {
         Map<OrganizationId, Contact> contacts = new TreeMap<>();
         latest.amendments()

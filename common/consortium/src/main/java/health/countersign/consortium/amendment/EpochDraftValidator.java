@@ -10,9 +10,9 @@ import health.countersign.ledger.UnsignedTransaction;
 import java.util.Optional;
 
 /**
- * Validates the unsigned ledger transaction that starts a new epoch, before an administrator seals it with an offline
- * recovery key. Recovery keys can unlock every lane, so they must sign only transactions that apply a valid amendment
- * (update of the consortium).
+ * Validates the unsigned ledger transaction that starts a new epoch. An administrator needs this check before sealing
+ * the transaction with the organization's offline recovery key. Recovery keys can authorize any transaction on any
+ * lane. They must therefore sign only transactions that apply a valid amendment (update of the consortium).
  */
 public final class EpochDraftValidator {
     private EpochDraftValidator() {}

@@ -36,8 +36,8 @@ public final class RecoveryKeySigner {
     }
 
     /**
-     * Returns the private recovery key whose public key the given consortium version lists for this organization.
-     * Returns empty if that key is not in the offline directory.
+     * Returns this organization's private recovery key for the given consortium version. Returns empty if the directory
+     * of offline keys does not contain it.
      */
     public Optional<SigningKey> keyFor(ConsortiumDocument document) {
         return document.organization(self)
@@ -47,9 +47,9 @@ public final class RecoveryKeySigner {
     }
 
     /**
-     * Signs an amendment with this organization's offline recovery key. If the amendment rotates that key, signs with
-     * both the old and the new key, or with the new key alone if the old one is lost. A key is not needed if the file
-     * already has its signature.
+     * Signs an amendment with this organization's offline recovery key. If the amendment replaces that key, both the
+     * old and the new key sign. If the old key is lost, only the new key signs. A key can be absent if the file already
+     * contains its signature.
      */
     public AmendmentFile sign(AmendmentFile file) {
         ConsortiumDocument old = file.before().document();
@@ -93,8 +93,8 @@ public final class RecoveryKeySigner {
     }
 
     /**
-     * Seals the unsigned ledger transaction that starts a new epoch. Uses the recovery key of the previous epoch,
-     * because the ledger still requires that key for the lane.
+     * Seals the unsigned ledger transaction that starts a new epoch. It signs with the previous epoch's recovery key,
+     * because the ledger accepts only that epoch's keys until the transaction is committed.
      */
     public Signature seal(Epoch before, UnsignedTransaction draft) {
         return keyFor(before.document()).orElseThrow(this::missingKeyError).sign(draft.message());
@@ -106,9 +106,9 @@ public final class RecoveryKeySigner {
     }
 
     /**
-     * Creates the error for an amendment that gives this organization a recovery key that is not in its offline
-     * directory. An attacker who has stolen the service's keys might try to install a recovery key of their own that
-     * way.
+     * Creates the error for an amendment that assigns this organization an unknown recovery key. A key is unknown if it
+     * is not in the organization's directory of offline keys. This may indicate an attack: someone who has stolen the
+     * service's keys could be trying to install their own recovery key.
      */
     private FoundingException unknownKeyError() {
         return new FoundingException(("the amendment gives %s a new recovery key that is not in %s;"

@@ -13,9 +13,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The service addresses and token verification keys of all members, which one member passes to a joining organization.
- * The sending member signs the list with its approval key, because the founders' addresses and token keys are in no
- * other signed document.
+ * A signed list of all members' service addresses and token verification keys. One member signs it with its approval
+ * key and passes it to a joining organization. The signature is needed because no other signed document contains these
+ * details for the founding members.
  */
 public record SignedMemberContacts(OrganizationId by, List<Contact> contacts, Signature signature) {
     public SignedMemberContacts {

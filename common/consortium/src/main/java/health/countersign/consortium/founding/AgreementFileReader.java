@@ -63,8 +63,8 @@ public final class AgreementFileReader {
     }
 
     /**
-     * Parses an approval or seal policy. An error names the file, the JSON pointer and the cause, which {@link
-     * StrictObjectReader} would not report.
+     * Parses an approval or seal policy. Unlike {@link StrictObjectReader}, it reports why a policy is invalid, along
+     * with the file and the JSON pointer.
      */
     private EndorsementPolicy parsePolicy(String pointer, String text) {
         try {

@@ -76,7 +76,7 @@ public final class AgreementFormatter {
     /** Formats each member's partners: the organizations that become parties of the cards that this member creates. */
     public static List<String> partners(ConsortiumDocument document) {
         if (document.partners().isEmpty()) {
-            return List.of("Every member is a party to each new card that does not list its own parties");
+            return List.of("New cards are shared with every member, unless a card lists its own parties");
         }
         DefaultCardPartiesAssigner partners = new DefaultCardPartiesAssigner(document);
         List<String> lines = new ArrayList<>(List.of("Partners with which each member shares new cards"));
@@ -87,8 +87,8 @@ public final class AgreementFormatter {
     }
 
     /**
-     * Formats one member's partners (the organizations that share its new cards). Also lists the sections for which
-     * this group lacks a writer or enough approvers.
+     * Formats one member's partners, the other parties of the cards that it creates. Also lists the sections that this
+     * member and its partners together cannot write or approve.
      */
     public static String partners(
             DefaultCardPartiesAssigner partners, OrganizationId member, List<OrganizationId> others) {
@@ -98,7 +98,7 @@ public final class AgreementFormatter {
         return others.stream().map(OrganizationId::value).collect(Collectors.joining(", "))
                 + (closed.isEmpty()
                         ? ""
-                        : " (together they cannot write and approve these sections: %s)".formatted(closed));
+                        : (" (this member and its partners cannot write and approve changes to these" + " sections: %s)").formatted(closed));
     }
 
     /**

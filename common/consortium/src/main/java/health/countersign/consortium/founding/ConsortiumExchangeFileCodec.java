@@ -18,7 +18,8 @@ import org.apache.commons.io.input.BOMInputStream;
 
 /**
  * Reads and writes the public JSON files that organizations send each other to found or amend a consortium. Each file
- * declares its kind. A file remains readable after a text editor has saved it again.
+ * states whether it is a member, founding or amendment file. Reformatting a file in a text editor does not make it
+ * unreadable.
  */
 public final class ConsortiumExchangeFileCodec {
     private static final int MAX_BYTES = 16_000_000;

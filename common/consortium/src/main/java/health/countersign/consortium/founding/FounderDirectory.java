@@ -28,11 +28,12 @@ public record FounderDirectory(Path directory, Ed25519 ed25519) {
     private static final String MEMBER_SUFFIX = ".member.json";
 
     /**
-     * Generates the founder's keys and writes the member file with the public keys. A repeated call reuses the keys, so
-     * that the name, roles and address can be corrected.
+     * Generates the founder's keys and writes its member file, which contains its public keys and details. A repeated
+     * call reuses the keys, so that the name, roles and address can be corrected.
      *
-     * @param offline the directory for the recovery key
-     * @param tokenKeys supplies the public keys for the service's tokens; called once the service's directory exists
+     * @param offline the directory for the recovery key, which is stored offline
+     * @param tokenKeys supplies the public keys that verify the service's access tokens; it is called after the
+     *     service's directory has been created
      * @return the path of the member file
      */
     public Path prepare(Founder founder, URI service, Path offline, IOSupplier<Object> tokenKeys) throws IOException {
@@ -65,13 +66,13 @@ public record FounderDirectory(Path directory, Ed25519 ed25519) {
     }
 
     /**
-     * Fails if this directory has keys but no member file (the file with their public keys). The user may have moved
-     * that file to another founder instead of copying it.
+     * Fails if this directory has private keys but lacks the member file, which lists the matching public keys. This
+     * can happen if the user moved the file instead of copying it when sending it to another founder.
      */
     private void requireMemberFile() throws IOException {
         if (hasKeys() && findOwnMember().isEmpty()) {
             throw new FoundingException(
-                    "%s contains keys, but their member file is missing; restore <id>%s to that directory"
+                    ("%s contains keys but no member file; restore the file named <organization id>%s to" + " that directory")
                             .formatted(directory, MEMBER_SUFFIX));
         }
     }
@@ -89,8 +90,8 @@ public record FounderDirectory(Path directory, Ed25519 ed25519) {
     }
 
     /**
-     * Returns the member file of the organization whose keys are in this directory. The directory may also contain
-     * other founders' member files.
+     * Finds the member file (public keys and details) of the organization whose private keys are in this directory.
+     * Other founders' member files in the directory are ignored.
      */
     public Optional<MemberFile> findOwnMember() throws IOException {
         if (!hasKeys()) {
@@ -113,19 +114,21 @@ public record FounderDirectory(Path directory, Ed25519 ed25519) {
     }
 
     /**
-     * Fails unless the given founding file lists this founder with exactly the name, roles, keys and address in its own
-     * member file.
+     * Checks that the draft of the new consortium (the founding file) describes this founder correctly. The name,
+     * roles, keys and address must equal those in the founder's own member file.
      */
     public void requireNamedIn(FoundingFile file) throws IOException {
         MemberFile self = ownMember();
         if (!file.members().contains(self)) {
-            throw new FoundingException(("the draft does not include your current member file;"
-                            + " send %s to the draft's author and ask for a new draft")
+            throw new FoundingException(("the draft of the consortium does not include your organization's current details;" + " send your member file %s to the draft's author and ask for a new draft")
                     .formatted(directory.resolve(self.organization().id() + MEMBER_SUFFIX)));
         }
     }
 
-    /** Adds all signatures that this founder can give so far, and stores the result in {@link #foundingFile}. */
+    /**
+     * Adds this founder's signatures to the draft of the new consortium, and stores the result in {@link
+     * #foundingFile}. Signing has two rounds, and the second is signed only once all founders have signed the first.
+     */
     public FoundingFile sign(FoundingFile file) throws IOException {
         requireNamedIn(file);
         if (Files.exists(layout().file())) {
@@ -175,7 +178,10 @@ public record FounderDirectory(Path directory, Ed25519 ed25519) {
         return file;
     }
 
-    /** Returns this organization's member file. Fails if the directory has no keys. */
+    /**
+     * Returns this organization's member file, which contains its public keys and details. Fails if the directory has
+     * no keys.
+     */
     public MemberFile ownMember() throws IOException {
         requireMemberFile();
         return findOwnMember()

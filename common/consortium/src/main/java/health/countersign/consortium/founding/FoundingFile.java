@@ -23,10 +23,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The file that founders pass to each other. It holds their agreement and the signatures collected so far. Copies that
- * were signed in parallel can be merged.
+ * The draft of a new consortium, as a file that the founders pass to each other for signing. It holds their agreement
+ * and the signatures collected so far. Copies that were signed in parallel can be merged.
  *
- * @param members the member files, in the order of the document
+ * @param members each founder's public keys and details, in the order in which the consortium document lists the
+ *     founders
  */
 public record FoundingFile(List<MemberFile> members, ConsortiumDraft draft) {
     private static final String KIND = "founding";
@@ -62,8 +63,7 @@ public record FoundingFile(List<MemberFile> members, ConsortiumDraft draft) {
             }
             if (!agreement.founders().contains(founder)) {
                 throw new FoundingException(
-                        ("a member file does not match the agreement, which lists no founder %s with the"
-                                        + " name '%s' and the roles %s")
+                        ("a member file does not match the founding agreement:" + " the agreement has no founder %s with the name '%s' and the roles %s")
                                 .formatted(founder.id(), founder.name(), founder.roles()));
             }
         }
@@ -104,8 +104,8 @@ public record FoundingFile(List<MemberFile> members, ConsortiumDraft draft) {
     }
 
     /**
-     * Returns a hash of the file's terms and members, excluding the founding signatures. To detect tampering, founders
-     * compare this hash over a second channel, such as the phone.
+     * Returns a hash of the new consortium's members and policies, without the founders' signatures on them. To detect
+     * tampering, founders compare this hash over a second channel, such as the phone.
      */
     public String fingerprint() {
         List<Object> all = List.of(
@@ -131,7 +131,7 @@ public record FoundingFile(List<MemberFile> members, ConsortiumDraft draft) {
                                 founders.stream().map(OrganizationId::value).collect(Collectors.joining(", "))));
     }
 
-    /** Returns whether both files have the same content, ignoring the founding signatures. */
+    /** Returns whether both files describe the same new consortium, regardless of which founders have signed it. */
     boolean isCopyOf(FoundingFile other) {
         return fingerprint().equals(other.fingerprint());
     }

@@ -20,7 +20,8 @@ import java.util.Map;
  * The public details that an organization sends to the other founders of a consortium.
  *
  * @param service the address at which the other services reach this organization's service
- * @param tokenKeys JSON Web Key Set for the tokens with which its service calls the others
+ * @param tokenKeys the JSON Web Key Set that verifies the access tokens that this organization's service sends to the
+ *     others
  * @param signature made with the organization's approval key; needed because the consortium document contains neither
  *     the address nor the token keys
  */

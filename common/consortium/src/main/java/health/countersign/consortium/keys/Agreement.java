@@ -28,9 +28,9 @@ import java.util.stream.Stream;
  * @param id the consortium's id
  * @param lanes the number of lanes, which can never be changed
  * @param ledger the name of the ledger's chain
- * @param partners for each member, the other members that become parties of the cards that it creates; an empty map
- *     means all members. If absent, a consortium of more than {@value #MAX_WITHOUT_PARTNERS} founders gets the
- *     {@linkplain DefaultCardPartiesAssigner#defaults default partners}
+ * @param partners the key is a member, and the value lists the other parties of the cards that it creates. An empty map
+ *     shares new cards with all members. If the map is absent and there are more than {@value #MAX_WITHOUT_PARTNERS}
+ *     founders, the {@linkplain DefaultCardPartiesAssigner#defaults default partners} apply
  */
 public record Agreement(
         String id,
@@ -42,8 +42,9 @@ public record Agreement(
         Optional<Map<OrganizationId, List<OrganizationId>>> partners) {
     private static final int MAX_WITHOUT_PARTNERS = 32;
     /**
-     * The maximum size of the consortium document. An amendment (a new version of the document) may have 160 KiB; the
-     * remainder is reserved for the ledger's validators, service addresses and token keys.
+     * The maximum size of the consortium document, in bytes. An amendment contains a new version of the document and is
+     * limited to 160 KiB. The difference leaves room for the list of ledger nodes, service addresses and token
+     * verification keys.
      */
     private static final int MAX_BYTES = 152 * 1024;
 
@@ -51,8 +52,8 @@ public record Agreement(
     private static final int MAX_TRIAL_SIZE = 400;
     private static final String ALL_ROLES = "medical billing insurance";
     /**
-     * The approval policy for clinical changes: one other medical organization must approve. Payers may respond, but a
-     * clinical change never waits for them.
+     * The approval policy for clinical changes: one other medical organization must approve. Payers can review a
+     * clinical change too, but their approval is never required.
      */
     private static final String ANOTHER_CLINICIAN = "any(role:medical)";
 
@@ -63,7 +64,8 @@ public record Agreement(
     }
 
     /**
-     * Creates an agreement that does not specify partners (the members that become parties of each member's new cards).
+     * Creates an agreement that leaves the partners unspecified. A member's partners are the other parties of the cards
+     * that it creates.
      */
     public Agreement(
             String id,
@@ -161,9 +163,9 @@ public record Agreement(
     /**
      * Creates the first version of the consortium document, once the founders have keys.
      *
-     * @throws IllegalArgumentException if the founders cannot satisfy a policy, two founders have the same id or key, a
-     *     member could not create any card, there are too many batch signers, or the document is too large to be
-     *     amended
+     * @throws IllegalArgumentException in any of these cases: the founders cannot satisfy a policy; two founders have
+     *     the same id or key; a member would be unable to create any card; there are too many batch signers; the
+     *     document is too large to be amended later
      */
     public ConsortiumDocument document(List<Organization> organizations) {
         if (sections.isEmpty()) {
@@ -190,7 +192,7 @@ public record Agreement(
         int signers = document.resolvedSealPolicy().organizations().size();
         if (signers > BatchSignerDefaults.MAX_SIGNERS) {
             throw new IllegalArgumentException(
-                    "%d batch signers exceed the limit of %d; name a smaller committee, such as '%s'"
+                    ("the seal policy names %d batch signers, but the limit is %d;" + " use a policy with fewer signers, such as '%s'")
                             .formatted(
                                     signers,
                                     BatchSignerDefaults.MAX_SIGNERS,

@@ -13,8 +13,8 @@ import java.util.Set;
 /** Chooses the default batch signature policy. */
 public final class BatchSignerDefaults {
     /**
-     * The maximum number of batch signers. The ledger condition that guards a lane holds at most 64 keys, and each
-     * signer has two.
+     * The maximum number of organizations that can sign batches. The ledger allows at most 64 keys in a lane's spending
+     * condition, and each organization has two there: its seal key and its recovery key.
      */
     public static final int MAX_SIGNERS = 32;
 
@@ -33,8 +33,9 @@ public final class BatchSignerDefaults {
     }
 
     /**
-     * Returns a policy that requires a majority of a five-member committee. Seats go to the roles round-robin, most
-     * frequent role first, and in list order within a role.
+     * Returns a policy that requires a majority of a five-member committee. The committee is filled by taking one
+     * member from each role in turn, starting with the most common role. Members with the same role are taken in list
+     * order.
      */
     static EndorsementPolicy committee(List<Founder> members) {
         Map<Set<Role>, List<OrganizationId>> byRoles = new LinkedHashMap<>();

@@ -22,9 +22,9 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
- * A new consortium that is still waiting for its founders' signatures. Each founder signs in two rounds. Round 1 covers
- * the consortium document and the first (genesis) transaction of each lane. Round 2 covers the annex, a list of these
- * transactions' ids. It is a separate round because the ids depend on all signatures of round 1.
+ * A new consortium that is still waiting for its founders' signatures. Each founder signs in two rounds. In round 1, it
+ * signs the consortium document and the first (genesis) transaction of each lane. In round 2, it signs the annex, which
+ * lists the ids of these transactions. Two rounds are needed because the ids depend on all signatures from round 1.
  */
 public final class ConsortiumDraft {
     private static final String CHAIN = "ledger";
@@ -36,8 +36,8 @@ public final class ConsortiumDraft {
     private final Map<OrganizationId, Signature> secondRound = new TreeMap<>();
 
     /**
-     * A founder's first-round signatures: one of the consortium document, made with its approval key, and one of each
-     * lane's first transaction, made with its seal key.
+     * The signatures that one founder makes in the first signing round. The founder signs the consortium document with
+     * its approval key, and each lane's first transaction with its seal key.
      */
     private record FirstRound(Signature document, List<Signature> lanes) {
         Object tree() {
@@ -64,7 +64,8 @@ public final class ConsortiumDraft {
     /**
      * Creates a consortium draft that no founder has signed yet.
      *
-     * @throws IllegalArgumentException if the seal policy does not fit into the ledger condition that guards a lane
+     * @throws IllegalArgumentException if the policy for who must seal a batch is too large to be expressed as a
+     *     BigchainDB spending condition
      */
     public static ConsortiumDraft of(ConsortiumDocument document, Optional<LedgerChain> chain) {
         return new ConsortiumDraft(document, chain, new LaneTransactionBuilder(document));
@@ -96,16 +97,16 @@ public final class ConsortiumDraft {
     }
 
     /**
-     * Returns a copy with all signatures that the founder can give so far. The last signer of the first round also
-     * signs the second round at once.
+     * Returns a copy of this draft with the founder's signatures for the current signing round. If they complete the
+     * first round, the founder's second-round signature is added too.
      */
     public ConsortiumDraft signedBy(OrganizationId founder, OrganizationKeys keys) {
         return signedBy(Map.of(founder, keys));
     }
 
     /**
-     * Returns a copy signed by several founders. The bytes to sign are built only once, because they grow with the
-     * number of founders.
+     * Returns a copy of this draft that is signed by several founders. This is faster than signing one by one, because
+     * the data to sign is serialized only once. That data grows with the number of founders.
      */
     ConsortiumDraft signedBy(Map<OrganizationId, OrganizationKeys> founders) {
         ConsortiumDraft signed = copy();
@@ -127,7 +128,8 @@ public final class ConsortiumDraft {
     /**
      * Merges the signatures of another copy of the same draft.
      *
-     * @throws IllegalArgumentException if a founder gave two different signatures, which would produce different lanes
+     * @throws IllegalArgumentException if the copies have conflicting signatures from one founder; the lanes'
+     *     transaction ids depend on these signatures
      */
     public ConsortiumDraft merge(ConsortiumDraft other) {
         ConsortiumDraft merged = copy();

@@ -28,8 +28,8 @@ public final class DefaultCardPartiesAssigner {
     private final List<Section> writable;
 
     /**
-     * Creates an instance from the consortium document's members and policies. The partners (default card parties) that
-     * the document already lists are ignored.
+     * Creates an assigner for the members and policies in a consortium document. It ignores the partners that the
+     * document already lists. A member's partners are the other parties of the cards that it creates.
      */
     public DefaultCardPartiesAssigner(ConsortiumDocument document) {
         this.document = document;
@@ -43,9 +43,10 @@ public final class DefaultCardPartiesAssigner {
     }
 
     /**
-     * Returns the default partners (the other parties of a new card) for each member that may create cards. Each gets a
-     * few partners, enough to write and approve every section. Members with the same roles are assigned round-robin, so
-     * that each gets about the same number of cards.
+     * Chooses default partners. The key is a member that is allowed to create cards. The value lists its partners, the
+     * other parties of those cards. Each member gets a few partners, enough to write and approve every section.
+     * Candidates with the same roles are chosen in turn, so that each becomes a party of about the same number of
+     * cards.
      */
     public static Map<OrganizationId, List<OrganizationId>> defaults(ConsortiumDocument document) {
         DefaultCardPartiesAssigner partners = new DefaultCardPartiesAssigner(document);
@@ -75,9 +76,9 @@ public final class DefaultCardPartiesAssigner {
     }
 
     /**
-     * Chooses a minimal set of partners (the other parties of a member's new cards). Each round adds one candidate from
-     * each queue, until no section lacks a writer or approvers. At worst, this adds all members. Unnecessary members
-     * are then removed.
+     * Chooses a minimal set of partners, the other parties of the cards that {@code opener} creates. It repeatedly adds
+     * the next candidate from each list in {@code queues}, until every section can be written and approved. At worst,
+     * this adds all members. It then removes the partners that are not needed.
      */
     private List<OrganizationId> minimalPartners(OrganizationId opener, List<List<OrganizationId>> queues) {
         Set<OrganizationId> chosen = document.sections().values().stream()
@@ -105,8 +106,9 @@ public final class DefaultCardPartiesAssigner {
     }
 
     /**
-     * Returns the sections that could not be written and approved on a card whose only parties are {@code opener} and
-     * {@code partners}. Sections that even all members together could not write are omitted.
+     * Returns the sections that a card's parties could not write and approve. The parties are the card's creator,
+     * {@code opener}, and the given {@code partners}. A section is omitted if even all members together could not write
+     * it.
      */
     public List<Section> blockedSections(OrganizationId opener, Collection<OrganizationId> partners) {
         Parties parties = parties(opener, partners);
@@ -118,9 +120,10 @@ public final class DefaultCardPartiesAssigner {
     }
 
     /**
-     * Returns the members that may create cards but could not get one approved, in ascending order.
+     * Returns the members whose new cards could never get enough approvals, in ascending order. Only members that are
+     * allowed to create cards are considered.
      *
-     * @param lists each member's partners: the other parties of the cards that it creates
+     * @param lists the key is a member, and the value lists the other parties of the cards that it creates
      */
     public List<OrganizationId> blockedOpeners(Map<OrganizationId, List<OrganizationId>> lists) {
         return openers.stream()
@@ -134,11 +137,12 @@ public final class DefaultCardPartiesAssigner {
     }
 
     /**
-     * Returns a copy of the consortium document with the given partners (the other parties of each member's new cards).
-     * The lists may be in any order. An empty list is the same as no list.
+     * Returns a copy of the consortium document with the given partners. In the map, the key is a member and the value
+     * lists the other parties of the cards that it creates. The lists can be in any order. An empty list is the same as
+     * no list.
      *
-     * @throws IllegalArgumentException if a list contains anything but other members, or a member could not create any
-     *     card
+     * @throws IllegalArgumentException if a list contains its own member or a non-member, or if a member would be
+     *     unable to create any card
      */
     public ConsortiumDocument withPartners(Map<OrganizationId, List<OrganizationId>> lists) {
         Map<OrganizationId, List<OrganizationId>> sorted = new TreeMap<>();
@@ -148,8 +152,7 @@ public final class DefaultCardPartiesAssigner {
         List<OrganizationId> blocked = blockedOpeners(sorted);
         if (!blocked.isEmpty()) {
             throw new IllegalArgumentException(
-                    ("%s could not create any card; add partners (organizations that share its new cards)"
-                                    + " that satisfy the identity section's approval policy (%s)")
+                    ("%s would be unable to create cards, because its partners (the organizations" + " that share its new cards) cannot approve them;" + " add partners that satisfy the identity section's approval policy (%s)")
                             .formatted(
                                     blocked.stream().map(OrganizationId::value).collect(Collectors.joining(", ")),
                                     document.terms(Section.IDENTITY)
@@ -185,8 +188,7 @@ public final class DefaultCardPartiesAssigner {
         }
         if (!partners.isEmpty() && !openers.contains(member)) {
             throw new IllegalArgumentException(
-                    member + " cannot have partners (organizations that share the cards it creates), because"
-                            + " creating a card requires write access to the identity section");
+                    member + " cannot have partners (organizations that share its new cards), because it is not" + " allowed to create cards; creating a card requires write access to the identity" + " section");
         }
     }
 }

@@ -29,9 +29,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The files that hold an organization's private keys, one file for each purpose. Only their owner can read them or
- * enter the directory. Keys created by rotation are appended to one additional file. Only wrapping keys (which decrypt
- * wraps) are ever destroyed.
+ * The directory that holds an organization's private keys, with one file for each key purpose. Only the owning user can
+ * access the directory and its files. Keys created by rotation are appended to one additional file. Old keys are kept;
+ * only wrapping keys (which decrypt wraps) can be destroyed.
  */
 public record KeyDirectory(Path directory, Ed25519 ed25519) {
     /** The purpose of a key. Each purpose has its own key and file. */
@@ -57,8 +57,8 @@ public record KeyDirectory(Path directory, Ed25519 ed25519) {
     private static final List<KeyPurpose> WORKING = List.of(KeyPurpose.APPROVAL, KeyPurpose.SEAL, KeyPurpose.WRAPPING);
 
     /**
-     * The content of the first wrapping key's file after the key is destroyed. The file remains, because installations
-     * mount it by name.
+     * The placeholder that is written to the original wrapping key's file when that key is destroyed. The file is not
+     * deleted, because deployments mount it by name.
      */
     private static final Map<String, Object> DESTROYED = Map.of("v", 1L, "use", "wrapping", "destroyed", true);
 
@@ -85,7 +85,8 @@ public record KeyDirectory(Path directory, Ed25519 ed25519) {
     }
 
     /**
-     * Returns the oldest set of approval, seal and wrapping keys whose wrapping key has not been destroyed.
+     * Returns the oldest usable generation of the approval, seal and wrapping keys. A generation is usable until its
+     * wrapping key is destroyed.
      *
      * @throws MalformedException if a key file is malformed or accessible to other users
      */
@@ -125,8 +126,8 @@ public record KeyDirectory(Path directory, Ed25519 ed25519) {
     }
 
     /**
-     * Returns each generation of the approval, seal and wrapping keys, newest first. A generation without its wrapping
-     * key is treated as lost and is not used for signing either.
+     * Returns each generation of the approval, seal and wrapping keys, newest first. A generation is skipped if its
+     * wrapping key is missing, so its signing keys are no longer used either.
      */
     private List<OrganizationKeys> workingKeys() throws IOException {
         List<OrganizationKeys> all = new ArrayList<>();
@@ -163,7 +164,7 @@ public record KeyDirectory(Path directory, Ed25519 ed25519) {
                 tree -> DESTROYED.equals(tree) ? Optional.empty() : Optional.of(secret(KeyPurpose.WRAPPING, tree)));
     }
 
-    /** Returns the public keys of the wrapping keys in this directory. */
+    /** Returns the public half of each wrapping key (the key pair that decrypts wraps) in this directory. */
     public List<PublicKey> wrappingKeys() throws IOException {
         return workingKeys().stream().map(keys -> keys.wrapping().publicKey()).toList();
     }
@@ -209,7 +210,10 @@ public record KeyDirectory(Path directory, Ed25519 ed25519) {
         return keys;
     }
 
-    /** Returns the 32 private bytes of the first-generation key for a purpose. */
+    /**
+     * Returns the organization's original private key for the given purpose, as 32 bytes. Keys created by rotation are
+     * not considered.
+     */
     public byte[] secret(KeyPurpose purpose) throws IOException {
         return read(file(purpose), tree -> secret(purpose, tree));
     }
@@ -281,7 +285,10 @@ public record KeyDirectory(Path directory, Ed25519 ed25519) {
         return CanonicalJson.bytes(Map.of("generations", generations));
     }
 
-    /** Fails if any of the files exists. New keys mixed with old ones would be unusable and indistinguishable. */
+    /**
+     * Fails if any of the given key files already exists. Otherwise new keys could be mixed with old ones, leaving an
+     * unusable set in which they cannot be told apart.
+     */
     private static void requireAbsent(Path... files) throws FileAlreadyExistsException {
         for (Path file : files) {
             if (Files.exists(file)) {

@@ -46,7 +46,7 @@ public final class KeyRing {
         });
     }
 
-    /** Returns the key in a wrap, if it is encrypted to one of this ring's keys. */
+    /** Decrypts a wrap and returns the key inside. Returns empty if none of this ring's keys can decrypt it. */
     public Optional<byte[]> unwrap(Wrap wrap) {
         return open(wrap).or(() -> {
             reload();

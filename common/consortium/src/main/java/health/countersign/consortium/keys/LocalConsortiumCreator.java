@@ -24,8 +24,8 @@ import java.util.TreeMap;
 
 /**
  * Founds a consortium on one machine. Generates all founders' keys, the consortium document, the first (genesis)
- * transaction of each lane, and the signed list of these transactions. Founders that do not share their keys instead
- * sign the same {@link ConsortiumDraft}, each on its own machine.
+ * transaction of each lane, and the signed list of these transactions. If the founders must keep their keys secret from
+ * each other, each signs a {@link ConsortiumDraft} on its own machine instead.
  *
  * @param directory the directory for the consortium file and the founders' keys
  */

@@ -19,8 +19,8 @@ public record NewSectionKeys(SectionKeys keys, List<Wrap> wraps) {
     }
 
     /**
-     * Generates a new section key. Wraps it and the index key (from which touch keys are derived) for every party that
-     * may read the section.
+     * Generates a new encryption key for a section, and wraps it for every party that is allowed to read the section.
+     * The section's index key, from which touch keys are derived, is wrapped for them too.
      *
      * @param index the section's existing index key; if empty, the first one is generated
      */

@@ -6,15 +6,15 @@ import health.countersign.domain.TouchKey;
 import health.countersign.domain.Wrap;
 
 /**
- * The keys that a reader holds for one section of one card.
+ * The secret keys that an organization needs to read one section of one card.
  *
- * @param index the key with which names are converted to touch keys
- * @param section the key from which content keys are derived
+ * @param index the key that derives opaque touch keys from names such as {@code Observation/123}
+ * @param section the key from which the content encryption keys are derived
  */
 public record SectionKeys(Bytes index, Bytes section) {
     /**
-     * Returns the opaque touch key for the name of an entry or of a fact (a one-time business event, such as paying a
-     * claim).
+     * Derives the opaque touch key for a name. The name identifies a FHIR resource, or a one-time business event such
+     * as paying a claim.
      */
     public TouchKey touch(String name) {
         return TouchKey.of(index.array(), name);

@@ -30,8 +30,8 @@ final class SecureFileEraser {
             // Preserve the file's owner, because root may run this on behalf of a service that runs as another user.
             Files.setOwner(temporary, Files.getOwner(real));
             Files.move(temporary, real, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-            // Force the rename to disk first, or the zeros that overwrite the old content could reach the disk before
-            // it.
+            // Flush the rename to disk before overwriting the old content with zeros. Otherwise a crash could leave
+            // only the zeroed file.
             try (FileChannel directory = FileChannel.open(real.getParent(), StandardOpenOption.READ)) {
                 directory.force(true);
             }

@@ -51,7 +51,8 @@ public final class WrappingKey {
     }
 
     /**
-     * Encrypts a key to a reader. {@code template} states the key's purpose; its ciphertext and signature are replaced.
+     * Encrypts a key for a reader and returns the signed wrap. The wrap's metadata, such as the key's purpose, is
+     * copied from {@code template}.
      */
     static Wrap wrap(Wrap template, byte[] key, PublicKey reader, SigningKey approval) {
         Wrap unsigned = with(template, Bytes.of(Hpke.seal(reader, info(template), key)), UNSIGNED);

@@ -21,13 +21,16 @@ import java.util.stream.Stream;
 
 /**
  * Chooses the card for a billing resource when a patient has several linked cards. A claim goes on the card that has
- * the billed treatment. A claim response or payment goes on the card of its claim. A treatment is thus billed only
- * once, and nothing has to move if the cards are unlinked.
+ * the billed treatment. A claim response or payment goes on the card of its claim. This ensures that a treatment is
+ * billed only once, and that no resource has to move if the cards are later unlinked.
  */
 final class BillingCardResolver {
     private static final Set<Section> BILLING_SECTIONS = Set.of(Section.BILLING, Section.INSURANCE);
     private static final String CLAIM = "Claim";
-    /** The fields that may reference a claim by identifier, including those in the details of a payment. */
+    /**
+     * The names of the fields that can reference a Claim by identifier. They are also looked for inside the details of
+     * a payment.
+     */
     private static final List<String> CLAIM_FIELDS = List.of("claim", "request");
 
     private final ResourceRepository resources;

@@ -16,11 +16,11 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Rewrites the FHIR references in a resource to their canonical form before it is signed. A target on the same card is
- * referenced by its id on that card. A target on another card is referenced by its consortium-wide id, and the target's
- * business identifier is added.
+ * Rewrites the FHIR references in a resource to their canonical form before it is signed. A reference within one card
+ * uses the target's id on that card. A reference to another card uses the id that is unique across the consortium, and
+ * also gets the target's business identifier.
  *
- * @param stored resolves a reference to an entry stored on this server
+ * @param stored resolves a reference to a resource stored on this server
  * @param bundled resolves a reference to an entry of the same Bundle
  */
 public record ReferenceCanonicalizer(
@@ -68,8 +68,9 @@ public record ReferenceCanonicalizer(
     }
 
     /**
-     * Returns the card-local reference to a target, if there is one. A subject reference to a Patient of a linked card
-     * becomes a reference to this card's Patient.
+     * Returns the reference to store for a target on the same card as the referencing resource, or empty for a target
+     * elsewhere. A subject reference to the Patient on a linked card (another card of the same person) is redirected to
+     * this card's Patient.
      */
     private Optional<String> localReference(FoundReference found, Target target) {
         if (target.card().equals(card)) {

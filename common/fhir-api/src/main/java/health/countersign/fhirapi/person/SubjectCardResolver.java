@@ -22,8 +22,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Finds the card on which a new resource belongs, which is the card of the person that it is about. A resource that
- * names an unknown person belongs on no card.
+ * Finds the card to which a new resource must be written. This is the card of the patient that the resource is about.
+ * If that patient is unknown, there is no card.
  */
 public final class SubjectCardResolver {
     private static final List<String> SUBJECT_FIELDS = List.of("subject", "patient", "beneficiary", "for");
@@ -63,7 +63,9 @@ public final class SubjectCardResolver {
         patientCandidates.add(new Candidate(patient, card, Optional.empty()));
     }
 
-    /** Rejects a Patient that matches none of the Patients that were passed to {@code add}. */
+    /**
+     * Rejects a Patient that matches none of the current request's Patients, which were registered with {@code add}.
+     */
     public void requireCompatible(JsonNode patient) {
         if (!patientCandidates.isCompatible(patient)) {
             throw unknown(names(patient));
@@ -102,7 +104,7 @@ public final class SubjectCardResolver {
         return cardResolver.card(resource, card);
     }
 
-    /** Returns the card of a patient-specific resource that this resource references. */
+    /** Finds a resource's card by following its references to patient-specific resources, such as an Encounter. */
     public Optional<CardId> ofCare(JsonNode resource) {
         return cardResolver
                 .claims(resource)
@@ -127,10 +129,10 @@ public final class SubjectCardResolver {
     }
 
     /**
-     * Returns the card of a Patient that participates in a resource without a subject, such as an appointment. Returns
-     * empty if it names no Patient.
+     * Finds the card of a resource that has participants instead of a subject, such as an Appointment. Returns the card
+     * of a participating Patient, or empty if no Patient participates.
      *
-     * @throws ProblemException if it names only unknown people
+     * @throws ProblemException if all participating patients are unknown
      */
     public Optional<CardId> ofParticipant(JsonNode resource) {
         List<JsonNode> patients = Stream.of("reference", "type")
@@ -197,16 +199,16 @@ public final class SubjectCardResolver {
     }
 
     /**
-     * Returns whether a resource type is Patient or Group. A Group is included because it may consist of several
-     * people, so it must not be assigned to one patient's card by default.
+     * Returns whether a resource type can stand for people, which is true for Patient and Group. A Group can contain
+     * several people, so it must not default to one patient's card.
      */
     private static boolean isPerson(String type) {
         return type.equals(PATIENT) || type.equals("Group");
     }
 
     /**
-     * Returns the card of a subject that is a contained resource. A contained Patient must match a known patient with
-     * certainty. A contained device or location has no card.
+     * Finds a resource's card when its subject is a contained resource. A contained Patient must match a known patient
+     * with certainty. Returns empty for a contained Device or Location.
      */
     private Optional<CardId> contained(JsonNode resource, String id) {
         JsonNode target = FieldPath.contained(resource, id).orElseThrow(() -> unknown(Stream.of("#" + id)));

@@ -35,9 +35,9 @@ public final class SubjectPatientFinder {
     }
 
     /**
-     * A Patient and the card of that person.
+     * A Patient that a search can match, with the card of that person.
      *
-     * @param resource the stored resource; empty for a Patient in the request
+     * @param resource the stored resource; empty if the Patient comes from the current request
      */
     public record Candidate(JsonNode patient, CardId card, Optional<StoredResource> resource) {}
 
@@ -53,10 +53,10 @@ public final class SubjectPatientFinder {
     }
 
     /**
-     * Returns the card of the person with an identifier.
+     * Returns the card of the patient who has the given identifier.
      *
-     * @param identifier the identifier as {@code system|value}; one without a system is matched only against the
-     *     request's Patients
+     * @param identifier the identifier as {@code system|value}. If it has no system, only the Patients in the current
+     *     request are searched
      * @param preferred the card to choose if it is among the matches
      */
     Optional<CardId> byIdentifier(String identifier, Optional<CardId> preferred) {
@@ -69,7 +69,7 @@ public final class SubjectPatientFinder {
                 .or(() -> selectCard(found));
     }
 
-    /** Returns the card of the request's Patient with this name. */
+    /** Finds a Patient with the given name in the current request, and returns that patient's card. */
     Optional<CardId> byName(String name) {
         return selectCard(bundled(candidate -> PatientIdentityComparator.hasName(candidate.patient(), name)));
     }
@@ -86,8 +86,8 @@ public final class SubjectPatientFinder {
     }
 
     /**
-     * Returns whether a Patient could be an updated version of one of the current request's Patients. It is also true
-     * if the Patient is blank or the request has no Patients.
+     * Returns whether a Patient could be an updated version of a Patient in the current request. Also returns true if
+     * the given Patient has no identifying data, or if the request has no Patients.
      */
     boolean isCompatible(JsonNode patient) {
         return bundled.isEmpty()
@@ -96,7 +96,10 @@ public final class SubjectPatientFinder {
                         .anyMatch(candidate -> PatientUpdatePolicy.isNextVersion(candidate.patient(), patient));
     }
 
-    /** Returns the stored Patients that share an identifier with a Patient and do not contradict it. */
+    /**
+     * Returns the stored Patients that have an identifier in common with the given Patient. Those whose demographics
+     * conflict with it are left out.
+     */
     public List<Candidate> sharingIdentifier(JsonNode patient) {
         return identifiers(patient.path("identifier"))
                 .filter(identifier -> !identifier.startsWith("|"))
@@ -112,9 +115,9 @@ public final class SubjectPatientFinder {
     }
 
     /**
-     * Selects the oldest of the matching Patients' cards, or none if they are different people. Two hospitals that
-     * register a patient at the same time create two cards. Until these are linked, every member must choose the same
-     * one: the card that was committed first.
+     * Selects one card from the matching Patients: the card that was committed first. Returns empty if the Patients are
+     * different people. One person can have two cards if two hospitals register them at the same time. Until those
+     * cards are linked, every organization must choose the same one.
      */
     Optional<CardId> selectCard(List<Candidate> found) {
         List<CardId> cards = found.stream().map(Candidate::card).distinct().toList();

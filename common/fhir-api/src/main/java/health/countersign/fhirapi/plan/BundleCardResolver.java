@@ -24,8 +24,8 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * Finds the card of each entry of a Bundle. This is the card of the entry's subject. An entry without a subject gets
- * the card of the entries that are linked to it by references.
+ * Finds the card to which each entry of a Bundle is written. An entry with a subject goes to that patient's card. An
+ * entry without a subject goes to the card of an entry that it references or that references it.
  */
 public final class BundleCardResolver {
     private static final String PATIENT = "Patient";
@@ -43,9 +43,10 @@ public final class BundleCardResolver {
     private final Map<String, List<Integer>> byBirthDate = new HashMap<>();
 
     /**
-     * An entry with the id that it has on this server.
+     * A Bundle entry, with its resource id on this server ({@code name}).
      *
-     * @param card the card of the stored resource that the entry updates, if that is certain
+     * @param card the card of the stored resource that the entry updates; empty unless that resource has been
+     *     identified with certainty
      */
     record Item(ReceivedResource sent, String name, Optional<CardId> card) {
         Item(ReceivedResource sent, String name) {
@@ -128,7 +129,10 @@ public final class BundleCardResolver {
         tryAssign(resource -> Optional.of(cardResolver.of(resource)));
     }
 
-    /** Assigns billing entries to cards. Claims are assigned first, because claim responses follow their claim. */
+    /**
+     * Assigns the Bundle's billing entries to cards. Claims are assigned first, because a claim response goes on the
+     * same card as its claim.
+     */
     private void assignBills(Set<Integer> known, Predicate<String> type) {
         items.forEach((index, item) -> {
             if (!known.contains(index)
@@ -187,7 +191,10 @@ public final class BundleCardResolver {
         }
     }
 
-    /** Returns the card of another Patient in the Bundle that is the same person. */
+    /**
+     * Looks for another Patient in the Bundle that is the same person as the given one, and returns that Patient's
+     * card.
+     */
     private Optional<CardId> findDuplicate(Item item) {
         return byBirthDate.getOrDefault(birthDate(item), List.of()).stream()
                 .filter(other -> PatientIdentityComparator.compare(
@@ -201,7 +208,7 @@ public final class BundleCardResolver {
         return patient.sent().tree().path("birthDate").asText("");
     }
 
-    /** Assigns each Bundle entry that has no card yet to the card that the given function finds for it, if any. */
+    /** Tries to find a card for each Bundle entry that has none yet, using the given function. */
     private void tryAssign(Function<JsonNode, Optional<CardId>> search) {
         items.forEach((index, item) -> {
             try {
@@ -258,8 +265,8 @@ public final class BundleCardResolver {
     }
 
     /**
-     * Records that a referenced entry must also be written to the cards of the entry that references it. Returns
-     * whether that added a card.
+     * Records that the entry {@code target} must also be written to the cards of the entry {@code index}, which
+     * references it. Returns whether {@code target} gained a card.
      */
     private boolean addCopy(int index, int target) {
         if (failures.containsKey(target)) {

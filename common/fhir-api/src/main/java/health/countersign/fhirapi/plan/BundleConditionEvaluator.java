@@ -38,16 +38,16 @@ final class BundleConditionEvaluator {
     record Match(Optional<StoredResource> resource, Optional<Integer> twin) {}
 
     /**
-     * Returns the searches of conditional writes that matched nothing, by entry index. They must still match nothing
-     * when the entries are created.
+     * Returns the searches of conditional writes that found no match. The key is the index of the Bundle entry, and the
+     * value is its search. Each search must still find no match when its resource is created.
      */
     Map<Integer, ConditionalWriteSearch> unmatched() {
         return unmatched;
     }
 
     /**
-     * Returns whether an entry's condition references another entry of the Bundle, and so depends on how that entry is
-     * resolved.
+     * Returns whether the search of a conditional write references another entry of the Bundle. The search's result
+     * then depends on how that other entry is resolved.
      */
     boolean referencesOtherEntries(Entry entry) {
         return entry.condition().stream()
@@ -59,7 +59,7 @@ final class BundleConditionEvaluator {
     /**
      * Runs the search of an entry's conditional create or update.
      *
-     * @param names returns the type and id on this server of a Bundle entry
+     * @param names given the index of a Bundle entry, returns its {@code Type/id} on this server
      */
     Match find(int index, IntFunction<String> names) {
         ConditionalWriteSearch condition = read(index, names);
@@ -104,8 +104,8 @@ final class BundleConditionEvaluator {
     }
 
     /**
-     * Records the search of a conditional write as unmatched without running it. An earlier attempt at the same request
-     * has already decided to create the entry.
+     * Records that a conditional write found no match, without running its search. This is used on a retry, when an
+     * earlier attempt at the same request has already decided to create the resource.
      */
     void markUnmatched(int index, IntFunction<String> names) {
         if (bundle.entries().get(index).condition().isPresent()) {

@@ -8,9 +8,9 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Plans the writes of a Bundle. For each resource, it determines the card, the stored entry to create or update, and
- * the targets of its references. It also checks whether the resource changes anything. A resource that is not written
- * gets its response immediately.
+ * Plans the writes of a Bundle. For each resource, it determines the card, whether to create or update, and the targets
+ * of its references. It also checks whether the resource differs from the stored version. If a resource does not need
+ * to be written, its response is built during planning.
  */
 public final class BundlePlanner {
     private final ResourceRepository resources;
@@ -49,7 +49,8 @@ public final class BundlePlanner {
     }
 
     /**
-     * Rebuilds a Bundle's plan from the stored decisions of an earlier attempt, which has already submitted changes.
+     * Rebuilds the plan for a retried Bundle from the decisions that the earlier attempt stored. Use it if that attempt
+     * has already submitted changes.
      */
     public BundlePlan plan(List<EntryDecision> stored) {
         stored.subList(plans.all().size(), stored.size())

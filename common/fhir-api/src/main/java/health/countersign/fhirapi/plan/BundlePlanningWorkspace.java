@@ -39,7 +39,10 @@ final class BundlePlanningWorkspace {
         return drafts.get(index);
     }
 
-    /** Returns a snapshot of the Bundle's entries, followed by their copies on other cards. */
+    /**
+     * Returns a snapshot of all entries to plan. The Bundle's own entries come first, followed by the copies made for
+     * entries that go to several cards.
+     */
     List<EntryPlanState> all() {
         return List.copyOf(drafts);
     }
@@ -55,7 +58,10 @@ final class BundlePlanningWorkspace {
         return disclosedCards;
     }
 
-    /** Applies a planning step to each Bundle entry that has no decision yet, in the order of the Bundle. */
+    /**
+     * Applies a planning step to each Bundle entry for which the planner has not yet decided whether to write it.
+     * Entries are visited in Bundle order.
+     */
     void forEachUndecided(Consumer<EntryPlanState> step) {
         forEachUndecided(all(), step);
     }
@@ -96,8 +102,8 @@ final class BundlePlanningWorkspace {
     }
 
     /**
-     * Returns a Bundle entry's {@code Type/id} on this server. For a new Patient entry on a card that already has a
-     * Patient, it returns the existing Patient's.
+     * Returns a Bundle entry's {@code Type/id} on this server. If the entry is a new Patient and its card already has a
+     * Patient, returns the {@code Type/id} of the existing Patient.
      */
     String path(int index) {
         EntryPlanState entryPlan = drafts.get(index);
@@ -113,8 +119,8 @@ final class BundlePlanningWorkspace {
     }
 
     /**
-     * Resolves a reference to a resource on this server. In a file import, ids that are not globally unique resolve
-     * only on the card that the sender names.
+     * Finds the stored resource that a reference points to. During a file import, an id that is not globally unique is
+     * looked up only on the card specified in the request.
      */
     Optional<StoredResource> findStored(FhirReference reference) {
         Sender sender = bundle.sender();
@@ -128,8 +134,8 @@ final class BundlePlanningWorkspace {
     }
 
     /**
-     * Returns whether the request is for a single resource. Its response always includes the resource, even if it is
-     * unchanged.
+     * Returns whether the request is for a single resource rather than a Bundle. The response to such a request always
+     * includes the resource, even if nothing changed.
      */
     boolean isSingle() {
         return bundle.kind() == Kind.SINGLE;

@@ -14,8 +14,8 @@ import java.util.Set;
 import java.util.function.BiPredicate;
 
 /**
- * The reference graph of a Bundle, which connects entries without a subject to other entries. For example, it connects
- * a payment to its claim, and a practitioner to each visit that references them.
+ * The graph of references between a Bundle's entries. It is used to find the card of an entry that has no subject. For
+ * example, it connects a payment to its claim, and a Practitioner to each Encounter that references it.
  */
 final class BundleReferenceGraph {
     private final Map<Integer, Item> items;
@@ -40,8 +40,8 @@ final class BundleReferenceGraph {
     }
 
     /**
-     * Walks transitively from the given entries to the entries that reference them. The walk stops at entries that
-     * belong to no patient, such as a Practitioner.
+     * Follows references backward, from the given entries to the entries that reference them, and so on. The walk stops
+     * at entries that belong to no patient, such as a Practitioner.
      */
     void walkToSources(Collection<Integer> from, BiPredicate<Integer, Integer> step) {
         walk(from, sources, (index, source) -> !isInDirectory(index) && step.test(index, source));

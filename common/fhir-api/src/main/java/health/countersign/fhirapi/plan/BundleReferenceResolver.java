@@ -15,7 +15,10 @@ import java.util.Optional;
 final class BundleReferenceResolver {
     private final List<Entry> entries;
     private final Map<String, Integer> byFullUrl = new HashMap<>();
-    /** Entry indexes by type and id. A Bundle may contain the same type and id from several servers. */
+    /**
+     * The key is a {@code Type/id}, and the value lists the indexes of the Bundle entries that have it. There can be
+     * several, because entries can come from different servers.
+     */
     private final Map<String, List<Integer>> paths = new HashMap<>();
 
     private final ResourceRepository resources;
@@ -42,8 +45,9 @@ final class BundleReferenceResolver {
     }
 
     /**
-     * Finds a Bundle entry by type and id alone. An entry without a {@code fullUrl} is preferred. Otherwise exactly one
-     * matching entry must be able to come from the same source server as the referencing entry.
+     * Finds a Bundle entry by type and id alone. Entries are skipped if their {@code fullUrl} names a different server
+     * than that of the referencing entry. Of the rest, an entry without a {@code fullUrl} is preferred. Otherwise there
+     * must be exactly one match.
      */
     private Optional<Integer> byPath(Entry from, String path) {
         List<Integer> candidates = paths.getOrDefault(path, List.of()).stream()
@@ -59,7 +63,9 @@ final class BundleReferenceResolver {
                         .findFirst());
     }
 
-    /** Returns the path of the stored entry that was imported from the referenced URL. */
+    /**
+     * Finds the stored resource that was imported from the URL in the given reference, and returns its {@code Type/id}.
+     */
     Optional<String> findImported(Entry from, String reference) {
         String address = absolute(from, reference);
         String id = address.substring(address.lastIndexOf('/') + 1);
@@ -74,8 +80,8 @@ final class BundleReferenceResolver {
     }
 
     /**
-     * Returns the string to store for a reference that could not be resolved. It is made absolute if it would otherwise
-     * point to an unrelated entry on this server, and else stays unchanged.
+     * Returns the string to store for a reference that could not be resolved. This is normally the unchanged reference.
+     * It is made absolute if it would otherwise point to an unrelated resource on this server.
      */
     String unresolved(Entry from, String reference) {
         FhirReference local = FhirReference.of(reference);

@@ -32,8 +32,8 @@ public record BundleResponseEntryBuilder(String baseUrl, boolean shared) {
     }
 
     /**
-     * Returns the response to a write. It includes a notice if the new entry got a different id than it had in its
-     * source file.
+     * Returns the response entry for a write. It includes a notice if the server gave the new resource a different id
+     * than it had in the imported file.
      */
     public ObjectNode written(WrittenVersion written, Entry request) {
         ObjectNode entry = written(written);
@@ -50,7 +50,7 @@ public record BundleResponseEntryBuilder(String baseUrl, boolean shared) {
         return entry;
     }
 
-    /** Returns the response to a read, with warnings about gaps in the data. */
+    /** Returns the response entry for a read, with warnings if the data may be incomplete. */
     public ObjectNode read(RenderedResource resource, List<SearchWarning> gaps) {
         ObjectNode entry = resource(resource, "200 OK", true);
         if (!gaps.isEmpty()) {
@@ -97,8 +97,8 @@ public record BundleResponseEntryBuilder(String baseUrl, boolean shared) {
     }
 
     /**
-     * Returns the versioned location of a resource. If {@code shared} is set, a card-local id is converted to its
-     * consortium-wide id.
+     * Returns the versioned URL of a resource. If {@code shared} is set, the URL uses the id that is valid across the
+     * consortium, not the id that is unique only within the card.
      */
     private String location(RenderedResource resource) {
         String name = shared && !FhirReference.isGloballyUnique(resource.name())
@@ -122,7 +122,10 @@ public record BundleResponseEntryBuilder(String baseUrl, boolean shared) {
         return entry;
     }
 
-    /** Returns the response for an entry whose Patient could not be created. */
+    /**
+     * Returns the error response for a Bundle entry that was not stored because the Patient that it refers to could not
+     * be created.
+     */
     public static ObjectNode withoutCard() {
         return refused(Problem.of(
                 422,
@@ -132,8 +135,8 @@ public record BundleResponseEntryBuilder(String baseUrl, boolean shared) {
     }
 
     /**
-     * Returns the response for an entry whose Patient was not written. A 503 for the Patient is passed on, so that the
-     * client retries all entries.
+     * Returns the error response for a Bundle entry that was not stored because the Patient that it refers to was not
+     * written. If the Patient failed with 503, this entry gets the same response, so that the client retries both.
      */
     static ObjectNode withoutPatient(EntryDecision patient) {
         return patient.response()

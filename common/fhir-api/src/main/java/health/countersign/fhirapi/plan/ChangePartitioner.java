@@ -41,7 +41,10 @@ public final class ChangePartitioner {
     /** The card and section that all entries of a change share. */
     private record PartitionKey(CardId card, Section section) {}
 
-    /** Returns the entry indexes of each change, in the order in which the changes are sent. */
+    /**
+     * Splits the entries into changes. Each inner list has the Bundle indexes of one change's entries. The changes are
+     * in the order in which they must be submitted.
+     */
     public static List<List<Integer>> of(Map<Integer, ResourceWrite> writes) {
         ChangePartitioner groups = new ChangePartitioner(writes);
         return groups.parts().stream()

@@ -33,7 +33,7 @@ public final class ConditionalWriteSearch {
     /**
      * Parses the search of a conditional write.
      *
-     * @param header the search; some clients prefix it with this server's URL, and others omit the question mark
+     * @param header the search string. Some clients prefix it with this server's URL, and others omit the question mark
      * @param references rewrites references to entries of the same Bundle
      */
     ConditionalWriteSearch(String type, String header, Sender sender, UnaryOperator<String> references) {
@@ -50,7 +50,10 @@ public final class ConditionalWriteSearch {
                                 .anyMatch(parameter -> !SearchQuery.isIgnored(parameter.getKey()))));
     }
 
-    /** Parses a query string without the parameter {@code registration}, which is not part of the condition. */
+    /**
+     * Parses the query string of a conditional write into search parameters. The parameter {@code registration} is
+     * dropped, because it is a write option and not a search criterion.
+     */
     private static List<Map.Entry<String, String>> searchParameters(String query) {
         return SearchQuery.parameters(query).stream()
                 .filter(parameter -> !parameter.getKey().equals("registration"))
@@ -89,10 +92,10 @@ public final class ConditionalWriteSearch {
     }
 
     /**
-     * Returns the single matching resource, if there is one.
+     * Runs the search and returns the single matching resource, if there is one.
      *
-     * @throws health.countersign.platform.http.ProblemException if there are several matches, or the caller may not
-     *     search
+     * @throws health.countersign.platform.http.ProblemException if there are several matches, or the caller is not
+     *     allowed to search
      */
     public Optional<StoredResource> find(SqlSession session) {
         ResourceRepository resources = new ResourceRepository(session);

@@ -9,7 +9,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** The second planning phase: assigns each entry to a card, and finds its earlier version on that card. */
+/**
+ * Assigns each Bundle entry to a card, and finds the entry's earlier version on that card. This is the second phase of
+ * planning a Bundle's writes.
+ */
 final class EntryCardAssigner {
     private final BundlePlanningWorkspace plans;
     private final EntryMatcher matcher;

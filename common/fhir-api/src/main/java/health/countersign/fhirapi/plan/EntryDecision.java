@@ -13,15 +13,16 @@ import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
- * The planner's decision for one entry of a Bundle. It is stored while the Bundle's changes are in progress, so that a
- * repeated request gets the same plan.
+ * The decision whether and where to write one entry of a Bundle. It is stored while the Bundle's changes are in
+ * progress, so that a repeated request gets the same plan.
  *
  * @param name the entry's logical id; empty for a request that writes nothing
  * @param card the card to which the entry is written; empty if it is not written
  * @param opens whether the entry creates that card
  * @param base the version that the entry replaces
  * @param response the response, if nothing is written
- * @param sameAs the index of the Bundle entry that has the same response, or of which this is a copy on another card
+ * @param sameAs the index of another Bundle entry. This entry either shares that entry's response, or is a copy of it
+ *     for another card
  */
 public record EntryDecision(
         String name,
@@ -35,8 +36,8 @@ public record EntryDecision(
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 
     /**
-     * Returns the decision to write an entry. The entry replaces the latest version that this organization knows, if
-     * there is one.
+     * Creates the decision to write a Bundle entry to the given card. If the resource already exists, the entry
+     * replaces the latest version that this organization knows.
      */
     static EntryDecision written(String name, CardId card, boolean opens) {
         return new EntryDecision(
@@ -59,8 +60,8 @@ public record EntryDecision(
     }
 
     /**
-     * Returns a copy of this decision that marks its entry as a duplicate of the Bundle entry at the given index. The
-     * duplicate is written to another card.
+     * Returns this decision, marked as writing a copy of another Bundle entry to an additional card. {@code index} is
+     * the position of the original entry in the Bundle.
      */
     EntryDecision copyOf(int index) {
         return new EntryDecision(name, card, opens, base, response, OptionalInt.of(index));

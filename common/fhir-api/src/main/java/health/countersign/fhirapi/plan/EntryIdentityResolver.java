@@ -16,7 +16,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** The first planning phase: reads each entry and determines which resource on this server it denotes, if any. */
+/**
+ * Parses each Bundle entry and determines which stored resource it corresponds to, if any. This is the first phase of
+ * planning a Bundle's writes.
+ */
 final class EntryIdentityResolver {
     private static final String PATIENT = "Patient";
 
@@ -48,8 +51,8 @@ final class EntryIdentityResolver {
     }
 
     /**
-     * Determines which stored resource each Bundle entry refers to. Ids are assigned first, because parsing an entry
-     * rewrites its references to the ids of other entries.
+     * Determines which stored resource each Bundle entry corresponds to. All entries get their ids before any is
+     * parsed, because parsing rewrites references to use those ids.
      */
     void identifyAll() {
         plans.forEachUndecided(this::assignId);
@@ -70,15 +73,15 @@ final class EntryIdentityResolver {
         });
     }
 
-    /** Parses an entry that an earlier attempt at the same Bundle decided to write. */
+    /** Parses a Bundle entry during a retry, when an earlier attempt has already decided to write it. */
     void restore(EntryPlanState entryPlan) {
         read(entryPlan);
         conditions.markUnmatched(entryPlan.index, plans::path);
     }
 
     /**
-     * Returns the searches of conditional writes that must still match nothing when their entries are written, by entry
-     * index.
+     * Returns the searches of conditional writes that found no match. The key is the index of the Bundle entry, and the
+     * value is its search. Each search must still find no match when its resource is written.
      */
     Map<Integer, ConditionalWriteSearch> unmatchedConditions() {
         return conditions.unmatched();
@@ -151,7 +154,10 @@ final class EntryIdentityResolver {
         entryPlan.item = new Item(receivedResource, entryPlan.name, entryPlan.known.map(StoredResource::card));
     }
 
-    /** Determines an entry's card from the data on this server, even for a Patient without an identifier. */
+    /**
+     * Finds a Bundle entry's card by checking whether this server already has the same resource. This works even for a
+     * Patient without an identifier.
+     */
     private void recognize(EntryPlanState entryPlan) {
         if (entryPlan.known.isPresent()) {
             return;

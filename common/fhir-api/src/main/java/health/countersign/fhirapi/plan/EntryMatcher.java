@@ -17,9 +17,9 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Finds the stored entry that a resource in a Bundle updates. A source URL or UUID is enough, because the local id is
- * derived from it. No mapping has to be stored, so every organization finds the entry again, even after rebuilding its
- * database. A plain id from an imported file is not enough: the content must match too.
+ * Finds the stored resource that a Bundle entry updates. If the entry has a source URL or UUID, the resource's id on
+ * this server is derived from it. Every organization can therefore find the resource without a stored mapping, even
+ * after rebuilding its database. If the entry has only a plain id from an imported file, its content must match too.
  */
 final class EntryMatcher {
     private static final String PATIENT = "Patient";
@@ -29,7 +29,10 @@ final class EntryMatcher {
     private final EntryTable entries;
     private final OrganizationId self;
     private final Predicate<String> writable;
-    /** The entries that the Bundle creates or updates, by card, type and id. */
+    /**
+     * The resources that this Bundle creates or updates. The key combines card, type and id. The value is the Bundle
+     * entry that writes the resource.
+     */
     private final Map<String, EntryPlanState> taken = new HashMap<>();
 
     private final Map<String, LegacyEntryMatcher> legacyMatchers = new HashMap<>();
@@ -47,10 +50,10 @@ final class EntryMatcher {
     }
 
     /**
-     * The location of a Bundle entry on its card.
+     * Where a Bundle entry is stored on its card.
      *
-     * @param id the id on the card
-     * @param known the stored entry; empty for a new one
+     * @param id the resource's id on the card
+     * @param known the stored resource that the entry updates; empty for a new resource
      * @param twin the index of another Bundle entry that describes the same resource
      */
     record EntryLocation(String id, Optional<StoredResource> known, Optional<Integer> twin) {
@@ -60,14 +63,20 @@ final class EntryMatcher {
         }
     }
 
-    /** Returns the location on a card of an entry whose id was assigned by an earlier attempt at the same request. */
+    /**
+     * Locates a Bundle entry on a card by its id. This is used on a retry, when an earlier attempt at the same request
+     * has already assigned the id.
+     */
     EntryLocation locateById(CardId card, String type, String name) {
         Optional<StoredResource> known =
                 resources.find(type, name).filter(stored -> stored.card().equals(card));
         return new EntryLocation(known.map(StoredResource::id).orElse(name), known, Optional.empty());
     }
 
-    /** Returns the entry, on any card, that this organization wrote from the same source URL or UUID. */
+    /**
+     * Finds the resource that this organization stored earlier from the same source URL or UUID as the given Bundle
+     * entry. All cards are searched.
+     */
     Optional<StoredResource> findOwn(Entry entry) {
         SourceId source = SourceId.of(entry);
         return source.isGlobal()
@@ -109,8 +118,9 @@ final class EntryMatcher {
     }
 
     /**
-     * Returns whether a new entry may take the id that it has in an imported file. It may not if a pending change uses
-     * that id for a different entry. Nor may it if the entry is already stored under the next alternative id.
+     * Returns whether a new resource can use {@code id}, the id that it has in an imported file. It cannot if a pending
+     * change uses that id for a different resource. It also cannot if the same resource is already stored under the
+     * fallback id {@code next}.
      */
     private boolean isFree(CardId card, SourceId source, EntryPlanState entryPlan, String id, String next) {
         String type = entryPlan.entry.type();
@@ -140,8 +150,9 @@ final class EntryMatcher {
     }
 
     /**
-     * Returns whether a resource is a version of a stored entry. If another organization wrote the stored entry, the
-     * content must be equal. That restriction does not apply to types that this organization cannot write.
+     * Returns whether a received resource is a version of the given stored resource. If only other organizations have
+     * written the stored resource, the content must also be equal. Equal content is not required for types that this
+     * organization is not allowed to write.
      */
     private boolean isSame(SourceId source, JsonNode sent, StoredResource stored) {
         JsonNode known = resources.tree(stored);
@@ -155,7 +166,8 @@ final class EntryMatcher {
     }
 
     /**
-     * Finds an entry that an earlier version of this program stored under an id that is not derived from its source.
+     * Finds the stored resource for a Bundle entry among those that older releases wrote. Those releases did not derive
+     * a resource's id from its source URL or UUID.
      */
     private Optional<StoredResource> findLegacy(CardId card, SourceId source, EntryPlanState entryPlan) {
         String type = entryPlan.entry.type();

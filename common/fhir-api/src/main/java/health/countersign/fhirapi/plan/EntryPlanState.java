@@ -14,11 +14,13 @@ import java.util.Optional;
 final class EntryPlanState {
     final int index;
     final Entry entry;
-    /** The Bundle entry that this entry duplicates for another card; empty if it is not a duplicate. */
+    /** The original Bundle entry, if this is a copy that is written to an additional card; otherwise empty. */
     final Optional<EntryPlanState> original;
     /** The entry's provisional id on this server, taken from the request. It is empty if nothing is written. */
     String name = "";
-    /** The stored resource that this entry is certain to refer to. */
+    /**
+     * The stored resource that this Bundle entry corresponds to; empty unless it has been identified with certainty.
+     */
     Optional<StoredResource> known = Optional.empty();
 
     Item item;
@@ -72,14 +74,14 @@ final class EntryPlanState {
         decision = Optional.of(EntryDecision.responded(finalName(), response));
     }
 
-    /** Binds this entry to a resource on this server. */
+    /** Records that this Bundle entry corresponds to the given stored resource. */
     void bindTo(StoredResource stored) {
         name = stored.name();
         known = Optional.of(stored);
         entryLocation = new EntryLocation(stored.id(), known, Optional.empty());
     }
 
-    /** Binds this entry to another entry of the Bundle that denotes the same resource. */
+    /** Records that this Bundle entry describes the same resource as another entry of the Bundle. */
     void bindTo(EntryPlanState twin) {
         name = twin.name;
         known = twin.known;

@@ -30,8 +30,8 @@ final class EntryWriteDecider {
     private final ResourceToEntryConverter reader;
     private final Predicate<String> writable;
     /**
-     * The Bundle entries that other entries can reference, by {@code Type/id}. There can be several per key, because an
-     * entry without a subject may be copied to several cards.
+     * The Bundle entries that other entries can reference. The key is a {@code Type/id}, and the value lists the
+     * entries that have it. There can be several, because an entry without a subject can be copied to several cards.
      */
     private final Map<String, List<EntryPlanState>> targets = new HashMap<>();
 
@@ -52,8 +52,8 @@ final class EntryWriteDecider {
     }
 
     /**
-     * Decides for each Bundle entry whether to write it. If the Patient that would create a card is not written, no
-     * other entry of that card is written either.
+     * Decides for each Bundle entry whether to write it. A new card is created by its Patient entry. If that Patient is
+     * not written, the card's other entries are skipped too.
      */
     void decideAll(EntryCardAssigner cards) {
         plans.all().forEach(this::registerTarget);

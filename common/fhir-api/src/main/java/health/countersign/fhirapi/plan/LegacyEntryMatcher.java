@@ -13,8 +13,9 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Finds entries that earlier releases stored on a card, by comparing content. Their ids cannot be derived from their
- * source: those releases used a random id, or the id from the imported file with a twelve-digit suffix if necessary.
+ * Finds resources that older releases stored on a card, by comparing content. They cannot be looked up by id, because
+ * those releases did not derive ids from the source URL or UUID. They used a random id, or the id from the imported
+ * file with a twelve-digit suffix if necessary.
  */
 final class LegacyEntryMatcher {
     private final Map<JsonNode, List<StoredResource>> byContent = new HashMap<>();
@@ -44,8 +45,8 @@ final class LegacyEntryMatcher {
     }
 
     /**
-     * Returns the possible earlier versions of an entry: those with equal content, with the same identifier and code,
-     * or with the same id and date.
+     * Returns the stored resources that could be earlier versions of a Bundle entry. A resource qualifies if it has
+     * equal content, the same identifier and code, or the same id and date.
      */
     Stream<StoredResource> candidates(SourceId source, JsonNode entry) {
         Stream<StoredResource> same =

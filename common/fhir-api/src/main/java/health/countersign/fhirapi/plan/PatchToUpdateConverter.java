@@ -28,9 +28,9 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 
 /**
- * Converts each PATCH of a request to an equivalent update. The update is conditional on the patched version, so it
- * cannot overwrite a concurrent change. A patch reveals a resource's content, even by failing, so it is audited as a
- * read.
+ * Converts each PATCH in a request to an equivalent update. The update applies only to the version that was patched, so
+ * it cannot overwrite a concurrent change. Each patch is audited as a read, because even a failed patch reveals
+ * something about the resource's content.
  */
 public final class PatchToUpdateConverter {
     private final SqlSession session;
@@ -57,8 +57,8 @@ public final class PatchToUpdateConverter {
     /**
      * Applies the request's patches and returns the equivalent updates.
      *
-     * @param decided the stored decisions of an identical earlier request, if any; the patches then apply to the same
-     *     versions as before, not to the current ones
+     * @param decided the stored decisions of an identical earlier request, if this is a retry. The patches are then
+     *     applied to the versions that the earlier request used, not to the current ones
      */
     public Conversion apply(Optional<List<EntryDecision>> decided) {
         List<Entry> entries = new ArrayList<>();
@@ -84,7 +84,7 @@ public final class PatchToUpdateConverter {
                 target(entry, base.map(version -> decided.orElseThrow().name()));
         List<ResourceRepository.Content> versions = resources.versions(resource);
         if (base.isEmpty() && entry.ifMatch().isPresent()) {
-            // throws if If-Match does not name the current version
+            // called only as a check: it throws if the If-Match header does not name the current version
             OrganizationId self = bundle.sender().caller().organization();
             new UpdateClassifier(resources, resource, self).base(self, entry.ifMatch());
         }
@@ -128,7 +128,7 @@ public final class PatchToUpdateConverter {
                     .filter(access::allows);
             return found.orElseThrow(Problems::notFound);
         } finally {
-            // audit a failed search too, because no match or several matches also reveal information
+            // audit a failed search too, because the error tells the caller that no resource or several resources match
             reads.add(new PatchRead(
                     found.stream().map(StoredResource::card).toList(),
                     conditional ? "search " + entry.url() : entry.url()));

@@ -29,8 +29,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Finds the existing card that certainly belongs to a Patient in a Bundle. It includes cards whose creation is still
- * pending, so a Patient that is sent twice in quick succession gets only one card.
+ * Finds the existing card of a Patient in a Bundle, if the match is certain. Cards that are still waiting for approval
+ * are searched too. A Patient that is sent twice in quick succession therefore gets only one card.
  */
 public final class PatientCardFinder {
     private static final String PATIENT = "Patient";
@@ -54,8 +54,8 @@ public final class PatientCardFinder {
     private record KnownPatient(String id, JsonNode tree) {}
 
     /**
-     * Returns the existing card of a Patient. Returns empty for a new patient, and for one who matches a committed
-     * Patient only by identifier.
+     * Returns the existing card of a Patient, or empty for a new patient. A matching identifier alone is not enough to
+     * select a card whose Patient is already committed.
      *
      * @throws health.countersign.platform.http.ProblemException if the card cannot be determined yet
      */
@@ -117,9 +117,9 @@ public final class PatientCardFinder {
     }
 
     /**
-     * Returns whether a received Patient and a known one are the same person. An equal source URL or UUID is enough,
-     * unless the demographics show that it was reused for someone else. An equal id in an imported file is weaker
-     * evidence.
+     * Returns whether a received Patient is the same person as a Patient already on this server. The same source URL or
+     * UUID is enough, unless the demographics show that it was reused for someone else. The same plain id in an
+     * imported file needs more support from the demographics.
      */
     private boolean isSamePerson(SourceId source, JsonNode patient, KnownPatient known) {
         JsonNode stored = known.tree();

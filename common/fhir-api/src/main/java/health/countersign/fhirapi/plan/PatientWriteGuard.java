@@ -28,8 +28,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Restricts writes with a patient's token to that patient's own cards. It runs before any other patient is looked up. A
- * request that names someone else gets the same 403 whether or not they exist, so it cannot reveal who is a patient.
+ * Ensures that a patient's token writes only to that patient's own cards. The check runs before any other patient is
+ * looked up. A request that names another person gets the same 403 whether or not that person exists. The response
+ * therefore cannot reveal who is a patient.
  */
 final class PatientWriteGuard {
     private static final String PATIENT = "Patient";
@@ -52,10 +53,10 @@ final class PatientWriteGuard {
     }
 
     /**
-     * Checks the method and URL of a request.
+     * Checks that the patient's token is allowed to write to the URL of a Bundle entry with the entry's method.
      *
-     * @throws health.countersign.platform.http.ProblemException 403 if the token cannot write the type at all, or
-     *     the target is not certain to be the patient's own
+     * @throws health.countersign.platform.http.ProblemException 403 if the token is not allowed to write the resource
+     *     type, or if the target could belong to another patient
      */
     void checkTarget(Entry entry) {
         if (access(entry).allMatch(FhirAccessLevel.NONE::equals)) {
@@ -66,8 +67,8 @@ final class PatientWriteGuard {
         }
         boolean byId = entry.isUpdate() && entry.condition().isEmpty();
         boolean exists = byId && isOwn(resources.find(entry.type(), entry.urlId()));
-        // A patient may choose a new resource's id only if it is a UUID. Accepting a guessable id would reveal that no
-        // other card has it.
+        // A patient is allowed to choose a new resource's id only if it is a UUID. With a guessable id, a successful
+        // write would reveal that no other card uses that id.
         boolean mayCreate = !entry.type().equals(PATIENT) && (!byId || FhirReference.isUuid(entry.urlId()));
         require((exists || mayCreate) && sender.card().map(ownCards::contains).orElse(true));
     }
@@ -143,7 +144,10 @@ final class PatientWriteGuard {
                 .filter(JsonNode::isObject);
     }
 
-    /** Returns the objects in a tree that have a literal reference, or that name a Patient in another way. */
+    /**
+     * Returns all references in a JSON tree. This includes objects that identify a Patient without a literal {@code
+     * reference} field.
+     */
     private static Stream<JsonNode> references(JsonNode node) {
         boolean isReference =
                 node.path(REFERENCE).isTextual() || node.path("type").asText().equals(PATIENT);

@@ -41,8 +41,8 @@ final class ResourceNormalizer {
     }
 
     /**
-     * Replaces file references with content hashes. Attachments with the same bytes are equal, whichever file stores
-     * them.
+     * Prepares a resource for comparison by replacing each reference to an attachment file with a hash of its content.
+     * Attachments with the same bytes then compare equal, even if they are stored in different files.
      */
     private static ObjectNode withoutFiles(ObjectNode content) {
         for (JsonNode holder : content.findParents("_data")) {
@@ -54,8 +54,8 @@ final class ResourceNormalizer {
     }
 
     /**
-     * Returns a resource normalized for comparison, with its card-local references converted to consortium-wide ids.
-     * Not every organization knows the card-local ids.
+     * Returns a resource normalized for comparison. References that use an id that is unique only within the card are
+     * converted to consortium-wide ids. This is needed because not every organization knows the ids within a card.
      */
     static ObjectNode onCard(CardId card, JsonNode resource) {
         ObjectNode content = of(resource).deepCopy();
@@ -73,13 +73,19 @@ final class ResourceNormalizer {
         return content;
     }
 
-    /** Returns whether a client sent back a resource unchanged, as it had read it from this server. */
+    /**
+     * Returns whether the resource that a client sent is identical to the current version, as this server returns it on
+     * a read.
+     */
     static boolean isEchoOf(RenderedResource current, JsonNode sent) {
         return of(FhirJson.read(current.json().getBytes(StandardCharsets.UTF_8)))
                 .equals(of(sent));
     }
 
-    /** Removes {@code meta.source}, which an earlier version of this program added to entries whose id it changed. */
+    /**
+     * Removes {@code meta.source} before comparison. Older releases added that field to a resource when they changed
+     * its id.
+     */
     static JsonNode withoutSource(ObjectNode content) {
         if (content.get(META) instanceof ObjectNode meta && meta.remove("source") != null && meta.isEmpty()) {
             content.remove(META);

@@ -29,8 +29,9 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /**
- * Converts a client's resource to an entry of a card. It sets the card-local id, rewrites references for that card, and
- * removes the version metadata that this server added. All other bytes are preserved.
+ * Converts a resource that a client sent to the form in which it is stored on a card. It sets the resource's id on the
+ * card, rewrites its references, and removes the version metadata that this server added. All other bytes are
+ * preserved.
  */
 final class ResourceToEntryConverter {
     private static final Pattern CHANGE_ID = Pattern.compile("[0-9a-f]{64}");
@@ -124,8 +125,8 @@ final class ResourceToEntryConverter {
     }
 
     /**
-     * Removes this server's metadata. The source system's version metadata is preserved, so that an older version that
-     * arrives late can be recognized.
+     * Removes the {@code meta} fields that this server added. Version metadata from the source system is preserved, so
+     * that an outdated version can be recognized if it arrives late.
      */
     private void stripServerMeta(JsonEditor edits, JsonNode meta) {
         if (!(meta instanceof ObjectNode sent)) {

@@ -8,11 +8,12 @@ import java.util.UUID;
 import java.util.regex.Pattern;
 
 /**
- * The identity of a Bundle resource in its source system, and the local ids that are derived from it.
+ * Identifies a Bundle resource in the system that sent it. The id under which this server stores the resource is
+ * derived from that identity.
  *
- * @param id the id that the entry gets unless another entry already has it
- * @param address the URL, UUID or path by which the source system knows the resource
- * @param sent the id in the resource; empty if it has none
+ * @param id the preferred id for storing the resource; it is used unless another entry already has it
+ * @param address the URL, UUID or path by which the sending system knows the resource
+ * @param sent the id that the sender put in the resource; empty if there is none
  * @param isGlobal whether the address is globally unique
  */
 record SourceId(String id, String address, String sent, boolean isGlobal) {
@@ -60,8 +61,7 @@ record SourceId(String id, String address, String sent, boolean isGlobal) {
     }
 
     /**
-     * Returns an alternative id for this organization's entry, for use when its first-choice id is taken by another
-     * entry.
+     * Returns a fallback id for storing this resource. It is used when another entry already has the preferred id.
      *
      * @param attempt the number of the attempt, starting at 1
      */
@@ -69,7 +69,7 @@ record SourceId(String id, String address, String sent, boolean isGlobal) {
         return uuid(self + " " + address + (attempt > 1 ? " " + attempt : ""));
     }
 
-    /** Returns whether an earlier release could have stored this source's resource under the given id. */
+    /** Returns whether an older Countersign release could have stored this resource under the given id. */
     boolean mayBeLegacyId(String stored) {
         return stored.equals(sent)
                 || (stored.startsWith(sent + "-") && stored.length() == sent.length() + 1 + 12)

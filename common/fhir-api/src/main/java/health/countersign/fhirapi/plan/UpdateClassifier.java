@@ -58,7 +58,8 @@ final class UpdateClassifier {
     /**
      * Normalizes a resource for comparison.
      *
-     * @param sourced whether to keep {@code meta.source}, which earlier releases added to some entries
+     * @param sourced whether to keep {@code meta.source}; older Countersign releases added that element to some
+     *     resources
      */
     private JsonNode content(JsonNode entry, boolean sourced) {
         ObjectNode content = ResourceNormalizer.onCard(card, entry);
@@ -66,10 +67,10 @@ final class UpdateClassifier {
     }
 
     /**
-     * Returns whether a resource changes the stored entry.
+     * Returns whether an incoming resource is a real update to the stored entry.
      *
-     * @param entry the resource as it would be stored on its card
-     * @param seen see {@link #seenVersion}
+     * @param entry the incoming resource, in the form in which it would be stored on its card
+     * @param seen the version that the client claims to have read; see {@link #seenVersion}
      */
     boolean isChange(JsonNode entry, Optional<String> seen) {
         boolean sourced = entry.at("/meta/source").isTextual();
@@ -118,8 +119,9 @@ final class UpdateClassifier {
     }
 
     /**
-     * Returns the version that an update replaces. Empty means this organization's own latest version, even if that is
-     * still pending.
+     * Returns the id of the change that wrote the version which an update replaces. The result is empty if the client
+     * named no version. The update then replaces this organization's own latest version, even one that is not committed
+     * yet.
      *
      * @throws health.countersign.platform.http.ProblemException if the client has not seen the current version
      */

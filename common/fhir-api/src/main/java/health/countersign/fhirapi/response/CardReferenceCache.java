@@ -27,8 +27,8 @@ public final class CardReferenceCache {
     }
 
     /**
-     * Returns the entry that a reference points to. It is either on this card, or on another card and referenced by its
-     * consortium-wide id.
+     * Returns the entry that a reference points to. The entry is usually on this card. An entry on another card is
+     * found only if the reference uses the entry's consortium-wide id.
      */
     public Optional<StoredResource> find(String text) {
         Optional<StoredResource> cached = found.get(text);
@@ -49,8 +49,8 @@ public final class CardReferenceCache {
                                 ? resources.find(reference.type().orElseThrow(), reference.id())
                                 : Optional.empty());
             case CONDITIONAL -> identifier(text).flatMap(value -> byIdentifier(reference.type(), value));
-            // Look an absolute Patient URL up on this card: the reviewers accepted that it refers to the card's own
-            // patient.
+            // Resolve an absolute Patient URL on this card. By approving the entry, the reviewers accepted that the URL
+            // means this card's patient.
             case EXTERNAL -> {
                 Matcher matcher = PATIENT_AT_SERVER.matcher(text);
                 yield matcher.matches()
@@ -78,8 +78,8 @@ public final class CardReferenceCache {
     }
 
     /**
-     * Returns whether a stored resource has the type and id of a reference that does not resolve on this card. Clients
-     * would then wrongly follow the reference to another card.
+     * Returns whether a reference that is unresolved on this card would lead clients to the wrong resource. That
+     * happens if a resource on another card has the same type and id.
      */
     boolean isMisleading(FhirReference reference) {
         return reference

@@ -124,7 +124,10 @@ public final class FhirResourceRenderer {
                 .orElse(claim);
     }
 
-    /** Returns a map from the id of each replaced claim on the card to the id of its replacement. */
+    /**
+     * Finds the Claims on a card that a newer Claim has replaced. The key is the id of a replaced Claim. The value is
+     * the id of its replacement.
+     */
     private Map<String, String> replacements(CardId card) {
         return replaced.computeIfAbsent(
                 card,

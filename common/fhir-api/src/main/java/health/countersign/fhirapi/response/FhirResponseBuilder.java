@@ -43,7 +43,8 @@ public final class FhirResponseBuilder {
     }
 
     /**
-     * Converts an entry of a response Bundle to the response to a single request.
+     * Converts one entry of a response Bundle to a standalone HTTP response, for a request that was not sent as a
+     * Bundle.
      *
      * @param minimal whether the client asked to omit the resource from the body
      */

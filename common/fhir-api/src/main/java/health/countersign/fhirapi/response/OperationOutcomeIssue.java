@@ -81,7 +81,10 @@ public record OperationOutcomeIssue(
         return entry.isPresent() && entry.getAsInt() == index;
     }
 
-    /** Returns the problem with only the issues that apply to the change entry at the given index. */
+    /**
+     * Returns a copy of the problem for one entry of a change. The copy has only the issues that apply to the entry at
+     * the given index.
+     */
     public static Problem forEntry(Problem problem, int index) {
         return problem(
                 problem,
@@ -91,9 +94,10 @@ public record OperationOutcomeIssue(
     }
 
     /**
-     * Returns the problem with the expressions of its issues rewritten to point at Bundle entries.
+     * Returns a copy of the problem whose issues point at entries of the request Bundle, instead of entries of the
+     * rejected change.
      *
-     * @param indexes the Bundle index of each entry of the affected change
+     * @param indexes for each entry of the change, its index in the Bundle
      */
     public static Problem inBundle(Problem problem, List<Integer> indexes) {
         return problem(

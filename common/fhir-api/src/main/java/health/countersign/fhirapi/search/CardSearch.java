@@ -30,8 +30,8 @@ record CardSearch(ResourceRepository resources, String type) {
     }
 
     /**
-     * Returns one page of all resources of this type on a card, or empty if the store cannot supply the page in the
-     * requested order.
+     * Returns one page of a card's resources of this type, without filtering them. Returns empty if the database cannot
+     * supply the page in the requested order.
      */
     Optional<SearchResult> page(CardId card, SortOrder order, PageRequest page) {
         if (page.count() == 0) {
@@ -51,8 +51,9 @@ record CardSearch(ResourceRepository resources, String type) {
     }
 
     /**
-     * Returns one page of resources plus one more, sorted by a date parameter. Resources that lack this date are
-     * omitted; they belong at the end of the results.
+     * Returns the resources of one page, sorted by a date parameter. One extra resource is fetched to detect whether
+     * another page follows. Resources without that date are omitted, because they belong at the end of the search
+     * results.
      */
     private List<StoredResource> sorted(Range range, boolean descending, SortOrder order, PageRequest page) {
         int limit = page.count() + 1;

@@ -25,11 +25,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Evaluates the chained parameters of one search. Resources that the caller may not search are treated as nonexistent,
- * so neither a match nor the lack of one reveals anything about them.
+ * Evaluates the chained parameters of one search. If the caller is not allowed to search a resource, that resource is
+ * treated as nonexistent. The search result therefore reveals nothing about it.
  */
 final class ChainedSearch {
-    /** The maximum number of examined cards for which a chained search is audited as a read of each card. */
+    /**
+     * The maximum number of examined cards that a chained search lists in the access audit log. Up to this limit, each
+     * examined card is logged as read.
+     */
     private static final int MAX_TRACKED_CARDS = 100;
 
     private static final int MAX_LISTED = 1_000;
@@ -59,16 +62,18 @@ final class ChainedSearch {
     }
 
     /**
-     * The condition that a chained search parameter applies to one resource type along its path.
+     * One step of a chained search parameter: a resource type in the chain, and the condition that its resources must
+     * meet.
      *
-     * @param allowedCards the cards on which the caller may read the type; empty if all cards are allowed
+     * @param allowedCards the cards on which the caller is allowed to read the type; empty if all cards are allowed
      */
     record Step(String type, Optional<Set<CardId>> allowedCards, Predicate<StoredResource> wanted) {}
 
     /**
-     * The resource types and cards that the chained parameters of a search examined.
+     * The resource types and cards that were examined to evaluate a search's chained parameters.
      *
-     * @param evaluatedCards the cards on which the parameters were evaluated, or none if there are too many
+     * @param evaluatedCards the cards on which the parameters were evaluated; an empty set if there are too many to
+     *     track
      * @param referencedCards other cards that were reached through references
      */
     record ChainResult(List<Step> steps, Set<CardId> evaluatedCards, Set<CardId> referencedCards) {
@@ -78,11 +83,15 @@ final class ChainedSearch {
     /**
      * A search parameter compiled to a predicate.
      *
-     * @param cards supplies the few cards that can have matches, if an index can identify them
+     * @param cards supplies the only cards that can contain matches; its result is empty if no index can narrow the
+     *     search to a few cards
      */
     record ChainPredicate(Predicate<StoredResource> holds, Supplier<Optional<Set<CardId>>> cards) {}
 
-    /** The criteria for the resources of one type at the other end of a reference. */
+    /**
+     * The conditions that a chained parameter places on related resources of one type, such as the Patient in {@code
+     * patient.name}.
+     */
     private final class TargetCriteria {
         private final String type;
         private final List<Criterion> criteria;
@@ -226,8 +235,9 @@ final class ChainedSearch {
     }
 
     /**
-     * Returns whether any resource at the other end of a reference matched. If the match is on another card, it records
-     * that card for the audit log, because the result discloses information about it.
+     * Returns whether a chained parameter matched at least one related resource. If that resource is on a different
+     * card than {@code from}, its card is recorded for the access audit log. The search result discloses information
+     * about that card too.
      */
     private boolean hasLinkedMatch(Stream<StoredResource> linked, StoredResource from) {
         Optional<CardId> card = linked.findFirst().map(StoredResource::card);

@@ -54,8 +54,9 @@ public final class FhirReader {
     }
 
     /**
-     * A result Bundle and the cards about which it discloses information.
+     * One page of results, with the data that the access audit log needs about it.
      *
+     * @param cards the cards about which the Bundle discloses information
      * @param auditText the description for the access audit log; it includes the query if the cards alone do not show
      *     what the caller learned
      * @param warningsFor warnings that the Bundle may be incomplete
@@ -73,7 +74,10 @@ public final class FhirReader {
                 .orElseThrow(() -> notFound(type, name));
     }
 
-    /** Returns the 404 exception for a resource, with warnings if the resource may not have arrived yet. */
+    /**
+     * Returns the 404 exception for a resource that was not found. It includes warnings if the resource might exist but
+     * has not reached this server yet.
+     */
     private ProblemException notFound(String type, String name) {
         Problem problem = Problems.notFound().problem();
         List<SearchWarning> warnings = access.allowedCards(type).isPresent() ? List.of() : warningFinder.of(type, name);
@@ -107,7 +111,10 @@ public final class FhirReader {
                 .orElseThrow(Problems::notFound);
     }
 
-    /** Returns the resource versions that a committed change created and that the caller may read. */
+    /**
+     * Returns the resource versions that a committed change created. Versions that the caller is not allowed to read
+     * are omitted.
+     */
     public List<WrittenVersion> versionsCreatedBy(ChangeId change) {
         return resources.changedBy(change).stream()
                 .filter(access::allows)
@@ -189,8 +196,9 @@ public final class FhirReader {
     }
 
     /**
-     * Returns the end of a search's audit log description, which lists the resource types of its chained parameters.
-     * These are audited because, for example, finding a Patient by diagnosis also reveals the diagnosis.
+     * Returns a suffix for a search's audit log description, such as " by Condition". It lists the resource types that
+     * the chained parameters examined. They are audited because, for example, finding a Patient by diagnosis also
+     * reveals the diagnosis.
      */
     private static String chainedTypesSuffix(SearchResult searchResult) {
         List<String> types = searchResult.scope().chainResult().steps().stream()

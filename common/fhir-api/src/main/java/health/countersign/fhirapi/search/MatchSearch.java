@@ -23,13 +23,13 @@ public record MatchSearch(SqlSession session, SearchVisibility visibility, Strin
     private static final SearchWarning SEVERAL_CERTAIN = new SearchWarning(
             "multiple-matches",
             "several-certain-matches",
-            "More than one patient is a certain match. Repeat the request without onlyCertainMatches to see them.");
+            "More than one patient is a certain match. Repeat the request without 'onlyCertainMatches'" + " to see all matches.");
 
     /** Returns a searchset Bundle with one Patient for each matching person, best match first. */
     public FhirReader.Page run(MatchRequest request) {
         visibility.require(PATIENT);
-        // Get the warnings that apply to all Patients, such as a lagging database, by asking for an id that no Patient
-        // has.
+        // Get the warnings that apply to all Patients, such as a lagging database. Passing an empty id matches no
+        // Patient, so only those general warnings are returned.
         List<SearchWarning> warnings = new ArrayList<>(new SearchWarningFinder(session, visibility).of(PATIENT, ""));
         List<Person> people = new PersonMatchFinder(session)
                 .find(request.wanted()).stream()

@@ -25,7 +25,7 @@ record ProvenanceRenderer(SqlSession session, ResourceAccessPolicy access, Searc
     private static final String SYSTEM = "https://countersign.health/";
     private static final String ROLES = "http://terminology.hl7.org/CodeSystem/provenance-participant-type";
 
-    /** Returns whether the include parameter requests the Provenances of the matches. */
+    /** Returns whether the include parameter asks for the Provenance resources of the search results. */
     static boolean isRequested(IncludeParameter include) {
         return include.reverse()
                 && include.source().equals(TYPE)
@@ -43,8 +43,8 @@ record ProvenanceRenderer(SqlSession session, ResourceAccessPolicy access, Searc
     }
 
     /**
-     * Returns the Provenance of the change with this id, if the change is committed and contains a resource that the
-     * caller may read.
+     * Returns the Provenance for the change with this id. Returns empty unless the change is committed and the caller
+     * is allowed to read at least one of its resources.
      */
     Optional<RenderedResource> find(String type, String name) {
         if (!type.equals(TYPE) || !name.matches("[0-9a-f]{64}")) {

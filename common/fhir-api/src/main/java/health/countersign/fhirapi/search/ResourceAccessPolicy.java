@@ -20,17 +20,17 @@ public record ResourceAccessPolicy(Caller caller, Permission permission, Set<Car
                 caller.patient().map(new LinkedCardFinder(resources)::ofPatient).orElse(Set.of()));
     }
 
-    /** Throws a 403 problem if the caller may not read any resource of this type. */
+    /** Throws a 403 problem if the caller is not allowed to read resources of this type at all. */
     public void require(String type) {
         if (!allows(type)) {
-            throw Problems.forbidden("The token has no scope to read this resource type.");
+            throw Problems.forbidden("The access token does not have a scope that allows reading this resource type.");
         }
     }
 
-    /** Throws a 403 problem if the caller may not write this type on this card. */
+    /** Throws a 403 problem if the caller is not allowed to write resources of this type on this card. */
     public void requireWrite(String type, CardId card) {
         if (!allows(type, card)) {
-            throw Problems.forbidden("The token has no scope to write this resource type.");
+            throw Problems.forbidden("The access token does not have a scope that allows writing this resource type.");
         }
     }
 

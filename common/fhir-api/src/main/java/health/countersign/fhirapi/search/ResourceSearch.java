@@ -25,7 +25,10 @@ import java.util.stream.Collectors;
  */
 public record ResourceSearch(
         ResourceRepository resources, ResourceAccessPolicy access, SearchVisibility visibility, String baseUrl) {
-    /** The maximum number of resources that are sorted, or examined for one page. */
+    /**
+     * The maximum number of resources that a search sorts in memory. It also limits how many resources are examined to
+     * fill one page.
+     */
     private static final int MAX_RESOURCES = 10_000;
 
     private static final int SCAN_BATCH_SIZE = 1_000;
@@ -38,7 +41,8 @@ public record ResourceSearch(
      *
      * @param next the cursor of the next page; empty if there are no more matches
      * @param total the number of matches on all pages, if known
-     * @param countedCards the cards of the resources that were counted but not returned, or none if there are too many
+     * @param countedCards for the access audit log, the cards of resources that were counted but not returned; an empty
+     *     set if there are too many
      * @param scope the cards and conditions that the search used
      */
     public record SearchResult(
@@ -54,8 +58,8 @@ public record ResourceSearch(
         }
 
         /**
-         * Returns the cards about which this result discloses information, in addition to the cards of the returned
-         * resources.
+         * Returns additional cards to record in the access audit log. The search named, counted or examined these
+         * cards, so its result discloses information about them even if it returns none of their resources.
          */
         Set<CardId> disclosedCards() {
             Set<CardId> cards = new HashSet<>(countedCards);
@@ -96,9 +100,10 @@ public record ResourceSearch(
     }
 
     /**
-     * Compiles the conditions of a query and runs the search with the given function.
+     * Compiles the conditions of a query and passes them to {@code finder}, which runs the search.
      *
-     * @param finder receives the cards to which the search is limited, if they are known, and all conditions
+     * @param finder receives two arguments: the cards to which the search is limited (empty if they are not known), and
+     *     all compiled conditions
      */
     private SearchResult find(
             SearchQuery query, BiFunction<Optional<Set<CardId>>, List<SearchPredicate>, SearchResult> finder) {
@@ -254,8 +259,8 @@ public record ResourceSearch(
     }
 
     /**
-     * Returns the cards to audit for a search that returns only a count, or none if there are too many. A count over
-     * few patients discloses something about each of them.
+     * Returns the cards to record in the access audit log for a count-only search. A count over a few patients
+     * discloses something about each of them. Returns an empty set if too many cards were counted.
      */
     private static Set<CardId> countedCards(List<Match> matches, PageRequest page) {
         Set<CardId> cards = page.count() > 0
@@ -265,8 +270,8 @@ public record ResourceSearch(
     }
 
     /**
-     * Returns the next page by scanning resources in the order of their changes. The scan stops when it has one more
-     * match than fits on the page, or at the limit of examined resources.
+     * Returns the next page by scanning resources in order of their last update. The scan stops after it finds one more
+     * match than fits on the page. It also stops when it has examined the maximum number of resources.
      */
     private SearchResult scanInChangeOrder(SearchQuery query, List<SearchPredicate> filters) {
         ChangeOrderResourceScanner scan = new ChangeOrderResourceScanner(resources, query);
@@ -291,7 +296,8 @@ public record ResourceSearch(
     }
 
     /**
-     * Returns the total number of matches. It is empty only if the type has more resources than a search may examine.
+     * Returns the total number of matches. The result is empty only if counting would exceed the limit on the number of
+     * resources that a search examines.
      */
     private OptionalLong total(SearchQuery query, List<SearchPredicate> filters) {
         String type = query.type().orElseThrow();

@@ -20,9 +20,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Converts search criteria to predicates on entries. The references in an entry are resolved within its own card.
+ * Converts FHIR search criteria to predicates on stored resources. A reference in a resource is resolved within that
+ * resource's card.
  *
- * @param visible the cards of the caller if it is a patient; a target on another card is treated as unknown
+ * @param visible if the caller is a patient, that patient's own cards; a referenced resource on any other card is
+ *     treated as unknown
  */
 record SearchPredicateFactory(ResourceRepository resources, String baseUrl, Optional<Set<CardId>> visible) {
     /**
@@ -109,8 +111,9 @@ record SearchPredicateFactory(ResourceRepository resources, String baseUrl, Opti
     }
 
     /**
-     * Adds the reference strings that can point to a target resource, by card. Its own card uses the card-local id.
-     * Other cards use the consortium-wide id.
+     * Adds the reference strings that can point to {@code target} to the map {@code texts}. The key is a card, and the
+     * value is the strings to look for on that card. The target's own card uses its card-local id. Other cards use its
+     * consortium-wide id.
      */
     private void addReferenceTexts(StoredResource target, Map<CardId, Set<String>> texts) {
         texts.computeIfAbsent(target.card(), card -> new HashSet<>())

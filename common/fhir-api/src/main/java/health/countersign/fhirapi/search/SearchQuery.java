@@ -61,7 +61,7 @@ public record SearchQuery(
         /**
          * Creates a parser for a search of one resource type.
          *
-         * @param lenient whether to ignore unknown parameters, as the client prefers
+         * @param lenient whether the client asked for unknown parameters to be ignored instead of rejected
          */
         public Parser(String type, boolean lenient) {
             this.type = type;
@@ -132,7 +132,10 @@ public record SearchQuery(
         return Problems.malformed(shown + detail);
     }
 
-    /** Returns a copy with an additional operation parameter, which the paging links must also contain. */
+    /**
+     * Returns a copy of this query with one more parameter, which belongs to a FHIR operation. The parameter is added
+     * so that the paging links repeat it.
+     */
     public SearchQuery with(String name, String value) {
         List<Map.Entry<String, String>> all = new ArrayList<>(applied);
         all.add(Map.entry(name, value));

@@ -12,9 +12,9 @@ import java.util.function.UnaryOperator;
 /**
  * Describes which data this organization can see and how current that data is.
  *
- * @param reads tests whether the organization may read a section
- * @param behind whether its read model may be stale
- * @param left whether it has left the consortium
+ * @param reads tests whether the organization is allowed to read a section
+ * @param behind whether the organization's local database may lag behind the ledger
+ * @param left whether the organization has left the consortium
  * @param names maps an organization id to its display name
  */
 public record SearchVisibility(Predicate<Section> reads, boolean behind, boolean left, UnaryOperator<String> names) {
@@ -35,8 +35,8 @@ public record SearchVisibility(Predicate<Section> reads, boolean behind, boolean
     }
 
     /**
-     * Throws a 403 error if this organization may not read the section that holds a resource type. Returning an empty
-     * result instead would be misleading.
+     * Throws a 403 error if this organization is not allowed to read the section that holds a resource type. An empty
+     * search result would wrongly suggest that no such resources exist.
      */
     void require(String type) {
         if (!reads(type)) {

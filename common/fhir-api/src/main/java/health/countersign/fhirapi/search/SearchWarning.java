@@ -11,7 +11,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * A warning that a response may be incomplete, so that clients do not mistake "not shown" for "none".
+ * A warning that a response may be incomplete. It keeps clients from concluding that data does not exist just because
+ * it is not shown.
  *
  * @param type a code from the FHIR issue-type value set
  * @param code the Countersign code of the reason
@@ -30,8 +31,7 @@ public record SearchWarning(String type, String code, String text) {
                 cause.wire(),
                 switch (cause) {
                     case HISTORY_NOT_SHARED ->
-                        "Older entries may be missing, because this organization became a party of the"
-                                + " card without access to its earlier history.";
+                        "Older entries may be missing. This organization was not given the record's" + " earlier history when the record was shared with it.";
                     case NO_LONGER_PARTY ->
                         "This organization is no longer a party to the card, so newer entries are not included.";
                     case READER_ONLY, NO_LONGER_READER ->

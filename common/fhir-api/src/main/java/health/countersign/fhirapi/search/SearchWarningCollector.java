@@ -51,7 +51,7 @@ final class SearchWarningCollector {
         changes.map(PendingEntry::change).forEach(undecided::add);
     }
 
-    /** Records that this organization may not read a section, so the response cannot include that section's entries. */
+    /** Records that the response omits a section, because this organization is not allowed to read it. */
     void addClosed(Section section) {
         closed.add(section);
     }

@@ -29,8 +29,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Finds the reasons why a response may be incomplete: changes that are still pending, unreadable content, and sections
- * that this organization may not read.
+ * Finds the reasons why a response may be incomplete: pending changes, unreadable content, and sections that this
+ * organization is not allowed to read.
  */
 record SearchWarningFinder(SqlSession session, SearchVisibility visibility) {
     private static final String PATIENT = "Patient";
@@ -38,8 +38,8 @@ record SearchWarningFinder(SqlSession session, SearchVisibility visibility) {
     private static final int MAX_EXAMINED = 200;
 
     /**
-     * Returns the warnings that a search result may be incomplete. They also cover the resource types added by {@code
-     * _include} and {@code _revinclude}.
+     * Returns warnings about data that may be missing from a search result. The check includes the resource types that
+     * {@code _include} and {@code _revinclude} add.
      */
     List<SearchWarning> of(SearchQuery query, SearchResult searchResult) {
         String type = query.type().orElseThrow();
@@ -70,8 +70,8 @@ record SearchWarningFinder(SqlSession session, SearchVisibility visibility) {
     }
 
     /**
-     * Collects warnings that the patients of these cards may have other cards. Unreadable changes to the identity
-     * section also cause a warning, because they may link more cards.
+     * Adds warnings if a patient of these cards may have another card that the response does not cover. An unreadable
+     * change in the identity section also causes a warning, because that change might link another card.
      */
     private void collectIdentity(SearchWarningCollector collector, Set<CardId> cards) {
         collector.addUnreadable(cards.stream()
@@ -108,7 +108,10 @@ record SearchWarningFinder(SqlSession session, SearchVisibility visibility) {
                 .filter(type -> include.target().map(type::equals).orElse(true));
     }
 
-    /** Returns the warnings to send with a 404, which explain why the resource may exist although it was not found. */
+    /**
+     * Returns the warnings to send with a 404 response. They explain why the resource might exist although it was not
+     * found.
+     */
     List<SearchWarning> of(String type, String name) {
         SearchWarningCollector collector = new SearchWarningCollector();
         if (ResourceSectionTable.r4().supports(type)) {
@@ -185,8 +188,8 @@ record SearchWarningFinder(SqlSession session, SearchVisibility visibility) {
     }
 
     /**
-     * Returns the entries of changes that have been neither committed nor refused. This includes expired changes,
-     * because their authors may propose them again.
+     * Returns the entries of changes that have been neither committed nor refused. Expired changes are included,
+     * because their authors might propose them again.
      */
     private Stream<PendingEntry> undecided(CardId card, Section section) {
         return Stream.concat(
@@ -200,8 +203,8 @@ record SearchWarningFinder(SqlSession session, SearchVisibility visibility) {
     }
 
     /**
-     * Collects the warnings for a search that is not limited to known cards. If the search references an unknown id, it
-     * also checks whether that is a Patient whose change is pending or unreadable.
+     * Collects the warnings for a search across all cards. A reference parameter in the search might name a Patient
+     * that is not stored yet. Pending and unreadable changes to Patients are therefore checked too.
      */
     private void collectForAllCards(
             SearchWarningCollector collector, SearchQuery query, Predicate<StoredResource> filter) {
@@ -226,8 +229,8 @@ record SearchWarningFinder(SqlSession session, SearchVisibility visibility) {
     }
 
     /**
-     * Returns the pending entries that may match a search. If the list was cut off at its size limit, all entries are
-     * returned, because a match may be among those that were cut off.
+     * Returns the pending entries that might match a search. If the given list has reached its size limit, it is
+     * returned unfiltered. Such a list may have been truncated, so a match cannot be ruled out.
      */
     private static Stream<PendingEntry> possibleMatches(List<PendingEntry> changes, Predicate<StoredResource> filter) {
         return changes.stream()

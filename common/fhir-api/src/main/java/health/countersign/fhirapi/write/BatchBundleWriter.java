@@ -12,9 +12,10 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Writes the entries of a batch Bundle, which succeed or fail independently, with as few changes as possible. If a
- * change is refused because of some of its entries, the others are submitted again. If the refusal names no entry, the
- * change is split in half until the cause is isolated. Confined to one event loop.
+ * Writes the entries of a FHIR batch Bundle, using as few changes as possible. The entries succeed or fail
+ * independently. If a change is refused because of specific entries, its other entries are submitted again. If the
+ * refusal names no entry, the change is split in half repeatedly until the faulty entry is found. Confined to one event
+ * loop.
  */
 final class BatchBundleWriter {
     private final PlannedBundle bundle;
@@ -73,8 +74,8 @@ final class BatchBundleWriter {
     }
 
     /**
-     * Handles a group of entries that could not be submitted. If one entry may be the cause, it splits the group in
-     * half and submits each half.
+     * Handles a group of entries that could not be submitted. If a single entry might have caused the failure, the
+     * group is split in half and each half is submitted separately.
      */
     private Future<Void> handleNotSubmitted(List<Integer> group, List<SubmittedGroup> sent, SubmitResult result) {
         if (result instanceof SubmitResult.Refused refused
@@ -96,7 +97,8 @@ final class BatchBundleWriter {
     }
 
     /**
-     * Waits for the outcome of a concurrent conditional write with the same search, and then submits the entry again.
+     * Waits for the outcome of another request's change, and then submits the entry again. This is needed when both
+     * requests are conditional writes with the same search criteria.
      */
     private Future<Void> submitAfter(ChangeId other, List<Integer> group, List<SubmittedGroup> sent) {
         return writer.follow(other, bundle.sender().deadline()).compose(outcome -> {
@@ -128,7 +130,8 @@ final class BatchBundleWriter {
     }
 
     /**
-     * Handles the failure of a change, or of a change that it requires. Returns the groups of entries to submit again.
+     * Handles a change that failed, either on its own or because a change that it depends on was rejected. Returns the
+     * groups of Bundle entries to submit again.
      */
     private List<List<Integer>> handleFailedChange(List<Integer> group, Problem problem) {
         if (problem.code().equals("requirement-rejected")) {

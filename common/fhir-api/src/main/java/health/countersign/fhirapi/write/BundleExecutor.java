@@ -31,7 +31,8 @@ public final class BundleExecutor {
     /**
      * Creates an executor for a planned Bundle.
      *
-     * @param planStored whether the plan is the stored one from an earlier attempt at the same Bundle
+     * @param planStored true if the write plan was loaded from an earlier attempt to write the same Bundle, false if it
+     *     is new
      */
     public BundleExecutor(
             PlannedBundle bundle, FhirWriter writer, StoreExecutor store, InstantSource clock, boolean planStored) {
@@ -74,9 +75,9 @@ public final class BundleExecutor {
     }
 
     /**
-     * Releases the Bundle's idempotency keys after the client has its response, so that the same Bundle is then treated
-     * as a new request. If any entry has no final result, the keys are kept, so that a retry waits for the same
-     * changes.
+     * Releases the Bundle's idempotency keys after the client has received its response. Sending the same Bundle again
+     * then counts as a new request. The keys are kept if any entry has no final result yet, so that a retry waits for
+     * the existing changes.
      */
     public void releaseKeys() {
         if (!isUndecided()) {

@@ -11,7 +11,8 @@ public sealed interface ChangeOutcome {
     /**
      * The change will never be committed.
      *
-     * @param part the zero-based index, within its group, of the change that caused the problem
+     * @param part if several changes were submitted as an atomic group, the zero-based index of the change that caused
+     *     the problem
      */
     record Failed(Problem problem, int part) implements ChangeOutcome {}
 

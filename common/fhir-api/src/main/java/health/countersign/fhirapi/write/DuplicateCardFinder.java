@@ -49,7 +49,7 @@ final class DuplicateCardFinder {
         this.self = self;
     }
 
-    /** A Patient entry for one card, stating that another card belongs to the same patient. */
+    /** A Patient entry to write to {@code card}. It links that card to another card of the same patient. */
     record Link(CardId card, Content.Entry entry) {
         Submission submission() {
             return Submission.of(card, "", entry, ResourceWrite.DEADLINE, Optional.empty());
@@ -57,8 +57,8 @@ final class DuplicateCardFinder {
     }
 
     /**
-     * Returns the links to propose for Patients that have a duplicate card. It covers only pairs in which this
-     * organization created the newer card.
+     * Finds duplicate cards of the given Patients, and returns the links to propose between the cards. A pair of cards
+     * is included only if this organization created the newer one.
      */
     List<Link> links(List<StoredResource> patients) {
         List<Link> links = new ArrayList<>();
@@ -95,8 +95,8 @@ final class DuplicateCardFinder {
     }
 
     /**
-     * Returns whether a pending change on the card already links to the given Patient. This happens when a patient
-     * merge sends the links for both cards at once, and one is committed first.
+     * Returns whether a pending change on the card already links to the given Patient. A patient merge proposes a link
+     * on each of the two cards at once. One link can still be pending when the other is committed.
      */
     private boolean hasPendingLink(CardId card, StoredResource patient) {
         String name = PATIENT + "/" + ResourceIndex.globalId(patient.card(), PATIENT, patient.id());
@@ -126,9 +126,9 @@ final class DuplicateCardFinder {
     }
 
     /**
-     * Builds a link to another card as a separate Patient resource, so that a nightly re-import of the real Patient
-     * does not remove it. The resource also links to a Patient on its own card, which shows reviewers that it is about
-     * the same patient.
+     * Builds a new Patient resource that links the source's card to the target's card. The link is kept out of the
+     * original Patient, because a nightly re-import would overwrite it there. The new resource also links to the source
+     * Patient, so that reviewers can see that it describes the same person.
      */
     private Link link(StoredResource source, StoredResource target) {
         String id = UUID.nameUUIDFromBytes(

@@ -26,8 +26,8 @@ public record DuplicateCardLinker(LocalMember self, StoreExecutor store, Submitt
     private static final Logger LOG = LoggerFactory.getLogger(DuplicateCardLinker.class);
 
     /**
-     * Starts the periodic task that links duplicate cards. Call it only after the local database has caught up, or it
-     * may propose the same links again.
+     * Starts the periodic task that links duplicate cards. Call it only after the local database has caught up with the
+     * ledger. Otherwise the task might propose links that already exist.
      */
     public void start(PeriodicTaskScheduler periodicTasks) {
         periodicTasks.every(
@@ -46,8 +46,8 @@ public record DuplicateCardLinker(LocalMember self, StoreExecutor store, Submitt
     }
 
     /**
-     * Proposes a link between two cards of the same patient. If this organization may not propose it, the link is
-     * skipped; a user can still create it manually.
+     * Proposes a link between two cards of the same patient. The link is skipped if this organization is not allowed to
+     * propose it. A user can still create it manually.
      */
     private Future<Void> propose(Link link) {
 

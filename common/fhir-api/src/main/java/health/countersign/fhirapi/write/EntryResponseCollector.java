@@ -25,7 +25,10 @@ final class EntryResponseCollector {
     private final StoreExecutor store;
     private final BundleResponseEntryBuilder responses;
     private final Map<Integer, ObjectNode> results = new HashMap<>();
-    /** For each card that could not be created, the response that its remaining entries get. */
+    /**
+     * The cards that could not be created. The key is a card id. The value is the error response for that card's
+     * remaining Bundle entries.
+     */
     private final Map<CardId, ObjectNode> failedCards = new HashMap<>();
 
     private boolean undecided;
@@ -41,7 +44,7 @@ final class EntryResponseCollector {
         return results;
     }
 
-    /** Returns whether repeating the request may complete more entries. */
+    /** Returns whether any entry has no final result yet, so that repeating the request might complete it. */
     boolean isUndecided() {
         return undecided;
     }
@@ -91,7 +94,10 @@ final class EntryResponseCollector {
                 .mapEmpty();
     }
 
-    /** Builds the responses for the entries of a committed change and of the other changes in its group. */
+    /**
+     * Builds the responses for the Bundle entries that a committed change wrote. If the change belongs to an atomic
+     * group, the entries of the whole group are covered.
+     */
     Future<Void> recordWritten(List<Integer> indexes, ChangeId change) {
         return store.read(session -> {
                     ResourceRepository resources = new ResourceRepository(session);
@@ -107,8 +113,9 @@ final class EntryResponseCollector {
     }
 
     /**
-     * Returns the version that was written for an entry. For a single-resource request, it takes the only version
-     * instead of matching by id, because an earlier release may have assigned a different id.
+     * Returns the resource version that was written for a Bundle entry. A single-resource request has only one version,
+     * which is returned without comparing ids. An older Countersign release might have stored that resource under a
+     * different id.
      */
     private WrittenVersion version(int index, Map<String, WrittenVersion> all) {
         return isSingle()

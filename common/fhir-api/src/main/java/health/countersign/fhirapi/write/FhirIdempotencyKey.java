@@ -12,10 +12,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.Set;
 
 /**
- * The idempotency key that the server derives for a FHIR write. It is valid until the client has received its response,
- * so that a retried request reuses the change in progress.
+ * An idempotency key that the server derives for a FHIR write. It lets a retried request reuse the change that is
+ * already in progress. The key is valid until the client has received its response.
  *
- * @param undecidedOnly whether the key is valid only while its change is pending
+ * @param undecidedOnly whether the key also stops being valid as soon as its change is no longer pending
  */
 public record FhirIdempotencyKey(IdempotencyKeyTable.Key key, boolean undecidedOnly) {
     /** Returns the key of a request, derived from the caller and the full request text. */
@@ -29,7 +29,10 @@ public record FhirIdempotencyKey(IdempotencyKeyTable.Key key, boolean undecidedO
         return new FhirIdempotencyKey(key(organization, "", "unless " + condition.search()), true);
     }
 
-    /** Builds the table key. It contains a space, so it cannot collide with a client's Idempotency-Key. */
+    /**
+     * Builds the key that is stored in the idempotency key table. It contains a space, so it cannot collide with an
+     * Idempotency-Key header that a client sends.
+     */
     private static IdempotencyKeyTable.Key key(String organization, String subject, String text) {
         return new IdempotencyKeyTable.Key(
                 organization,

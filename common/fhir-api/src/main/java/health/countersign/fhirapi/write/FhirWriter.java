@@ -38,7 +38,10 @@ public final class FhirWriter {
     private final ChangeUpdateNotifier waiters;
     private final InstantSource clock;
     private final ChangeOutcomeLookup outcomes;
-    /** Changes whose client has received its response. An identical request then counts as a new one. */
+    /**
+     * The changes whose outcome has already been sent to the client. Repeating the request for such a change counts as
+     * a new request.
+     */
     private final Set<ChangeId> answered = new HashSet<>();
 
     public FhirWriter(
@@ -60,7 +63,7 @@ public final class FhirWriter {
     /**
      * The deadlines of a submission, in epoch milliseconds.
      *
-     * @param until the time until which a change may wait under overload before it is rejected
+     * @param until the deadline for an overloaded server to accept the change; after it, the change is rejected
      * @param referenceDeadline the deadline for referenced entries to arrive from other organizations
      */
     record Deadlines(long until, long referenceDeadline) {}
@@ -84,11 +87,11 @@ public final class FhirWriter {
     }
 
     /**
-     * Submits a change, or fails with {@link IdempotencyKeyTable.DuplicateRequestException} if one of its idempotency
-     * keys is in use. It does not wait for Kafka, so a client gets a timely response even while Kafka is slow or
-     * unavailable.
+     * Submits a change. The future fails with {@link IdempotencyKeyTable.DuplicateRequestException} if one of the
+     * idempotency keys is in use. The method does not wait for Kafka, so a client gets a timely response even while
+     * Kafka is slow or unavailable.
      *
-     * @param group one change, or an atomic group whose last change represents it
+     * @param group one change, or several changes to commit atomically; the last change identifies the group
      * @param requestKeys the idempotency keys, each with the data to store under it
      * @param precondition runs on the database's writer thread and throws if the change must not be created
      */
@@ -120,8 +123,8 @@ public final class FhirWriter {
     }
 
     /**
-     * Returns the outcome of a change as soon as it is decided, or its state at the deadline {@code until}, in epoch
-     * milliseconds.
+     * Waits until a change is decided, and returns its outcome. If the deadline {@code until} (epoch milliseconds)
+     * passes first, returns the change's current state.
      */
     public Future<ChangeOutcome> follow(ChangeId change, long until) {
         return waiters.awaitUntil(
@@ -135,8 +138,8 @@ public final class FhirWriter {
     }
 
     /**
-     * Returns one message for each currently unavailable component, such as Kafka, that may keep a change from being
-     * committed.
+     * Returns messages about current outages that can delay a commit. There is one message for each unavailable
+     * component, such as Kafka.
      */
     public Future<List<String>> outages() {
         return waiters.outages();

@@ -33,8 +33,8 @@ final class IdempotentSubmitter {
     private final PlannedBundle bundle;
     private final FhirWriter writer;
     /**
-     * The deadlines that all changes of the Bundle share. With a timeout per change, a large Bundle with many
-     * unresolvable references would wait too long.
+     * The deadlines that all changes of the Bundle share. Separate timeouts per change would add up, so a large Bundle
+     * with many unresolvable references would wait too long.
      */
     private final Deadlines deadlines;
 
@@ -47,7 +47,8 @@ final class IdempotentSubmitter {
     /**
      * Creates a submitter for one Bundle.
      *
-     * @param planStored whether the plan is the stored one from an earlier attempt at the same Bundle
+     * @param planStored true if the write plan was loaded from an earlier attempt to write the same Bundle, false if it
+     *     is new
      */
     IdempotentSubmitter(PlannedBundle bundle, FhirWriter writer, InstantSource clock, boolean planStored) {
         this.bundle = bundle;
@@ -72,11 +73,11 @@ final class IdempotentSubmitter {
     }
 
     /**
-     * Submits one change for each group of entries, all atomically. If an identical earlier request already did so, its
-     * change is returned instead. The future fails only for an internal error.
+     * Submits one change for each group of entries, all atomically. If an identical earlier request has already
+     * submitted them, that request's change is returned instead. The future fails only for an internal error.
      *
-     * @param round the number of earlier rounds of resubmission; it distinguishes a resubmission from a repeated
-     *     request
+     * @param round how often this request has already resubmitted entries; it keeps a resubmission from being mistaken
+     *     for a client's retry
      */
     Future<SubmitResult> submit(List<List<Integer>> groups, int round) {
         List<Integer> indexes = groups.stream().flatMap(List::stream).toList();
@@ -137,8 +138,8 @@ final class IdempotentSubmitter {
     }
 
     /**
-     * Returns whether these entries would create a card for a patient who has one by now. Two requests may register the
-     * same patient concurrently.
+     * Returns whether these entries would create a second card for a patient. A concurrent request might have
+     * registered the same patient since this Bundle was planned.
      */
     private boolean opensSecondCard(SqlSession session, List<Integer> indexes) {
         PatientCardFinder people =
@@ -156,8 +157,8 @@ final class IdempotentSubmitter {
             return Future.succeededFuture(rollback.result);
         }
         if (failure instanceof DuplicateRequestException duplicate) {
-            // If the key in use is not this Bundle's own, another request is running a conditional create with the same
-            // search.
+            // Check whether the conflicting idempotency key belongs to this Bundle. If it does not, another request is
+            // running a conditional create with the same search criteria.
             boolean sameRequest =
                     duplicate.key().equals(key.key()) || duplicate.key().equals(bundleKey.key());
             ChangeId change = duplicate.result().change();
@@ -168,8 +169,9 @@ final class IdempotentSubmitter {
     }
 
     /**
-     * Reuses the change that an identical request created. That needs the other request's stored plan, to map the
-     * change to Bundle entries. Without it, the caller is told to plan again.
+     * Reuses the change that an identical request created. This works only if the other request's write plan was
+     * loaded, because that plan maps the change to Bundle entries. Otherwise the result tells the caller to plan the
+     * Bundle again.
      */
     private SubmitResult join(ChangeId change) {
         return planStored ? new SubmitResult.Submitted(change) : new SubmitResult.PlanObsolete();

@@ -20,8 +20,8 @@ public record PlannedBundle(BundleRequest request, BundlePlan plan) {
     }
 
     /**
-     * Returns the request entry for a planned write. An entry that is written to several cards appears only once in the
-     * request.
+     * Returns the request Bundle's entry for the planned write at this index. Several writes share one request entry if
+     * that entry is written to several cards.
      */
     Entry entry(int index) {
         List<Entry> entries = request.entries();

@@ -10,17 +10,20 @@ sealed interface SubmitResult {
     /** The entries are in a change, which this request or an identical earlier one created. */
     record Submitted(ChangeId change) implements SubmitResult {}
 
-    /** Nothing was signed, because of a problem that the client is told about. */
+    /** The submission was refused before any change was signed. The cause is reported to the client. */
     record Refused(Throwable cause) implements SubmitResult {
         Problem problem() {
             return Problems.of(cause, 500);
         }
     }
 
-    /** The resource of a conditional write was created after the Bundle was planned. */
+    /** A conditional write now matches an existing resource. That resource was created after the Bundle was planned. */
     record ResourceExists(StoredResource resource) implements SubmitResult {}
 
-    /** Another request's pending change is about to create the resource that a conditional write searches for. */
+    /**
+     * A conditional write has to wait for another request. That request's pending change is about to create a resource
+     * that matches the condition.
+     */
     record ResourcePending(ChangeId change) implements SubmitResult {}
 
     /**

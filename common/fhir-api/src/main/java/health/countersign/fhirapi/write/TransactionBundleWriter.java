@@ -36,8 +36,8 @@ record TransactionBundleWriter(
     }
 
     /**
-     * Waits for the outcome of a concurrent request's change, so that this Bundle can be planned again. That outcome
-     * determines what a conditional write in this Bundle matches.
+     * Waits for the outcome of a concurrent request's change, so that this Bundle can be planned again. The other
+     * change might create a resource that matches a conditional write in this Bundle.
      */
     private Future<Completion> awaitOther(ChangeId change) {
         return writer.follow(change, bundle.sender().deadline())

@@ -15,7 +15,10 @@ import java.util.stream.Stream;
 
 /** Compares the identifiers and links of two Patients. */
 final class IdentifierComparison {
-    /** Types of HL7 table 0203 that a household may share: member, subscriber, account and guarantor numbers. */
+    /**
+     * The identifier types (HL7 table 0203) that members of one household can share: member, subscriber, account and
+     * guarantor numbers.
+     */
     private static final Set<String> FAMILY_TYPES = Set.of("MB", "SN", "AN", "GI", "GN");
 
     private static final Pattern PATIENT_URL =
@@ -63,7 +66,10 @@ final class IdentifierComparison {
         return findings;
     }
 
-    /** Returns whether the Patients share an identifier value that has no system in at least one of them. */
+    /**
+     * Returns whether the Patients have an identifier with the same value, where at least one of the two identifiers
+     * has no system.
+     */
     static boolean shareValueWithoutSystem(JsonNode one, JsonNode other) {
         return hasUnqualifiedValueOf(one, other) || hasUnqualifiedValueOf(other, one);
     }
@@ -100,8 +106,8 @@ final class IdentifierComparison {
     }
 
     /**
-     * Returns whether the reference points to this Patient. Ids are unique only per server, so an absolute URL must
-     * name the server in {@code meta.source}, if the Patient records one.
+     * Returns whether the reference points to the given Patient. Ids are unique only within one server. If the
+     * Patient's {@code meta.source} names its server, an absolute reference must therefore name the same server.
      */
     private static boolean refersTo(String reference, JsonNode patient, Set<String> references) {
         Matcher url = PATIENT_URL.matcher(reference);

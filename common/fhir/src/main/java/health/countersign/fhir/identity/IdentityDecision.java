@@ -67,8 +67,8 @@ public record IdentityDecision(IdentityGrade grade, List<IdentityReason> reasons
     }
 
     /**
-     * Returns whether the demographics conflict, regardless of links and identifiers. A changed family name, a
-     * nickname, a typing error or a placeholder is not a contradiction on its own.
+     * Returns whether the Patients' demographics conflict. Links and identifiers are not considered. A changed family
+     * name, a nickname, a typing error or a placeholder is not a conflict on its own.
      */
     public boolean contradicts() {
         return has(SEX_DIFFERS, BIRTH_DATE_DIFFERS, BIRTH_ORDER_DIFFERS, GIVEN_NAME_DIFFERS)
@@ -76,17 +76,18 @@ public record IdentityDecision(IdentityGrade grade, List<IdentityReason> reasons
     }
 
     /**
-     * Returns whether the Patients are the same person and a {@code Patient.link} or a shared identifier confirms it.
-     * Name and birth date alone must not select a card, because a large hospital has many patients who share both.
+     * Returns whether the Patients are the same person, as confirmed by a {@code Patient.link} or a shared identifier.
+     * Name and birth date alone are not enough to choose a patient's card, because many patients of a large hospital
+     * share both.
      */
     public boolean isSameByIdentifier() {
         return isSame() && has(LINKED, IDENTIFIER_SHARED, FAMILY_IDENTIFIER_SHARED);
     }
 
     /**
-     * Returns whether an incoming message may be filed under the stored patient that it selects by identifier. One
-     * typing error or a placeholder name is tolerated, because the sender has already chosen the patient. A different
-     * family name is tolerated only if the birth date agrees.
+     * Returns whether an incoming message can be filed under the stored patient that was found by the message's patient
+     * identifier. One typing error or a placeholder name is tolerated, because the sender has already chosen the
+     * patient. A different family name is tolerated only if the birth date agrees.
      */
     public boolean confirmsAddressee() {
         return !contradicts()
@@ -97,9 +98,9 @@ public record IdentityDecision(IdentityGrade grade, List<IdentityReason> reasons
     }
 
     /**
-     * Returns whether an incoming message may be filed under the stored patient that it selects by an identifier
-     * without a system. Any organization may have assigned that identifier, so the name, family name or birth date must
-     * also agree.
+     * Returns whether an incoming message can be filed under a stored patient that was found by an identifier without a
+     * system. Any organization could have assigned such an identifier. The full name, the family name or the birth date
+     * must therefore agree too.
      */
     public boolean confirmsAddresseeByDemographics() {
         return confirmsAddressee()
@@ -119,8 +120,9 @@ public record IdentityDecision(IdentityGrade grade, List<IdentityReason> reasons
     }
 
     /**
-     * Returns whether the identifier that selected the stored patient can be trusted. A placeholder or an identifier
-     * that relatives share is trusted only if the names agree. A placeholder also needs the same birth date.
+     * Returns whether the identifier by which the stored patient was found can be trusted. An identifier that relatives
+     * can share is trusted only if the names agree. A placeholder identifier is trusted only if both the names and the
+     * birth dates agree.
      */
     boolean isAddressReliable() {
         if (has(IDENTIFIER_SHARED) || !has(FAMILY_IDENTIFIER_SHARED, PLACEHOLDER_IDENTIFIER)) {
@@ -131,7 +133,7 @@ public record IdentityDecision(IdentityGrade grade, List<IdentityReason> reasons
 
     private IdentityGrade computeGrade() {
         if (contradicts()) {
-            // If a Patient.link says that they are the same person despite conflicting demographics, require manual
+            // The demographics conflict. If a Patient.link nevertheless connects the two Patients, require manual
             // review.
             return has(LINKED) ? IdentityGrade.POSSIBLY_SAME : IdentityGrade.DIFFERENT;
         }
@@ -150,9 +152,9 @@ public record IdentityDecision(IdentityGrade grade, List<IdentityReason> reasons
     }
 
     /**
-     * Returns whether a shared identifier proves that the Patients are the same person. An identifier that relatives
-     * may share is enough only if the given names agree. Twins share a birth date, a family name and often an insurance
-     * number.
+     * Returns whether a shared identifier proves that the Patients are the same person. If relatives can share the
+     * identifier, the given names must agree too. The reason is that twins share a birth date, a family name and often
+     * an insurance number.
      */
     private boolean isIdentifierConclusive() {
         boolean givenNameAgrees = has(NAME_AGREES, GIVEN_NAME_AGREES);

@@ -5,8 +5,8 @@ import java.util.Optional;
 
 /**
  * An agreement or difference between two Patients, with the points that it adds to their match score. The points are
- * roughly log2(m/u). Here m is its frequency among records of the same person, and u among records of different people.
- * The descriptions contain no patient data.
+ * roughly log2(m/u). Here m is how often this evidence occurs between two records of the same person, and u is how
+ * often it occurs between records of different people. The descriptions contain no patient data.
  */
 public enum MatchEvidence {
     SAME_IDENTIFIER(14, Kind.PERSONAL, "The patients share an identifier, ignoring its punctuation."),
@@ -34,7 +34,7 @@ public enum MatchEvidence {
     DIFFERENT_IDENTIFIER(-3, Kind.DOUBT, "The patients have different identifiers in the same identifier system."),
     DIFFERENT_SEX(-6, Kind.DOUBT, IdentityReason.SEX_DIFFERS),
     DIFFERENT_BIRTH_ORDER(-4, Kind.DOUBT, IdentityReason.BIRTH_ORDER_DIFFERS),
-    DIFFERENT_SUFFIX(-4, Kind.DOUBT, "The name suffixes differ, as they do for a parent and a child.");
+    DIFFERENT_SUFFIX(-4, Kind.DOUBT, "The name suffixes (such as Jr. and Sr.) differ, which suggests a parent and a child.");
 
     /** How a piece of evidence affects the match grade, apart from its points. */
     enum Kind {
@@ -74,8 +74,8 @@ public enum MatchEvidence {
     }
 
     /**
-     * Returns the scored evidence that corresponds to an agreement or difference found by {@link
-     * PatientIdentityComparator}, or empty if it does not affect the score.
+     * Converts a finding of {@link PatientIdentityComparator} to the corresponding match evidence. Returns empty if the
+     * finding does not affect the match score.
      */
     static Optional<MatchEvidence> of(IdentityReason finding) {
         return Arrays.stream(values())

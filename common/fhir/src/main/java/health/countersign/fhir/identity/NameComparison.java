@@ -22,10 +22,10 @@ import java.util.function.BiPredicate;
 import java.util.function.Function;
 
 /**
- * Compares all names of one Patient with all names of another. Each word is searched for in both the given and family
- * parts of the other name, because systems disagree about which word is the family name.
+ * Compares all names of one Patient with all names of another. Systems disagree about which word is the family name, so
+ * each word is looked up in both the given and the family part of the other name.
  *
- * @param multipleBirth whether either Patient is a twin, in which case similar given names are treated as different
+ * @param multipleBirth whether either Patient is a twin; if so, similar given names are treated as different
  */
 record NameComparison(List<PersonName> names, List<PersonName> otherNames, boolean multipleBirth) {
 
@@ -94,8 +94,9 @@ record NameComparison(List<PersonName> names, List<PersonName> otherNames, boole
     }
 
     /**
-     * Compares the given names of two people. Conflicting middle names make them different, because siblings may share
-     * a first name. A shared middle name alone is no match, because siblings may share that too.
+     * Compares the given names of two people. The names count as different if the middle names conflict, because
+     * siblings can share a first name. A shared middle name alone is not a match, because siblings can share a middle
+     * name too.
      */
     private IdentityReason compareGivenNames(PersonName one, PersonName other) {
         if (hasOwnMiddleName(one, other) && hasOwnMiddleName(other, one)) {
@@ -125,8 +126,8 @@ record NameComparison(List<PersonName> names, List<PersonName> otherNames, boole
     }
 
     /**
-     * Returns whether the first given name occurs in the other name. An initial is compared only with the other first
-     * name, because it could match any other word by chance.
+     * Returns whether the first given name of {@code name} occurs in {@code other}. If it is only an initial, it is
+     * compared only with the first given name of {@code other}. An initial could match any other word by chance.
      */
     private static boolean occurs(PersonName name, PersonName other, BiPredicate<String, String> matches) {
         String first = name.given().get(0);

@@ -8,8 +8,8 @@ import java.util.regex.Pattern;
 /** Recognizes nicknames, alternative spellings and typing errors in {@link PersonName#normalize normalized} words. */
 public final class NameVariantMatcher {
     /**
-     * The minimum length from which one different letter in a given name is treated as a typing error. Siblings often
-     * have short names that differ in one letter, such as Mika and Mila.
+     * The minimum length of a given name in which one different letter counts as a typing error. Shorter names are
+     * excluded, because siblings often have names such as Mika and Mila.
      */
     private static final int MIN_GIVEN_LENGTH_FOR_SUBSTITUTION = 6;
 

@@ -44,7 +44,10 @@ public final class NormalizedPatientProfile {
     private static final Pattern FILLER =
             Pattern.compile("|(\\d)\\1{4,}|unknown|unk|none|na|homeless|nofixedabode|nofixedaddress|generaldelivery");
     private static final Set<String> GENERATIONS = Set.of("jr", "sr", "ii", "iii", "iv", "v");
-    /** Words that many unrelated addresses share, and that senders abbreviate differently. */
+    /**
+     * Generic address words, such as "street" and "apt". Many unrelated addresses share them, and senders abbreviate
+     * them differently.
+     */
     private static final Set<String> STREET_WORDS = Set.of(("street st avenue ave road rd drive dr lane ln boulevard"
                     + " blvd court ct place pl way parkway pkwy apartment apt suite ste unit po box")
             .split(" ", -1));
@@ -60,8 +63,8 @@ public final class NormalizedPatientProfile {
     /** An identifier whose value has no punctuation. The system may be empty. */
     record Identifier(String system, String value) {
         /**
-         * The minimum length from which identifier values are compared without their system. Senders name one system in
-         * several ways, and long values rarely collide.
+         * The minimum length at which two identifier values are compared even if their systems differ. Senders use
+         * different names for the same system, and long values are rarely equal by chance.
          */
         private static final int MIN_LENGTH_WITHOUT_SYSTEM = 9;
 
@@ -191,7 +194,7 @@ public final class NormalizedPatientProfile {
         return ZIP_PLUS_FOUR.matcher(compact(address.path("postalCode"))).replaceFirst("$1");
     }
 
-    /** Returns the last digits of a phone number, because senders differ in country and area codes. */
+    /** Returns only the last digits of a phone number, because senders write country and area codes inconsistently. */
     private static String phone(JsonNode contact) {
         String number = EXTENSION.matcher(contact.path("value").asText("")).replaceFirst("");
         String digits = NON_DIGITS.matcher(number).replaceAll("");

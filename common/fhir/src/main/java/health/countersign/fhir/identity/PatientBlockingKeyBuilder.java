@@ -8,8 +8,8 @@ import org.apache.commons.codec.language.DoubleMetaphone;
 
 /**
  * Derives the keys under which a Patient is indexed for duplicate detection. Only Patients that share a key are
- * compared. Each Patient gets several keys, so that one wrong field never changes all of them. Keys contain patient
- * data and must stay in the organization's own database.
+ * compared. Each Patient gets several keys, so that a duplicate is still found if one field is wrong. The keys contain
+ * patient data and must stay in the organization's own database.
  */
 public final class PatientBlockingKeyBuilder {
     private static final DoubleMetaphone METAPHONE = new DoubleMetaphone();
@@ -32,7 +32,8 @@ public final class PatientBlockingKeyBuilder {
         patient.postalCodes().forEach(code -> names.forEach(name -> keys.add("postal " + code + " " + name)));
         patient.birthDate().ifPresent(date -> {
             keys.add("born " + date);
-            // Also combine the birth date with each name, in case the date alone is too common, as January 1 is.
+            // Also add a key that combines the birth date with each name. Some dates, such as January 1, are too common
+            // to be useful alone.
             names.forEach(name -> keys.add("born " + date + " " + name));
         });
         return keys;

@@ -25,15 +25,15 @@ import org.apache.commons.text.similarity.JaroWinklerSimilarity;
  */
 public final class PatientMatcher {
     /**
-     * The minimum points for a possible match. The same full name plus a birth date with a typing error scores exactly
-     * this.
+     * The minimum points for a possible match. Two Patients score exactly this if their full names agree and their
+     * birth dates differ by a typing error.
      */
     private static final int POSSIBLE_POINTS = 22;
     /** The minimum points for a probable match. The same full name plus the same birth date scores exactly this. */
     private static final int PROBABLE_POINTS = 28;
     /**
-     * The cap on points for household data, such as address and phone. It is low enough that relatives with different
-     * given names and birth dates are not reported.
+     * The maximum points that household data, such as address and phone, can contribute. The cap keeps relatives with
+     * different given names and birth dates from being reported as duplicates.
      */
     private static final int MAX_HOUSEHOLD_POINTS = 17;
 
@@ -86,9 +86,9 @@ public final class PatientMatcher {
     }
 
     /**
-     * Replaces the evidence "different name" with "resembling name" if the names are similar, such as Mika and Mila. A
-     * duplicate warning can be more tolerant than {@link PatientIdentityComparator}, which must keep such siblings
-     * apart.
+     * Changes the evidence from "different name" to "resembling name" if the names are similar, such as Mika and Mila.
+     * {@link PatientIdentityComparator} treats such names as different, because they might belong to siblings. This
+     * matcher only warns of possible duplicates, so it can be more tolerant.
      */
     private static void addResemblingNames(
             Set<MatchEvidence> evidence, NormalizedPatientProfile one, NormalizedPatientProfile other) {

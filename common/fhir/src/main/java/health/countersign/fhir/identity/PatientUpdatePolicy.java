@@ -20,17 +20,17 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 
 /**
- * Decides whether an incoming Patient may replace a stored one, based on how {@link PatientIdentityComparator} compares
- * them. How much may change depends on how the sender selected the stored Patient: by resource id, by identifier, or by
- * its id in an imported file.
+ * Decides whether an incoming Patient is allowed to replace a stored one. The two are compared with {@link
+ * PatientIdentityComparator}. The allowed differences depend on how the sender identified the stored Patient: by
+ * resource id, by identifier, or by its id in an imported file.
  */
 public final class PatientUpdatePolicy {
     private PatientUpdatePolicy() {}
 
     /**
-     * Returns whether an incoming Patient may replace the stored Patient that has the same resource id. The evidence
-     * that they are the same person must outweigh the evidence against. A Patient with only {@code link} elements is
-     * accepted, because some systems report a merged record that way.
+     * Returns whether an incoming Patient is allowed to replace the stored Patient with the same resource id. The
+     * evidence that they are the same person must outweigh the evidence against it. An incoming Patient that has only
+     * {@code link} elements is accepted, because some systems report a merged record that way.
      */
     public static boolean isNextVersion(JsonNode earlier, JsonNode later) {
         if (PatientIdentityComparator.isBlank(later)) {
@@ -62,10 +62,10 @@ public final class PatientUpdatePolicy {
     }
 
     /**
-     * Returns whether an incoming Patient may update the stored Patient that has the same identifier. An identifier can
-     * be mistyped, so only routine corrections are allowed. An unidentified patient or a newborn may get a name. The
-     * family name may change. If the name stays the same, one of birth date, sex and birth order may change. A
-     * placeholder never replaces a real name.
+     * Returns whether an incoming Patient is allowed to update the stored Patient with the same identifier. An
+     * identifier can be mistyped, so only routine corrections are allowed: naming an unidentified patient or a newborn,
+     * or changing the family name. If the name is unchanged, the update can instead correct one of birth date, sex and
+     * birth order. A placeholder never replaces a real name.
      */
     public static boolean isCorrection(JsonNode stored, JsonNode update) {
         IdentityDecision decision = PatientIdentityComparator.compare(stored, update);
@@ -79,8 +79,9 @@ public final class PatientUpdatePolicy {
     }
 
     /**
-     * Returns whether a Patient is a newer version of the Patient that had the same id in a previously imported file.
-     * Separate exports reuse ids, so the Patients must also share an identifier, or both name and birth date.
+     * Returns whether a Patient is a newer version of a previously imported Patient with the same id. The id alone is
+     * not enough, because separate exports reuse ids. The Patients must also share an identifier, or both name and
+     * birth date.
      */
     public static boolean isSameExportedPatient(JsonNode earlier, JsonNode later) {
         IdentityDecision decision = PatientIdentityComparator.compare(earlier, later);
@@ -93,16 +94,16 @@ public final class PatientUpdatePolicy {
     }
 
     /**
-     * Returns whether an update may give a real identity to a previously unidentified patient. The sex must agree,
-     * because it was observed. The birth date may differ, because it was a guess.
+     * Returns whether an update is allowed to give a real identity to a previously unidentified patient. The sex must
+     * agree, because staff could observe it. The birth date can differ, because the earlier one was only an estimate.
      */
     private static boolean isIdentification(JsonNode earlier, IdentityDecision decision) {
         return PatientIdentityComparator.isUnidentified(earlier) && !decision.has(SEX_DIFFERS);
     }
 
     /**
-     * Returns whether the birth date is unchanged. Even a placeholder date shows continuity if the record has no other
-     * data.
+     * Returns whether both Patients have the same birth date. A placeholder date counts too: if the record has no other
+     * data, an unchanged date suggests that it still describes the same person.
      */
     private static boolean keepsBirthDate(JsonNode earlier, JsonNode later) {
         return earlier.has("birthDate") && earlier.get("birthDate").equals(later.get("birthDate"));

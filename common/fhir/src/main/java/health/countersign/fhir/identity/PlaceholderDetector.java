@@ -15,8 +15,8 @@ public final class PlaceholderDetector {
             words("unknown unidentified unk anonymous anonym noname trauma disaster casualty unbekannt inconnu inconnue"
                     + " desconocido desconocida onbekend");
     /**
-     * The words of the NATO phonetic alphabet that appear in placeholder names, except those that are also common real
-     * names.
+     * The NATO alphabet words that are used in placeholder names, as in "Unknown Delta". Words that are also common
+     * real names are left out.
      */
     private static final Set<String> CODE_WORDS =
             words("alpha alfa bravo delta echo foxtrot golf hotel kilo november papa quebec tango uniform whiskey"

@@ -6,11 +6,13 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A search parameter that filters by related resources: those that a resource references ({@code patient.name=Ana}), or
- * those that reference it ({@code _has:Observation:patient:code=1234-5}). See FHIR R4, 3.1.1.4.15 and 16.
+ * A search parameter that filters by related resources. A forward chain tests the resources that a resource references
+ * ({@code patient.name=Ana}). A reverse chain tests the resources that reference it ({@code
+ * _has:Observation:patient:code=1234-5}). See FHIR R4, 3.1.1.4.15 and 16.
  *
- * @param reference the reference parameter that links them; in a reverse chain it belongs to the related type
- * @param others the filter on the related resources, by resource type
+ * @param reference the reference parameter that connects the two resources; in a reverse chain it belongs to the
+ *     related type
+ * @param others the key is a related resource type, and the value is the filter for resources of that type
  */
 public record ChainedParameter(SearchParameter reference, boolean reverse, Map<String, SearchFilter> others)
         implements SearchFilter {
@@ -59,7 +61,7 @@ public record ChainedParameter(SearchParameter reference, boolean reverse, Map<S
                     .filter(target -> reference.canTarget(target) && (first.length == 1 || first[1].equals(target)))
                     .toList();
             if (targets.size() > MAX_TYPES) {
-                throw new SearchException("'%s' can refer to more than %d resource types. Specify one, as in %1$s:%s."
+                throw new SearchException(("The search parameter '%s' can refer to more than %d resource types." + " Specify the type to search, as in %1$s:%s.")
                         .formatted(reference.name(), MAX_TYPES, targets.get(0)));
             }
             Map<String, SearchFilter> others = new HashMap<>();

@@ -49,7 +49,7 @@ public record Criterion(SearchParameter parameter, String modifier, List<String>
             }
         } else if (!modifier.isEmpty() && !isModifierSupported()) {
             throw new SearchException(
-                    "The search parameter '" + parameter.name() + "' does not support the modifier after the colon.");
+                    "The search parameter '" + parameter.name() + "' does not support this modifier (the part of its name after the colon).");
         } else if (parameter.kind() == SearchParamType.DATE) {
             values.forEach(DateCondition::of);
         } else if (parameter.kind() == SearchParamType.QUANTITY) {

@@ -7,10 +7,10 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /**
- * The path at which a search parameter finds values in a resource: field names joined by dots, with lists traversed.
- * {@code value:Quantity} selects one type of a choice, and {@code value} selects all of them. {@code actor?Patient}
- * keeps references to that type, and {@code telecom?phone} keeps contact points of that system. {@code extension(URL)}
- * selects the extension with that URL.
+ * The path at which a search parameter finds values in a resource. It consists of field names joined by dots, and it
+ * visits every item of a list. {@code value:Quantity} selects one type of a choice element, and {@code value} selects
+ * all of its types. {@code actor?Patient} selects only references to Patients. {@code telecom?phone} selects only
+ * contact points whose system is phone. {@code extension(URL)} selects the extension with that URL.
  */
 record ElementPath(List<Step> steps, String filter) {
     private static final Pattern STEP = Pattern.compile("([^.(]+)(?:\\(([^)]+)\\))?");
@@ -40,8 +40,8 @@ record ElementPath(List<Step> steps, String filter) {
     }
 
     /**
-     * Passes each JSON node that this path selects in the resource to the consumer. It avoids streams for speed: it
-     * runs for every search parameter of every stored resource, mostly without a match.
+     * Passes each JSON node that this path selects in the resource to the consumer. The method avoids streams for
+     * speed, because it runs for every search parameter of every stored resource. Most of those calls find nothing.
      */
     void find(JsonNode resource, Consumer<JsonNode> found) {
         follow(resource, 0, found);

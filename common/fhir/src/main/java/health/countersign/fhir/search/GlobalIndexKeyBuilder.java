@@ -9,11 +9,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Builds the index keys for searches across all patients. Business identifiers are indexed, and for people and places
- * so are names, contact details and birth dates. Keys sort bytewise.
+ * Builds the index keys for searches across all patients. Business identifiers are always indexed. For people and
+ * places, names, contact details and birth dates are indexed too. Keys sort bytewise.
  */
 public final class GlobalIndexKeyBuilder {
-    /** A suffix that sorts, in UTF-8 order, after every key with the same prefix. */
+    /**
+     * The highest Unicode character. Appending it to a prefix gives an upper bound, in UTF-8 order, for all keys that
+     * start with that prefix.
+     */
     private static final String LAST = Character.toString(Character.MAX_CODE_POINT);
 
     private static final Set<String> PEOPLE_AND_PLACES = Set.of(
@@ -39,8 +42,9 @@ public final class GlobalIndexKeyBuilder {
         }
 
         /**
-         * Maps each value of the search criterion to a key range, and prepends the prefix to both bounds. Returns empty
-         * if any value cannot be mapped.
+         * Returns one index key range for each value of the search criterion. {@code range} computes each range, and
+         * {@code prefix} is prepended to both of its bounds. Returns empty if {@code range} has no result for one of
+         * the values.
          */
         static Optional<List<Range>> all(Criterion criterion, Function<String, Optional<Range>> range, String prefix) {
             List<Range> ranges = criterion.values().stream()
@@ -61,8 +65,8 @@ public final class GlobalIndexKeyBuilder {
     }
 
     /**
-     * Returns an index key for each reference that may point to another card. Such a reference has a target id of 32
-     * hex digits.
+     * Returns an index key for each reference that might point to another card. Such references are recognized by their
+     * target id, which has 32 hex digits.
      */
     public static Stream<String> crossCard(IndexedSearchValues values) {
         return CROSS_CARD
@@ -73,8 +77,8 @@ public final class GlobalIndexKeyBuilder {
     }
 
     /**
-     * Returns the index key range that finds the resources on other cards that contain this reference ({@code
-     * Type/id}).
+     * Returns the index key range for finding the resources that refer to a target from other cards. The target is
+     * given as {@code Type/id}.
      */
     public static Range crossCard(String reference) {
         return Range.withPrefix(CROSS_CARD_PREFIX + reference);
@@ -133,8 +137,8 @@ public final class GlobalIndexKeyBuilder {
     }
 
     /**
-     * Encodes the day of a timestamp as a positive decimal number for use in an index key. Two results sort
-     * chronologically as strings if both days are before 1970 or both are not.
+     * Encodes the day of a timestamp as a positive decimal number for use in an index key. The encoded days sort
+     * chronologically as strings, unless a day before 1970 is compared with a day from 1970 onward.
      */
     private static String day(long millis) {
         long days = Math.floorDiv(millis, TimeUnit.DAYS.toMillis(1));

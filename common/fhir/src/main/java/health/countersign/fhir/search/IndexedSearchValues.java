@@ -16,9 +16,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * All searchable values of one resource, encoded as one string with a {@code parameter=value} line per value. A token
- * is stored as its code, a tab and its system, and a reference as {@code Type/id}. A date is stored as its start and
- * end in milliseconds, a quantity as its bounds and unit, and a string verbatim.
+ * All searchable values of one resource, encoded as one string. Each value has its own {@code parameter=value} line. A
+ * token is stored as its code, a tab and its system. A reference is stored as {@code Type/id}. A date is stored as its
+ * start and end in milliseconds. A quantity is stored as its bounds and unit. A string is stored verbatim.
  */
 public record IndexedSearchValues(String text) {
     /** The maximum number of values per resource. Further values are not searchable. */

@@ -61,7 +61,7 @@ record Quantity(
                 .orElse(true);
     }
 
-    /** Returns a string that sorts like the lowest bound, ignoring the unit. */
+    /** Returns a sort key for this quantity's lowest bound. The unit is ignored. */
     String sortKey() {
         long bits = Double.doubleToLongBits(low.or(() -> high).orElseThrow().doubleValue());
         return HexFormat.of().toHexDigits(bits < 0 ? ~bits : bits ^ Long.MIN_VALUE);

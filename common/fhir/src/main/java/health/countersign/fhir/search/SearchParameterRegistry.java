@@ -70,7 +70,7 @@ public final class SearchParameterRegistry {
         String[] cells = line.strip().split(" +", -1);
         if (cells.length != CELLS && cells.length != CELLS + 1) {
             throw new IllegalArgumentException(
-                    "a search parameter row must have " + CELLS + " columns, plus optional targets: " + line);
+                    "a row of the search parameter table must have " + CELLS + " columns, optionally followed by target resource types; invalid row: " + line);
         }
         SearchParameter parameter = new SearchParameter(
                 cells[1],

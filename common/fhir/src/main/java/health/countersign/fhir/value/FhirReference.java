@@ -67,8 +67,8 @@ public record FhirReference(Kind kind, Optional<String> type, String id) {
     }
 
     /**
-     * Returns whether the reference may point to another card. This requires the form {@code Type/id} with a global id
-     * (32 hex digits), which every organization's server resolves.
+     * Returns whether the reference might point to another card. Only a reference of the form {@code Type/id} with a
+     * global id can do so. A global id has 32 hex digits and is resolved by every organization's server.
      */
     public boolean mayReferToAnotherCard() {
         return isLocal() && type.isPresent() && isGlobalId(id);
@@ -83,8 +83,8 @@ public record FhirReference(Kind kind, Optional<String> type, String id) {
     }
 
     /**
-     * Returns whether an id identifies the same resource at every organization, as a UUID or an id of 32 hex digits
-     * does. Two organizations may use any other id for different resources.
+     * Returns whether an id identifies the same resource at every organization. This is true for a UUID and for an id
+     * of 32 hex digits. Any other id can mean different resources at different organizations.
      */
     public static boolean isGloballyUnique(String id) {
         return isGlobalId(id) || isUuid(id);

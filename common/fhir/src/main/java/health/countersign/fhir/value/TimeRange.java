@@ -13,7 +13,7 @@ import java.util.Optional;
 
 /**
  * The range of instants that a FHIR date, dateTime, instant or Period (R4, 2.24.0) can denote. A date without a time
- * covers all time zones. An open end is {@link Instant#MAX}.
+ * spans that date in every time zone. A Period without an end extends to {@link Instant#MAX}.
  */
 public record TimeRange(Instant earliest, Instant latest) {
     private static final Duration MAX_ZONE_OFFSET = Duration.ofHours(14);

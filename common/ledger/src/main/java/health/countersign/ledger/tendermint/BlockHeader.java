@@ -65,8 +65,8 @@ public final class BlockHeader {
     }
 
     /**
-     * Decodes a hex string of any length. This is needed for the header's application hash, whose length Tendermint
-     * does not fix; BigchainDB's has 64 characters.
+     * Decodes a hex string of any length. It is used for the header's application hash, because Tendermint does not
+     * define the length of that hash. In BigchainDB, the hash has 64 characters.
      */
     private static byte[] anyHex(String hex) {
         return ProofFieldParser.hex(hex, hex.length() / 2);

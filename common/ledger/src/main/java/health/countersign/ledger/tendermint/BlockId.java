@@ -3,8 +3,9 @@ package health.countersign.ledger.tendermint;
 import java.util.List;
 
 /**
- * Identifies a Tendermint block. Blocks are transmitted in parts, so the id has the number of parts and their Merkle
- * root in addition to the header hash. The first block's reference to its predecessor has only empty fields.
+ * Identifies a Tendermint block. Tendermint transmits a block in parts, so the id consists of the header hash, the
+ * number of parts and their Merkle root. The first block has no predecessor, so its previous-block id has only empty
+ * fields.
  */
 record BlockId(String hash, long parts, String partsHash) {
     private static final int HASH_BYTES = 32;
@@ -20,7 +21,10 @@ record BlockId(String hash, long parts, String partsHash) {
         return new BlockId((String) triple.get(0), (Long) triple.get(1), (String) triple.get(2));
     }
 
-    /** Encodes this id as it appears in a block header, with the number of block parts before their hash. */
+    /**
+     * Encodes this id as it appears in a block header. In this encoding, the field {@code parts} comes before {@code
+     * partsHash}.
+     */
     byte[] encoded() {
         byte[] header =
                 new AminoEncoder().varint(1, parts).bytes(2, hex(partsHash)).array();
@@ -28,8 +32,8 @@ record BlockId(String hash, long parts, String partsHash) {
     }
 
     /**
-     * Encodes this id as it appears in a signed vote (Tendermint's CanonicalBlockID), with the hash of the block parts
-     * before their number.
+     * Encodes this id as it appears in a signed vote (Tendermint's CanonicalBlockID). In this encoding, the field
+     * {@code partsHash} comes before {@code parts}.
      */
     byte[] canonical() {
         byte[] header =

@@ -5,12 +5,12 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Proof that a block is in the blockchain, and of which of its transactions were accepted. One such proof serves all
- * transactions of the block.
+ * Proves that a block is in the blockchain. It also provides the hash needed to prove that a transaction in the block
+ * was accepted. All transactions of a block share one such proof.
  *
  * @param header the header of the block
- * @param next the header of the following block, which contains the hash of the transactions' results
- * @param commit the nodes' signed votes for the following block
+ * @param next the header of the following block, which contains the hash of this block's transaction results
+ * @param commit the ledger nodes' signed votes for the following block
  */
 public record BlockProof(BlockHeader header, BlockHeader next, BlockCommitVotes commit) {
     /** Parses a proof strictly. Use {@link CommitProofVerifier} to verify it. */

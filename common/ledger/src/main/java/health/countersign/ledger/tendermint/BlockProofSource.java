@@ -35,8 +35,8 @@ public final class BlockProofSource {
     }
 
     /**
-     * Records a transaction's index in the block. If the block contains the transaction twice, only one copy was
-     * accepted, and that copy's index is kept.
+     * Records a transaction's index in the block. A block can contain the same transaction twice, but the ledger
+     * accepts only one copy. The index of the accepted copy is kept.
      */
     private void recordPosition(String id, int position) {
         if (!positions.containsKey(id) || results.get(position).code() == 0) {

@@ -49,8 +49,8 @@ public final class CommitProofVerifier {
     }
 
     /**
-     * Checks that the block belongs to the consortium's blockchain and that enough nodes voted for its successor.
-     * Returns the error, or empty if the proof is valid.
+     * Checks that the block belongs to the consortium's blockchain and that enough ledger nodes voted for the following
+     * block. Returns the error, or empty if the proof is valid.
      */
     public Optional<ProofError> findError(BlockProof proof) {
         BlockHeader header = proof.header();
@@ -100,9 +100,9 @@ public final class CommitProofVerifier {
     }
 
     /**
-     * Returns whether the Merkle path leads from the leaf to the given root. It works for both the block's tree of
-     * transactions and its tree of results, which have the same size and order. The size is taken from the signed block
-     * header.
+     * Returns whether a Merkle path leads from a leaf to the given root. A block has one Merkle tree of transactions
+     * and one of their results. This method serves both, because they have the same size and order. The size is taken
+     * from the signed block header.
      */
     private static boolean leadsToRoot(
             Digest leaf, TransactionProof proof, List<Digest> path, BlockProof block, String root) {

@@ -60,8 +60,8 @@ public final class AmendmentHandler {
     private boolean rerun;
 
     /**
-     * Whether Kafka lost records at the end of the consortium topic. The topic may then lack events that {@link
-     * #tracker} has already received.
+     * Whether Kafka lost the latest records of the topic for amendments (new consortium versions). If so, events that
+     * {@link #tracker} has already received may have to be published again.
      */
     private boolean truncated;
 
@@ -105,8 +105,9 @@ public final class AmendmentHandler {
     }
 
     /**
-     * Subscribes to the consortium's Kafka topic if necessary, and returns whether this service may read and write it.
-     * If so, the service has read all records that existed when it first gained access.
+     * Subscribes to the Kafka topic for consortium updates, unless already subscribed. Returns whether this service is
+     * allowed to read and write the topic. If the result is true, the service has read all records that existed when it
+     * subscribed.
      */
     public Future<Boolean> ensureSubscribed() {
         if (reader.failed() && !stopped) {
@@ -174,8 +175,9 @@ public final class AmendmentHandler {
     }
 
     /**
-     * Asks the validator to start any epochs that are due, and announces those that lanes have entered. Call this when
-     * a lane may have entered an epoch, or a new consortium version may have got enough signatures.
+     * Advances pending consortium updates. It asks the validator to start each epoch that is due, and announces in
+     * Kafka which epochs the lanes have entered. Call it whenever a lane may have entered an epoch, or a new consortium
+     * version may have enough signatures.
      */
     public void reconcile() {
         rerun = !reconciling.isComplete();
@@ -190,7 +192,7 @@ public final class AmendmentHandler {
                 .compose(versions -> requestEpochs(versions).compose(v -> announce(versions)))
                 .onFailure(failure -> LOG.atInfo()
                         .addKeyValue("failure", failure.getClass().getSimpleName())
-                        .log("failed to request or announce an epoch; retrying later"));
+                        .log("failed to ask the validator for a new epoch, or to announce that a lane" + " entered one; retrying later"));
         reconciling.onComplete(done -> {
             if (rerun) {
                 work.run(this::reconcile);

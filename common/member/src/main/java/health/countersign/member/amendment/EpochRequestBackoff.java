@@ -5,9 +5,9 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Backoff schedule for asking the validator to start a new epoch in a lane: immediately at first, then with doubling
- * delays. Requests are expensive: each contains the whole new consortium document, and the validator must read them all
- * before it reaches later seals.
+ * Backoff schedule for asking the validator to start a new epoch in a lane. The first request is immediate, and the
+ * delay then doubles. Requests are expensive, because each contains the whole new consortium document. They share a
+ * Kafka topic with seals, so they also delay those.
  */
 final class EpochRequestBackoff {
 

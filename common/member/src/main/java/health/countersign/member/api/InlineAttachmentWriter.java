@@ -21,10 +21,12 @@ public record InlineAttachmentWriter(AttachmentFileService files, boolean keepsR
             "199 - \"Attachment data is missing because this service has not fetched the file yet\"";
 
     /**
-     * Sends the response. It gets a {@code Warning} header if any inline data cannot be restored.
+     * Sends the response with its attachment data restored inline. Adds a {@code Warning} header if some data cannot be
+     * restored.
      *
-     * @param all the file references in the response body, in their order
-     * @param replaced the references to replace: {@code _data} yields {@code data}, and {@code _url} is removed
+     * @param all every reference to an attachment file in the response body, in order
+     * @param replaced the references to process: a {@code _data} reference is expanded to inline {@code data}, and a
+     *     {@code _url} reference is removed
      */
     public Future<Void> send(
             RoutingContext context, ApiResponse response, List<AttachmentField> all, List<AttachmentField> replaced) {

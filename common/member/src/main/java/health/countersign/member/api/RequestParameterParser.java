@@ -78,8 +78,8 @@ public final class RequestParameterParser {
     }
 
     /**
-     * Returns the paging parameter {@code earlier}: how many audit log entries are older than the last page that the
-     * caller received.
+     * Returns the query parameter {@code earlier}, a cursor for paging backward through the audit log. Its value is the
+     * number of entries that are older than the caller's previous page.
      */
     public static Optional<Long> earlier(RoutingContext context) {
         return matching(context, "earlier", "a count of audit log entries", "\\d{1,18}")
@@ -105,8 +105,8 @@ public final class RequestParameterParser {
     }
 
     /**
-     * Returns the parameter {@code encounter}: the Encounter that the caller is billing when it requests a citation
-     * (proof of a clinical entry). Earlier releases do not send it.
+     * Returns the query parameter {@code encounter} of a request for proof of a clinical entry. It names the Encounter
+     * that the caller is billing. Services on earlier releases do not send it.
      */
     public static Optional<FhirReference> visit(RoutingContext context) {
         Predicate<FhirReference> visit = reference ->

@@ -49,8 +49,8 @@ public final class AttachmentDownloader {
     private static final Backoff RETRY_SECONDS = Backoff.doubling(1, 512);
 
     /**
-     * How long files are retained after a change's deadline, because its author resubmits an expired change with the
-     * same files.
+     * How long attachment files are retained after their change's deadline. The author may resubmit an expired change
+     * with the same files.
      */
     private static final Duration RETENTION_AFTER_DEADLINE = Duration.ofDays(30);
 
@@ -67,9 +67,9 @@ public final class AttachmentDownloader {
     private final List<Long> timers = new ArrayList<>();
 
     /**
-     * Creates the handler.
+     * Creates the downloader.
      *
-     * @param client the client for other services; without one, no files can be fetched
+     * @param client the client for other organizations' services; without one, no files can be fetched
      */
     public AttachmentDownloader(
             LocalMember self,
@@ -103,8 +103,8 @@ public final class AttachmentDownloader {
     /** Starts downloading immediately if a review has begun to wait for a file. Otherwise does nothing. */
     public void fetchForReviewer() {
         if (reviewer.pollFilesNeeded()) {
-            // Queue an empty write and wait for it. This ensures that the earlier write, which marked the files as
-            // wanted, has completed.
+            // Wait for the earlier database write that marked the files for download. Writes run in order, so waiting
+            // for an empty write is enough.
             work.write(session -> null).onComplete(v -> fetchDue(), AttachmentDownloader::logFailure);
         }
     }
@@ -136,7 +136,7 @@ public final class AttachmentDownloader {
         return work.read(session -> sources(session, row))
                 .compose(sources -> {
                     Future<Void> fetched = Future.failedFuture(
-                            "'auth.outbound.services' lists no other organization that can read the file");
+                            "cannot fetch the attachment file: the setting 'auth.outbound.services'" + " lists no other organization that can read it");
                     for (OrganizationId source : sources) {
                         fetched = fetched.recover(failure -> fetch(row.attachment(), source));
                     }
@@ -182,8 +182,8 @@ public final class AttachmentDownloader {
     }
 
     /**
-     * Records the result of checking a file. If that completes a review, sends the approval or refusal. A response that
-     * fails to reach Kafka is resent later.
+     * Stores the result of verifying an attachment file. If a review was waiting only for this file, sends the
+     * resulting approval or refusal. If that does not reach Kafka, it is resent later.
      */
     private Future<Void> complete(Row row, State state) {
         return work.write(session -> complete(session, row, state))

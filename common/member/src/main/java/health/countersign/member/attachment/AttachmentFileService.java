@@ -141,7 +141,9 @@ public final class AttachmentFileService {
                 : call(() -> FileIntegrityCheck.check(store.get(), attachment));
     }
 
-    /** Returns whether a file is stored locally. If it is not, schedules it to be fetched again. */
+    /**
+     * Returns whether a file is stored locally. If it is missing, schedules a new download from another organization.
+     */
     public Future<Boolean> has(Digest file) {
         return call(() -> store.isPresent() && store.get().has(file))
                 .recover(AttachmentFileService::storeFailed)
@@ -208,8 +210,8 @@ public final class AttachmentFileService {
     }
 
     /**
-     * Deletes the files that no entry references and whose retention time has passed. Fails if any of them remains, so
-     * that this organization does not confirm an erasure too early. The next call retries the remaining files.
+     * Deletes unreferenced files whose retention time has passed. The future fails if any of them cannot be deleted, so
+     * that this organization does not confirm an erasure too early. The next call retries those files.
      */
     public Future<Void> sweep() {
         return work.write(session -> new OrphanFileTable(session).due(clock.instant()))

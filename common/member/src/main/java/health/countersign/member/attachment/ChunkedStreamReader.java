@@ -9,7 +9,10 @@ import java.util.function.Function;
 
 /** Reads a stream in chunks of {@link FileCipher#CHUNK_BYTES} bytes, with backpressure from the consumer. */
 final class ChunkedStreamReader {
-    /** A limit on the total duration, because a sender that trickles data never triggers an idle timeout. */
+    /**
+     * The time limit for reading a whole stream, in minutes. An idle timeout alone would never stop a sender that
+     * trickles data.
+     */
     private static final long TIMEOUT_MINUTES = 30;
 
     private final ReadStream<Buffer> stream;

@@ -50,7 +50,8 @@ record DirectoryFileStore(Path directory) implements FileStore {
         try (FileChannel names = FileChannel.open(folder)) {
             names.force(true);
         } catch (AccessDeniedException windows) {
-            // Windows cannot open directories, and persists directory entries without an explicit flush.
+            // Ignore the failure to flush the directory. Windows cannot open directories, and persists their entries
+            // without a flush.
         }
     }
 

@@ -12,10 +12,10 @@ final class FileIntegrityCheck {
     private FileIntegrityCheck() {}
 
     /**
-     * Hashes and decrypts the stored file in one pass. Returns {@link State#UNREADABLE}, which makes this organization
-     * refuse the change, only if the ciphertext has the signed digest but does not decrypt correctly. Both checks must
-     * see the same bytes, so the file is read only once: on Java 17, a truncated HTTP response looks like a complete
-     * one.
+     * Verifies a stored attachment file by hashing and decrypting it. Returns {@link State#UNREADABLE} only if the
+     * ciphertext matches the signed digest but does not decrypt correctly. This organization then refuses the change.
+     * The file is read only once, so that both checks see the same bytes. On Java 17, a second HTTP download could be
+     * truncated without any error.
      *
      * @return {@link State#WANTED} if the copy is missing, truncated or altered, and must be fetched again
      * @throws IOException if the store fails; the check must be retried

@@ -105,6 +105,6 @@ record S3ObjectEraser(S3Client client, String bucket) {
 
     private S3VersionDeletionException denied(String action, S3Exception failure, String remedy) {
         return new S3VersionDeletionException(
-                bucket, "%s failed with status %d; %s".formatted(action, failure.statusCode(), remedy));
+                bucket, "%s failed with HTTP status %d; %s".formatted(action, failure.statusCode(), remedy));
     }
 }

@@ -19,9 +19,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes the access audit log: who read which data of which patient. Handlers wait for the write, so data is never
- * shown without an audit entry. Emergency reads are the exception if the store is full or busy. They are then written
- * to the application log immediately, and to the audit log as soon as possible. Confined to one event loop.
+ * Writes the access audit log: who read which data of which patient. Request handlers wait for the audit entry before
+ * they return any data. The only exception is an emergency read while the database is full or busy. Such a read goes to
+ * the application log immediately, and to the audit log as soon as possible. Confined to one event loop.
  */
 public final class AccessAuditor {
     /** The HL7 purpose-of-use codes for emergency treatment and for "break the glass". */
@@ -50,8 +50,8 @@ public final class AccessAuditor {
     /**
      * Records that a caller reads data of a card. Send the response only after the future succeeds.
      *
-     * @param what the data that is read, such as {@code card} or {@code citation <change>}
-     * @param reason the caller's stated reason, such as its {@link PurposeOfUseParser}
+     * @param what a description of the data that is read, such as {@code card} or {@code citation <change>}
+     * @param reason the caller's stated reason, such as an HL7 PurposeOfUse code
      */
     public Future<Void> record(Caller caller, CardId card, String what, Optional<String> reason) {
         return record(caller, List.of(card), what, reason);
@@ -75,8 +75,9 @@ public final class AccessAuditor {
     }
 
     /**
-     * Returns a future that fails with {@code failure}. If the failure has the given HTTP status, runs {@code
-     * recording} first to audit it, because that status reveals information to the caller.
+     * Audits a failed request if its HTTP status reveals information to the caller. Runs {@code recording} only if
+     * {@code failure} has the given status. The returned future then fails with {@code failure}, as it does for any
+     * other status.
      */
     public static <T> Future<T> auditFailure(Throwable failure, int status, Supplier<Future<Void>> recording) {
         boolean revealing = failure instanceof ProblemException e && e.problem().status() == status;

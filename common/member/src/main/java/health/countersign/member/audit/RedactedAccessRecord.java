@@ -8,15 +8,12 @@ import java.util.Optional;
 /**
  * One access to a card, as shown to the patient. It omits both the user's identity and which data was read.
  *
- * @param at epoch milliseconds
+ * @param at the time of the access, in milliseconds since 1970
  * @param organization the reader's organization
- * @param purpose an HL7 PurposeOfUseParser code, or {@code other}; empty if the reader stated none
+ * @param purpose an HL7 PurposeOfUse code, or {@code other}; empty if the reader stated no purpose
  */
 public record RedactedAccessRecord(long at, OrganizationId organization, Optional<String> purpose) {
-    /**
-     * The default purpose in the audit entry for a citation request (a request for proof of billed care), used if the
-     * reader states none.
-     */
+    /** The purpose of use that is audited when a reader requests proof of billed care without stating a purpose. */
     private static final String CLAIM = "claim";
 
     private static final String PAYMENT = "HPAYMT";

@@ -15,7 +15,7 @@ import java.util.Optional;
 
 /** Queries other organizations' services for the accesses to a card, on behalf of the patient. */
 public final class RemoteAuditLogClient {
-    /** The HL7 PurposeOfUseParser code for a patient's request. */
+    /** The HL7 PurposeOfUse code for a patient's request. */
     private static final String PATIENT_REQUEST = "PATRQT";
 
     private static final JsonLimits LIMITS = JsonLimits.ofBytes(1_000_000);

@@ -39,8 +39,8 @@ public record CardHandoverApplier(LocalMember self, SqlSession session) {
     }
 
     /**
-     * Applies a committed handover (a change of the card's parties). Earlier content that this organization may now
-     * read is recorded as missing, so that it is requested from the other readers.
+     * Applies a committed change that gives a card new parties. This organization may thereby gain access to the card's
+     * earlier content. That content is marked as missing, so that it is requested from other organizations.
      */
     public void apply(Header header, Handover handover) {
         CardId card = header.card();

@@ -22,7 +22,10 @@ import java.util.Optional;
 /** Applies the content of committed changes to the card as soon as it is available. */
 public record CommittedContentApplier(LocalMember self, SqlSession session) {
 
-    /** Makes the entries of a committed change current on the card, except those that a later change has replaced. */
+    /**
+     * Stores the entries of a committed change as the card's current versions. Entries that a later change has already
+     * replaced do not become current.
+     */
     public void materialize(Proposal proposal) {
         Header header = proposal.header();
         if (header.erasure().isPresent() || self.isErased(session, header)) {
@@ -37,8 +40,9 @@ public record CommittedContentApplier(LocalMember self, SqlSession session) {
     }
 
     /**
-     * Records the content of a committed change as missing, so that it is requested from other organizations. Does
-     * nothing if the content is already stored, is erased, or is in a section that this organization may not read.
+     * Marks the content of a committed change as missing, so that it is requested from other organizations. Does
+     * nothing if the content is already stored or erased. Also does nothing if this organization is not allowed to read
+     * the section.
      */
     void requestIfMissing(Proposal change) {
         Header header = change.header();

@@ -44,18 +44,20 @@ public record ConsentAccessEvaluator(LocalMember self, SqlSession session, CardI
     private static final Duration MAX_CLOCK_SKEW = Duration.ofMinutes(10);
 
     /**
-     * Returns the organizations that the card's Consents currently permit to read it, each mapped to the change that
-     * wrote the Consent. This organization's own unsent revocations already apply.
+     * Returns the organizations that the card's Consents currently permit to read it. The key is the organization, and
+     * the value is the change that wrote its Consent. A revocation that this organization has signed applies even
+     * before it reaches Kafka.
      */
     public Map<OrganizationId, ChangeId> permitted(Instant now) {
         return permitted(now, Set.of());
     }
 
     /**
-     * Returns the organizations that may read a new change by consent. If the change replaces a Consent that was copied
-     * from another card, that copy still counts, so that its readers learn that it has ended.
+     * Returns the organizations that a Consent permits to read a new change. The key is the organization, and the value
+     * is the change that wrote its Consent. A Consent copied from another card normally ends with its original. It
+     * still applies to the change that replaces it, so that its readers learn that it has ended.
      *
-     * @param replaced the entries that the change replaces, as {@code Type/id}
+     * @param replaced the entries that the new change replaces, as {@code Type/id}
      */
     public Map<OrganizationId, ChangeId> permitted(Instant now, Set<String> replaced) {
         List<EntryVersion> committed = self.epoch().allows(ProtocolFeature.CONSENT)
@@ -69,9 +71,9 @@ public record ConsentAccessEvaluator(LocalMember self, SqlSession session, CardI
     }
 
     /**
-     * Returns false for a Consent that was copied from another card and has become invalid; otherwise true. A copy is
-     * invalid as soon as its original has ended or the cards are unlinked, even before the copy is updated. Only a
-     * party of both cards can determine this.
+     * Checks that a Consent copied from another card of the same patient is still valid. A copy becomes invalid as soon
+     * as its original ends or the cards are unlinked, even before the copy is updated. Only a party of both cards can
+     * check this; other organizations get true. Also returns true for a Consent that is not a copy.
      */
     private boolean isBacked(EntryVersion consent) {
         return !ConsentCopyOrigin.isCopy(consent.id())
@@ -107,9 +109,9 @@ public record ConsentAccessEvaluator(LocalMember self, SqlSession session, CardI
     }
 
     /**
-     * Returns whether every non-party that could read a change is permitted to by a Consent.
+     * Returns whether a Consent covers every organization that can read the change without being a party.
      *
-     * @param appended when the change was appended to Kafka; a consent must be in effect at that time or at {@code
+     * @param appended when the change was appended to Kafka; the Consent must be in effect either then or at {@code
      *     localTime}
      */
     public boolean permitsReaders(Proposal change, List<JsonNode> resources, Instant appended, Instant localTime) {
@@ -154,9 +156,10 @@ public record ConsentAccessEvaluator(LocalMember self, SqlSession session, CardI
     }
 
     /**
-     * Returns the readers that the current Consents permit.
+     * Returns the organizations that the current Consents permit to read the card. The key is the organization, and the
+     * value is the change that wrote its Consent.
      *
-     * @param later proposed new versions of these Consents; a reader must also be permitted by each of them
+     * @param later proposed new versions of these Consents; each of them must permit the organization too
      */
     private Map<OrganizationId, ChangeId> permitted(
             Collection<EntryVersion> current, List<EntryVersion> later, Predicate<EnforceableConsent> inEffect) {

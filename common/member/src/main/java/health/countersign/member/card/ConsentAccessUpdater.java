@@ -52,7 +52,8 @@ public record ConsentAccessUpdater(LocalMember self, SqlSession session) {
                     .forEach(earlier -> new CommittedContentApplier(self, session)
                             .requestIfMissing(earlier.evidence().proposal()));
         } else if (!named) {
-            // the change's author had not seen the consent yet, so request the content
+            // Request the change's content. It omits this organization as a reader only because its author had not seen
+            // the Consent yet.
             new CommittedContentApplier(self, session).requestIfMissing(change);
         }
     }

@@ -47,7 +47,11 @@ public final class StoredCard implements ReviewerCardView {
         this.includeOwn = includeOwn;
     }
 
-    /** Returns the card as seen by the reviewer of a change that depends on the changes in {@code needs}. */
+    /**
+     * Returns the card as a reviewer sees it while reviewing a change.
+     *
+     * @param needs the changes that the reviewed change depends on
+     */
     public static StoredCard underReview(
             LocalMember self, SqlSession session, ParsedEntryCache resources, CardId card, Set<ChangeId> needs) {
         return new StoredCard(self, session, resources, card, needs, false);

@@ -39,8 +39,8 @@ public record BillableVisitFinder(LocalMember self, SqlSession session) {
     private static final Set<String> PROVIDERS = Set.of("Organization", "Practitioner", "PractitionerRole", "Location");
 
     /**
-     * The number of references to follow: from a visit to a role or location, and from there to a practitioner or
-     * organization.
+     * The maximum number of FHIR references to follow from an Encounter to its provider. The first leads to a role or
+     * location, and the second to a practitioner or organization.
      */
     private static final int MAX_HOPS = 2;
 
@@ -125,8 +125,8 @@ public record BillableVisitFinder(LocalMember self, SqlSession session) {
     }
 
     /**
-     * Returns whether the requester may see the visit. It may not if the visit was written before the requester became
-     * a party, and the card's history was not shared with it.
+     * Returns whether the requester is allowed to see the visit. A visit from before the requester became a party is
+     * hidden, unless the card's history was shared with the requester.
      */
     private boolean isVisibleTo(StoredResource visit, OrganizationId requester) {
         Proposal proposal = new ProposalTable(session)

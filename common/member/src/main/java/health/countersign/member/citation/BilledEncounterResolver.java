@@ -8,13 +8,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Determines the Encounter for which a claim references a treatment or diagnosis. The organization that is asked for
- * proof of that entry records the Encounter in its audit log.
+ * Finds the Encounter under which a claim bills a treatment or diagnosis. The Encounter is sent with the request for
+ * proof of that treatment or diagnosis. The organization that supplies the proof records it in its audit log.
  */
 final class BilledEncounterResolver {
     /**
-     * For each list in a Claim, such as {@code diagnosis}, the field of {@code Claim.item} that refers to its elements
-     * by sequence number.
+     * Describes how a Claim's items refer to its other lists. The key is a list, such as {@code diagnosis}. The value
+     * is the field of {@code Claim.item} that holds sequence numbers from that list, such as {@code diagnosisSequence}.
      */
     private static final Map<String, String> SEQUENCES = Map.of(
             "diagnosis", "diagnosisSequence",
@@ -24,8 +24,9 @@ final class BilledEncounterResolver {
     private BilledEncounterResolver() {}
 
     /**
-     * Returns the Encounter of the claim item that uses the given reference, or else the claim's first Encounter.
-     * Returns empty if the reference is itself an item's Encounter.
+     * Returns the Encounter under which a claim bills the referenced treatment or diagnosis. This is the Encounter of
+     * the matching claim item, or else the claim's first Encounter. Returns empty if the reference is inside {@code
+     * Claim.item}, where it already names an Encounter.
      */
     static Optional<FhirReference> of(JsonNode claim, FoundReference care) {
         String[] path = care.pointer().split("/", -1);

@@ -24,9 +24,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Rewrites the claims of an organization that cannot read medical data, so that they use the correct card and ids. It
- * learns both from the claims' citations (proofs of the billed clinical entries). A patient may have several linked
- * cards.
+ * Corrects the card and the references of claims from an organization that cannot read medical data. Such an
+ * organization does not know which of a patient's linked cards holds the billed entries, or their ids on that card.
+ * Both are taken from the proofs (citations) that are attached to the claims.
  */
 record ClaimCareResolver(SqlSession session) {
     private static final String PATIENT = "Patient";
@@ -85,8 +85,8 @@ record ClaimCareResolver(SqlSession session) {
     }
 
     /**
-     * Adds a mapping for each entry that a citation (a proof of committed entries) discloses: from its consortium-wide
-     * reference to its reference within the card.
+     * Adds the entries that a citation (a proof of committed entries) discloses to a map of references. The key is an
+     * entry's consortium-wide reference. The value is its reference within the card.
      */
     private static void mapReferences(CardId card, Citation citation, Map<String, String> references) {
         citation.opened().stream().map(Citation.Leaf::entry).distinct().forEach(entry -> {

@@ -72,8 +72,8 @@ public final class ClaimCitationCollector {
     }
 
     /**
-     * Returns the submission with a citation (proof that the entry was committed) for each billed clinical entry. If
-     * this organization may not write claims, it asks no other organization, because the submission will be rejected
+     * Returns the submission with a citation (proof that the entry was committed) for each billed clinical entry. No
+     * proofs are requested if this organization is not allowed to write claims, because the submission will be rejected
      * anyway.
      *
      * @param purpose the caller's stated purpose of use, which the queried organizations record
@@ -97,7 +97,10 @@ public final class ClaimCitationCollector {
         });
     }
 
-    /** Returns the visits that a bill may refer to, from the first organization that can read them and responds. */
+    /**
+     * Returns the patient's visits that match a billing query. They come from the first responding organization that
+     * can read Encounters.
+     */
     public Future<List<BillableVisit>> visits(CardId card, VisitQuery query, Optional<String> purpose) {
         return store.read(session -> authors(session, card)).compose(authors -> {
             Future<List<BillableVisit>> found =
@@ -137,7 +140,8 @@ public final class ClaimCitationCollector {
     private record CareReference(String pointer, Optional<FhirReference> visit) {}
 
     /**
-     * Returns the claims' references to clinical entries that have no citation (proof that the entry was committed).
+     * Finds the clinical entries that the claims reference without a citation (proof that the entry was committed). The
+     * key is the reference to the entry. The value is its position in the claim and the billed Encounter.
      */
     private static Map<FhirReference, CareReference> uncited(Submission submission) {
         Map<FhirReference, CareReference> uncited = new LinkedHashMap<>();

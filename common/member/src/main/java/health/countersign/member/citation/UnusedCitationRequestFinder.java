@@ -18,8 +18,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Finds requests for citations (clinical fields disclosed as proof for a claim) that no claim followed. The requester
- * may have been browsing out of curiosity.
+ * Finds organizations that requested proof of billed care but never submitted a claim. Such a proof (a citation)
+ * discloses clinical fields, so the requester may have been browsing out of curiosity.
  */
 public record UnusedCitationRequestFinder(OrganizationId self, SqlSession session) {
     /** The time within which an organization must submit a claim after requesting proof of the billed care. */

@@ -78,8 +78,9 @@ public record PatientQuery(JsonNode patient, String reason) {
     }
 
     /**
-     * Returns whether a match is close enough. The clinician cannot see the Patient before taking emergency access to
-     * the card. A merely similar name or birth date is therefore not enough: it could belong to a twin or a namesake.
+     * Returns whether a Patient matches the query closely enough to be offered for emergency access. A merely similar
+     * name or birth date is not enough, because it could belong to a twin or a namesake. The clinician cannot check the
+     * Patient before taking access.
      */
     private static boolean isClose(PatientMatch match) {
         return match.grade() == MatchGrade.CERTAIN

@@ -53,8 +53,8 @@ public final class PatientQueryClient {
     }
 
     /**
-     * Parses another member's response. A parse error is replaced with a generic message, because the original could
-     * quote the response in the log.
+     * Parses another member's response. A parse error is replaced with a generic message, so that no part of the
+     * response reaches the log.
      */
     private static Future<PatientQueryResult> parse(OrganizationId member, Buffer response) {
         return Future.succeededFuture(response)

@@ -94,7 +94,10 @@ public record PatientQueryResult(List<CardId> cards, boolean ambiguous, List<Org
                 .put("detail", detail() + (members.isEmpty() ? "" : gap));
     }
 
-    /** Returns the response for another member's service, which needs the linked cards to {@link #combine} results. */
+    /**
+     * Returns the response for another member's service. It lists all of the patient's linked cards, which that service
+     * needs in order to {@link #combine} results.
+     */
     public JsonObject toService() {
         return toClinician()
                 .put(

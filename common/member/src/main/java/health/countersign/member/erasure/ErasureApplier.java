@@ -44,8 +44,8 @@ public record ErasureApplier(LocalMember self, SqlSession session) {
     }
 
     /**
-     * Applies a committed erasure. This organization keeps its data if it has left the consortium, or if it is a former
-     * party that was not asked to approve the erasure.
+     * Deletes the data that a committed erasure covers. This organization keeps its data in two cases: it has left the
+     * consortium, or it is a former party that was not asked to approve the erasure.
      */
     public void erase(Proposal erasure) {
         Header header = erasure.header();
@@ -65,9 +65,9 @@ public record ErasureApplier(LocalMember self, SqlSession session) {
     }
 
     /**
-     * Returns whether this organization had left the consortium in the current epoch of the card's lane. The lane's
-     * epoch is used instead of the latest one, so that rebuilding the read model repeats the erasures from before it
-     * left.
+     * Returns whether this organization has left the consortium, according to the current epoch of the card's lane. The
+     * latest epoch is not used: a former member that rebuilds its read model must still repeat the erasures from its
+     * time as a member.
      */
     private boolean hasLeft(Header header) {
         Epoch epoch = self.epochContext(session, self.lane(header.card())).epoch();

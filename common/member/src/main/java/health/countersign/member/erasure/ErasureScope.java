@@ -13,10 +13,11 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * The cards that must be erased together with one card, as far as this organization knows them.
+ * The set of one patient's cards that must be erased together. It includes only the cards that this organization knows.
  *
- * @param cards the card and the same patient's linked cards, except those whose Patients conflict
- * @param warnings the codes of the {@link IdentityWarning}s that suggest further cards, which are not covered
+ * @param cards the requested card and its linked cards, except those with conflicting patient details
+ * @param warnings the codes of {@link IdentityWarning}s that suggest that the patient has further cards outside this
+ *     set
  */
 record ErasureScope(SortedSet<CardId> cards, List<String> warnings) {
 

@@ -90,8 +90,9 @@ public record ErasureSigner(LocalMember self, SqlSession session) {
     }
 
     /**
-     * Returns this organization's undecided erasure proposal for the section if it is still valid, and otherwise signs
-     * a new one. This prevents duplicate proposals if a caller requests the erasure of each linked card separately.
+     * Returns a proposal to erase the section. Reuses this organization's pending proposal if it is still valid, and
+     * otherwise signs a new one. This prevents duplicates when a caller requests the erasure of each linked card
+     * separately.
      */
     OutboxRecord proposeOnce(CardId card, Section section, Instant now) {
         return new TouchVersionTable(session)
@@ -165,8 +166,7 @@ public record ErasureSigner(LocalMember self, SqlSession session) {
         Epoch epoch = self.epochContext(session, self.lane(header.card())).epoch();
         if (header.author().equals(self.id()) || !epoch.holders(header).contains(self.id())) {
             throw Problems.forbidden(
-                    "Only the other organizations that hold the data can respond to an erasure request."
-                            + " The request's author can withdraw it instead.");
+                    "This organization cannot respond to the erasure request. Only organizations that" + " hold the data can respond, and the request's author can only withdraw it.");
         }
         ReviewResponse response = signResponse(ProposalSigner.keys(self, epoch), stored, keepUntil);
         Optional<ReviewResponse> existing = new ReviewResponseTable(session).own(change);

@@ -116,8 +116,8 @@ public record LinkedCardErasureService(LocalMember self, SqlSession session) {
     }
 
     /**
-     * Finds the erasure on another card of the same patient that corresponds to the given erasure. An older committed
-     * erasure of only that section is ignored, because the section may have been written again since.
+     * Finds the matching erasure on another card of the same patient. An older committed erasure of only the same
+     * section does not match, because the section may have been written again since.
      */
     private Optional<StoredProposal> counterpart(CardId card, Header erasure) {
         ProposalTable proposals = new ProposalTable(session);

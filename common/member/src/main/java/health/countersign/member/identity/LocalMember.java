@@ -46,8 +46,8 @@ public final class LocalMember {
     /**
      * Creates the identity of a member, or of an organization that is about to join the consortium.
      *
-     * @throws IllegalArgumentException if the organization is a founder and has neither its original keys nor rotated
-     *     ones
+     * @throws IllegalArgumentException if a founding member's key ring holds neither the keys that it was founded with
+     *     nor any rotated keys
      */
     public LocalMember(OrganizationId id, KeyRing keys, Consortium consortium, SignatureVerifier verifier) {
         this.id = id;
@@ -97,8 +97,8 @@ public final class LocalMember {
     }
 
     /**
-     * Returns the object that builds and validates transactions under the given consortium version. A lane in the store
-     * must have entered that version.
+     * Returns the rules for building and validating ledger transactions under the given consortium version. According
+     * to the database, at least one lane must already have entered that version.
      */
     public EpochTransactionRules epochContextAt(SqlSession session, long version) {
         if (version > epoch().version()) {
@@ -108,8 +108,8 @@ public final class LocalMember {
     }
 
     /**
-     * Returns the keys that an epoch lists for this organization. Returns empty if it is not a member in that epoch, or
-     * does not have those keys.
+     * Returns this organization's keys for an epoch. Returns empty if the organization is not a member in that epoch,
+     * or lacks the private keys that match the epoch's public keys.
      */
     public Optional<OrganizationKeys> keys(Epoch epoch) {
         return epoch.document().organization(id).flatMap(own -> keys.of(own.keys()));
@@ -120,7 +120,10 @@ public final class LocalMember {
         return keys.unwrap(wrap);
     }
 
-    /** Signs a statement with an approval key, and caches the signature as valid to avoid verifying it locally. */
+    /**
+     * Signs a statement with this organization's approval key. The signature is cached as valid, so that this service
+     * need not verify it later.
+     */
     public Signature sign(OrganizationKeys own, byte[] statement) {
         Signature signature = own.approval().sign(statement);
         signatures.markValid(own.approval().publicKey(), statement, signature);

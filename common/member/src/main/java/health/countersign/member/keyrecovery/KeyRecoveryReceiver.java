@@ -63,8 +63,8 @@ record KeyRecoveryReceiver(LocalMember self, SqlSession session) {
     }
 
     /**
-     * Returns the committed change that introduced these keys, if they are addressed to this organization and it does
-     * not have them yet.
+     * Finds the committed change that introduced the received section keys. Returns empty if the keys are addressed to
+     * another organization, or if this organization already has them.
      */
     private Optional<Proposal> findKeyChange(KeysGiven received) {
         KeyRequestKey requestKey = KeyRequestKey.of(received);
@@ -151,7 +151,7 @@ record KeyRecoveryReceiver(LocalMember self, SqlSession session) {
                     .addKeyValue("card", requestKey.card())
                     .addKeyValue("section", requestKey.section())
                     .addKeyValue("organization", received.section().wrapper())
-                    .log("received keys from another reader that do not match the section; requesting them again");
+                    .log("the encryption keys received from another organization are not valid for the" + " card section; requesting them again");
             return;
         }
         new SectionKeyTable(session)
@@ -195,8 +195,9 @@ record KeyRecoveryReceiver(LocalMember self, SqlSession session) {
     }
 
     /**
-     * Returns whether the received keys belong to the change that introduced them. The section key must decrypt the
-     * change's content. The index key has no id on the ledger, so it must instead reproduce the change's touch keys.
+     * Verifies received keys against the change that introduced them. The section key must decrypt that change's
+     * content. The index key, from which touch keys are derived, must reproduce that change's touch keys. This is
+     * necessary because the ledger holds no id for the index key.
      */
     private boolean matchesChange(Proposal keyChange, SectionKeys keys) {
         Set<TouchKey> touched =

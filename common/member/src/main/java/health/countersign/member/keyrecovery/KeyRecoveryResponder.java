@@ -34,10 +34,10 @@ record KeyRecoveryResponder(LocalMember self, SqlSession session) {
     private static final int MAX_BYTES = 4 * 1024 * 1024;
 
     /**
-     * The response to a key request.
+     * The response to another organization's request for missing keys or contents.
      *
-     * @param keys one Kafka record for each set of keys, latest first; each includes the change content with which the
-     *     receiver verifies those keys
+     * @param keys one Kafka record for each generation of section keys, latest first. Each record includes the content
+     *     of the change that introduced the keys, so that the receiver can verify them.
      */
     record RecoveryPayload(List<List<Event>> keys, List<Event> contents) {}
 
@@ -85,7 +85,9 @@ record KeyRecoveryResponder(LocalMember self, SqlSession session) {
         Epoch epoch = self.epoch();
         Optional<OrganizationKeys> own = self.keys(epoch);
         if (own.isEmpty() || responderRank(request).isEmpty()) {
-            return Optional.empty(); // keys or access rights may have changed while the response was delayed
+            // Do not respond. This organization's keys or the access rights may have changed while the response was
+            // delayed.
+            return Optional.empty();
         }
         KeyWrapper wrapper =
                 new KeyWrapper(epoch.document().version(), self.id(), own.get().approval());

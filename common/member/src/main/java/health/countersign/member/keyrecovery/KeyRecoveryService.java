@@ -32,8 +32,8 @@ public final class KeyRecoveryService {
     private static final long POLL_MILLIS = 5_000;
     private static final int POLLS_PER_TOPIC_CHECK = 60;
     /**
-     * The delay before the first-ranked organization responds to a key request. It waits because another organization's
-     * response may already be in Kafka.
+     * The delay in milliseconds before the first organization in line responds to a request for missing keys. During
+     * the delay, it may find that another organization's response is already in Kafka.
      */
     private static final long FIRST_TURN_MILLIS = 1_000;
 
@@ -74,11 +74,11 @@ public final class KeyRecoveryService {
     }
 
     /**
-     * Starts polling for missing data and responding to requests.
+     * Starts polling for missing data and responding to other organizations' requests.
      *
-     * @param group a dedicated consumer group, so that problems with this topic do not affect the others
-     * @param caughtUp whether the read model has caught up with the event log and the ledger, so that missing data will
-     *     not arrive without a request
+     * @param group a dedicated consumer group, so that problems with the key request topic do not affect other topics
+     * @param caughtUp whether the read model has caught up with Kafka and the ledger. Data that is still missing then
+     *     must be requested.
      */
     public void start(String group, BooleanSupplier caughtUp) {
         this.group = group;
@@ -114,9 +114,7 @@ public final class KeyRecoveryService {
         }
         LOG.atWarn()
                 .addKeyValue("topic", Topic.KEYS.wire())
-                .log("cannot request or share missing keys and contents: the topic does not exist, or"
-                        + " this service lacks the ACLs to read and write it;"
-                        + " the operator must run './countersign topics create --rights'");
+                .log("cannot request or share missing encryption keys and change contents: their Kafka" + " topic does not exist, or this service lacks the ACLs to read and write it;" + " the operator must run './countersign topics create --rights'");
         return Future.succeededFuture();
     }
 
@@ -135,7 +133,7 @@ public final class KeyRecoveryService {
                 .addKeyValue("card", request.card())
                 .addKeyValue("section", request.section())
                 .addKeyValue("contents", request.contents().size())
-                .log("requesting missing keys or contents from other readers");
+                .log("requesting missing encryption keys or change contents from other organizations");
         return log.append(
                 Topic.KEYS,
                 self.lane(request.card()),
@@ -204,7 +202,7 @@ public final class KeyRecoveryService {
             respond(request)
                     .onFailure(failure -> LOG.atInfo()
                             .addKeyValue("failure", failure.getClass().getSimpleName())
-                            .log("failed to send keys to another reader; that reader will request them again"));
+                            .log("failed to send encryption keys to an organization that requested" + " them; it will request them again"));
         }));
     }
 

@@ -37,9 +37,9 @@ record KeyRequestKey(CardId card, Section section, OrganizationId reader) {
     }
 
     /**
-     * Returns the Kafka record key for change contents sent in response to a request. All such responses for the
-     * section and reader share this key. Retaining only the latest is enough, because the reader requests again
-     * whatever it missed.
+     * Returns the Kafka record key for a response that carries missing change contents. All such responses for one card
+     * section and reader share this key, so log compaction retains only the latest. That is enough, because the reader
+     * repeats its request for anything that it missed.
      */
     String contentsKey() {
         return key() + "/contents";

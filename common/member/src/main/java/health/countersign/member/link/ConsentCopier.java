@@ -67,8 +67,9 @@ public record ConsentCopier(LocalMember self, StoreExecutor store, Submitter sub
     }
 
     /**
-     * Submits a change to a Consent copy. A permanent error is only logged, so that it does not block other cards.
-     * Readers are still warned that the linked card is unavailable.
+     * Submits a change to a Consent that is copied between a patient's linked cards. A permanent error is only logged,
+     * so that it does not block other cards. Organizations that read by consent are still warned that a linked card is
+     * unavailable to them.
      */
     private Future<Void> propose(Submission change) {
         return submitter.enqueue(change).<Void>mapEmpty().recover(failure -> {

@@ -101,8 +101,8 @@ public record ConsentCopyPlanner(LocalMember self, SqlSession session) {
                     .map(copy -> LinkedCardSubmissionFactory.of(target, REASON, List.of(copy), Map.of()));
         }
         Consent copy = existing.get();
-        // The extension that names the copy's original may be absent, because a client that does not know it drops it
-        // on update.
+        // Read which Consent this one was copied from. That extension may be absent, because some FHIR clients drop
+        // unknown extensions on update.
         Optional<ConsentCopyOrigin> copied = ConsentCopyOrigin.of(copy.tree());
         boolean current = copied.equals(Optional.of(origin));
         boolean edited = EDITABLE.stream()
@@ -158,8 +158,8 @@ public record ConsentCopyPlanner(LocalMember self, SqlSession session) {
                         isResponsible(origin.card(), copy.card(), copy.stored().change()))
                 .map(origin -> {
                     ObjectNode next = ended(copy.tree());
-                    // Record a version id that the original never had, so that the copy counts as outdated and is
-                    // renewed if the cards are linked again.
+                    // Mark the copied Consent as outdated by recording a version id that its original never had. The
+                    // copy is then renewed if the cards are linked again.
                     new ConsentCopyOrigin(
                                     origin.card(), origin.id(), copy.stored().change())
                             .writeTo(next);
@@ -172,8 +172,8 @@ public record ConsentCopyPlanner(LocalMember self, SqlSession session) {
     }
 
     /**
-     * Returns whether this organization is the one that copies a Consent between two cards. That is the Consent's
-     * author if it is a party of both cards, and otherwise the common party with the lowest id.
+     * Returns whether this organization is responsible for copying a Consent between two cards. The Consent's author is
+     * responsible if it is a party of both cards. Otherwise, the party of both cards with the lowest id is responsible.
      */
     private boolean isResponsible(CardId one, CardId other, ChangeId version) {
         List<OrganizationId> common =

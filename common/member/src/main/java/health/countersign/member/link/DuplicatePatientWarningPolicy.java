@@ -26,8 +26,8 @@ public record DuplicatePatientWarningPolicy(SqlSession session) {
     public static final String HEADER = "199 - \"" + CODE + ": " + MESSAGE + "\"";
 
     /**
-     * Returns whether a caller may see the warning. A caller who may not search all Patients could use it to test
-     * whether somebody is a patient.
+     * Returns whether a caller is allowed to see the duplicate warning. Only callers that can search all Patients are.
+     * Others could use the warning to find out whether somebody is a patient.
      */
     public static boolean isVisibleTo(Caller caller) {
         return caller.access(Permission.SEARCH, "Patient") == FhirAccessLevel.ALL;

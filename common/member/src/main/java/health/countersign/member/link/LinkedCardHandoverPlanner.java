@@ -15,9 +15,9 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * Extends a handover (a change of a card's parties) to the patient's linked cards. The parties that the handover names
- * are added to each linked card, and the parties that it removes are removed from each. Any other party of a linked
- * card remains a party of that card.
+ * Applies a change of one card's parties to the patient's linked cards too. Every party in the card's new list is added
+ * to each linked card. Every party that the card loses is removed from each linked card. A linked card keeps its other
+ * parties.
  */
 public record LinkedCardHandoverPlanner(LocalMember self, SqlSession session) {
     /**

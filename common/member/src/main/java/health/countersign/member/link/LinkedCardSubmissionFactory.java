@@ -22,9 +22,10 @@ final class LinkedCardSubmissionFactory {
     private LinkedCardSubmissionFactory() {}
 
     /**
-     * Builds a change of resources of one section.
+     * Builds a submission that writes resources to one section of a card.
      *
-     * @param bases the versions that the change replaces, by {@code Type/id}
+     * @param bases the versions that the change replaces; the key is {@code Type/id}, and the value is the change that
+     *     wrote the version
      */
     static Submission of(CardId card, String reason, List<ObjectNode> resources, Map<String, ChangeId> bases) {
         List<Content.Entry> entries = resources.stream()

@@ -62,8 +62,8 @@ public record PatientComparisonRenderer(SqlSession session) {
     }
 
     /**
-     * Returns the Patients of a card that have demographics. If there are none, returns all of its Patients, including
-     * those that hold only a link or a same-patient decision.
+     * Returns the Patient entries of a card that have demographics. If there are none, returns all of its Patient
+     * entries. Those may hold only a link to another card, or a decision on whether two cards are duplicates.
      */
     private List<StoredResource> described(CardId card) {
         List<StoredResource> all = new ResourceRepository(session).ofCard(card, "Patient");

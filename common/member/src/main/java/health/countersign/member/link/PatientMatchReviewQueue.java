@@ -47,10 +47,11 @@ public record PatientMatchReviewQueue(SqlSession session) {
     public record Page(List<Item> items, Optional<Position> next) {}
 
     /**
-     * A position in the review queue. Disputed links come first, because they are more urgent than possible duplicates.
+     * A paging position in the review queue. The queue lists disputed links first, because they are more urgent than
+     * possible duplicates.
      *
-     * @param cards the last item before the position: one card while listing links, or two while listing possible
-     *     duplicates
+     * @param cards identifies the last item of the previous page: one card for a disputed link, or two cards for a
+     *     possible duplicate
      */
     public record Position(boolean inLinks, List<CardId> cards) {
         /** The position of the first page. */

@@ -33,9 +33,9 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Builds the changes that record a user's decision on whether two cards belong to the same patient, one change for each
- * card. Each change adds a Patient entry that holds only the decision, a form that every release accepts. It also
- * removes the links and earlier decisions that contradict the new one.
+ * Builds the changes that record a user's decision on whether two cards belong to the same patient. Each card gets one
+ * change. The change adds a Patient entry that holds only the decision, because every Countersign release accepts such
+ * an entry. It also removes links and earlier decisions that contradict the new decision.
  */
 public record SamePatientDecisionPlanner(LocalMember self, SqlSession session) {
     private static final String PATIENT = "Patient";
@@ -61,8 +61,7 @@ public record SamePatientDecisionPlanner(LocalMember self, SqlSession session) {
                     409,
                     "link-needs-another-party",
                     "Another party must confirm the link",
-                    "This organization linked these cards, and their Patients contradict each other. Ask another party"
-                            + " of both cards to confirm the link, or correct the Patient that is wrong.");
+                    "These cards have conflicting patient details, and this organization cannot confirm" + " a link that it created. Ask another party of both cards to confirm the link, or" + " correct the Patient that is wrong.");
         }
         return changes;
     }
@@ -111,8 +110,9 @@ public record SamePatientDecisionPlanner(LocalMember self, SqlSession session) {
     }
 
     /**
-     * Builds the Patient entry that records whether another card belongs to the same patient. The entry also links to a
-     * Patient of its own card, which tells reviewers that it describes that card's patient.
+     * Builds a Patient entry that records whether two cards belong to the same patient. The entry is written to the
+     * card of {@code source}. It also links to {@code source}, so that reviewers do not mistake it for a different
+     * patient.
      */
     private ObjectNode statement(StoredResource source, StoredResource target, SamePatientDecision decision) {
         String name = "%s decides on %s about %s".formatted(self.id(), source.card(), target.card());

@@ -15,8 +15,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Verifies citations (disclosed fields of another change, with Merkle proofs) against the content hash in that change's
- * header. The cited change must be on the ledger, or precede the citing change in Kafka.
+ * Verifies the citations in a change. A citation discloses fields of another change, with Merkle proofs. Each proof is
+ * checked against the content hash in the cited change's header. The cited change must be on the ledger, or precede the
+ * citing change in Kafka.
  */
 record CitationVerifier(SqlSession session) {
 

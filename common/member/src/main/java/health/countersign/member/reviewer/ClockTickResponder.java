@@ -13,8 +13,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Responds when the validator asks for Kafka's current time. It appends a tick event, which the broker timestamps, to
- * the topic for review responses. Only members may write that topic. Duplicate ticks from several members are harmless.
+ * Responds when the validator asks for Kafka's current time. It appends a tick event, whose broker timestamp is that
+ * time. Ticks go to the topic for approvals and refusals, which only members can write. Duplicate ticks from several
+ * members are harmless.
  */
 public record ClockTickResponder(OrganizationId self, EventLog log) {
     private static final int FIRST_LANE = 0;
@@ -39,8 +40,7 @@ public record ClockTickResponder(OrganizationId self, EventLog log) {
                     LOG.atDebug()
                             .addKeyValue("lane", poll.lane())
                             .setCause(failure)
-                            .log("failed to append a clock tick to the event log;"
-                                    + " the validator will request it again");
+                            .log("failed to answer the validator's request for the current Kafka time;" + " the validator will ask again");
                     return Future.succeededFuture();
                 });
     }

@@ -25,8 +25,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The checks that only a reader can make: that the content matches the header, and that it passes the organization's
- * own rules.
+ * Reviews the decrypted content of a change. The content must match the change's header and pass this organization's
+ * review rules. Only organizations that can read the section can make these checks.
  */
 record ContentReview(LocalMember self, RuleSet rules, SqlSession session, ParsedEntryCache resources) {
 
@@ -65,8 +65,9 @@ record ContentReview(LocalMember self, RuleSet rules, SqlSession session, Parsed
     }
 
     /**
-     * Resolves the header's touches to their names, each mapped to its base (the version that the author saw). Returns
-     * empty unless the touches correspond exactly to the content.
+     * Matches the touches in a change's header to the items in its content. The key is an item's plaintext name, such
+     * as {@code Type/id}. The value is the version of that item that the author saw, if any. Returns empty unless
+     * header and content match exactly.
      */
     private static Optional<Map<String, Optional<ChangeId>>> touchedNames(Header header, Opened opened) {
         Map<TouchKey, String> names = new HashMap<>();

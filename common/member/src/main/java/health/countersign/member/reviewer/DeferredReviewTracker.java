@@ -22,8 +22,8 @@ import java.util.Map;
  */
 final class DeferredReviewTracker {
     /**
-     * How long a review waits for a card's missing history. After that, the content may be lost everywhere, and the
-     * review proceeds so that the card is not blocked.
+     * How long a review waits for a card's missing history. After this time the review proceeds, because the history
+     * may be lost everywhere and must not block the card.
      */
     static final Duration HISTORY_TIMEOUT = Duration.ofMinutes(10);
 

@@ -138,8 +138,9 @@ record HeaderReview(EpochTransactionRules context, SqlSession session) {
     }
 
     /**
-     * Returns whether the consortium or the card's parties have changed since the change was created. This is not the
-     * author's fault, so nobody refuses it. The validator rejects it, and the author resubmits it.
+     * Returns whether the consortium or the card's parties have changed since the change was created. Reviewers do not
+     * refuse such a change, because its author is not at fault. Instead, the validator rejects it and the author
+     * resubmits it.
      */
     boolean isOvertaken(Header header) {
         return context.epoch().invalidates(header)

@@ -7,10 +7,10 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Decides when to treat a pending proposal as expired although no rejection or expiry event was seen. Kafka retains
- * proposals forever, but these events only for a limited time. Two conditions must hold. The proposal's deadline plus
- * the retention period has passed, and a complete ledger read after that time did not find the change. All times are
- * Kafka append times.
+ * Decides when a pending proposal is assumed to have expired. Kafka retains proposals forever, but deletes rejection
+ * and expiry events after a retention period. An old proposal can therefore appear to be pending. It is treated as
+ * expired once its deadline plus the retention period has passed, provided that a later complete read of the ledger did
+ * not find it. All times are Kafka append times.
  */
 public final class OutcomeRetentionPolicy {
     private final Duration retention;
@@ -25,14 +25,18 @@ public final class OutcomeRetentionPolicy {
         this.retention = retention;
     }
 
-    /** Records that the store has everything that the ledger held for this lane at the given event log time. */
+    /**
+     * Records that the local database has caught up with the ledger on this lane.
+     *
+     * @param time the Kafka time as of which the database is complete
+     */
     public void recordLedgerRead(int lane, Instant time) {
         ledgerReadAt.put(lane, time);
     }
 
     /**
-     * Returns whether a proposal that is not on the ledger can be treated as expired. That is true if its deadline plus
-     * Kafka's retention period had passed when the lane was last read from the ledger.
+     * Returns whether a proposal that is not on the ledger can be treated as expired. Its lane must have been read from
+     * the ledger after the proposal's deadline plus Kafka's retention period.
      */
     public boolean hasEnded(int lane, Header header) {
         return isPastRetention(header, ledgerReadAt.getOrDefault(lane, Instant.EPOCH));
@@ -47,8 +51,8 @@ public final class OutcomeRetentionPolicy {
     }
 
     /**
-     * Returns whether, at the given time, the proposal's deadline lies further back than Kafka retains rejection and
-     * expiry events.
+     * Returns whether Kafka may already have deleted the proposal's rejection or expiry event. This is true if the
+     * proposal's deadline plus the retention period is before the given time.
      */
     public boolean isPastRetention(Header header, Instant time) {
         return header.deadline().isBefore(cutoff(time));

@@ -17,9 +17,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Checks that a proposal in Kafka is exactly what its author sent. Others can alter the parts that the signed header
- * does not cover, and the change id stays the same. An altered record is never approved or refused, because that
- * response would also apply to the genuine proposal.
+ * Checks that a proposal in Kafka is exactly what its author sent. An attacker could alter the parts outside the signed
+ * header without changing the change id. An altered proposal is neither approved nor refused, because the response
+ * would also apply to the genuine proposal with that id.
  */
 record ProposalIntegrityCheck(LocalMember self) {
     private record WrapSlot(OrganizationId reader, Wrap.Purpose purpose) {}
@@ -48,9 +48,9 @@ record ProposalIntegrityCheck(LocalMember self) {
     }
 
     /**
-     * Checks the wraps for sections other than the change's own. Only a change that gives the card new parties may
-     * carry them. They must contain index keys (from which touch keys are derived) and be addressed to the new list of
-     * parties.
+     * Checks the wraps that a change carries for the card's other sections. Only a change that gives the card new
+     * parties is allowed to carry such wraps. Each must be addressed to a party in the new list. Each must contain an
+     * index key, the key from which a section's touch keys are derived.
      */
     private boolean handoverWrapsValid(List<Wrap> wraps, Header header, Epoch epoch) {
         List<OrganizationId> parties = header.handover().map(Handover::parties).orElse(List.of());
@@ -61,9 +61,10 @@ record ProposalIntegrityCheck(LocalMember self) {
     }
 
     /**
-     * Checks the wraps for the change's own section. A change that introduces keys must carry the same section key and
-     * index key for every reader, signed by its author. This organization can decrypt only its own wraps, so the check
-     * compares the key ids that the wraps state.
+     * Checks the wraps for the section that the change writes. If the change introduces new keys, every reader must get
+     * the same keys, signed by the author. These are the section key and the index key, from which touch keys are
+     * derived. The check compares the key ids in the wraps, because this organization cannot decrypt the wraps of
+     * others.
      */
     private boolean sectionWrapsValid(List<Wrap> wraps, Header header, Epoch epoch) {
         if (!(epoch.version() > 1 ? header.createsKeys() : header.startsSection())) {

@@ -81,8 +81,8 @@ public record ReviewHandler(
     }
 
     /**
-     * Waits until this organization has entered every epoch that the polled proposals name. It waits only while those
-     * proposals are recent, because a proposal may name an epoch that never starts.
+     * Waits until this organization knows every epoch that the polled proposals refer to. The wait ends a few seconds
+     * after those proposals were appended to Kafka, because a proposal could refer to an epoch that never starts.
      */
     private Future<Void> awaitEpochs(RecordBatch poll) {
         return lastWithUnknownEpoch(poll).isEmpty()

@@ -50,9 +50,10 @@ enum ReviewReadiness {
     }
 
     /**
-     * Returns whether a review must wait for {@code need}, an undecided change whose entries are not stored here.
-     * Normally the wait ends when this organization has responded to it. For the identity section, the wait lasts until
-     * the change is decided, because it can add a Patient or change the card's parties.
+     * Returns whether a review must wait for the dependency {@code need}. Only an undecided dependency whose entries
+     * are not stored locally causes a wait. The wait normally ends once this organization has approved or refused the
+     * dependency. A dependency in the identity section must be decided first, because it can add a Patient or change
+     * the card's parties.
      */
     private static boolean isAwaited(LocalMember self, SqlSession session, Summary need) {
         return !need.state().isFinal()

@@ -128,9 +128,9 @@ public final class Reviewer {
     }
 
     /**
-     * Refuses a proposal, unless it depends on a handover (a change of the card's parties) that is still pending here.
-     * In that case, defers the review until the ledger shows the handover, because a new party has none of the card's
-     * earlier proposals.
+     * Refuses a proposal, or postpones its review. The review is postponed if the proposal depends on a change of the
+     * card's parties that this organization has not yet seen on the ledger. A refusal could be wrong in that case,
+     * because a new party has none of the card's earlier proposals.
      */
     private Optional<ReviewResponse> refuse(
             SqlSession session, Proposal proposal, HeaderReview review, List<ReviewFinding> findings) {
@@ -152,8 +152,8 @@ public final class Reviewer {
     }
 
     /**
-     * Returns the epoch in which to validate a proposal: the current epoch of its lane, or a later one if the author
-     * saw that epoch first.
+     * Returns the rules of the epoch in which to validate a proposal. This is normally the current epoch of its lane.
+     * If the proposal names a later epoch that this organization already knows, that epoch is used.
      */
     private EpochTransactionRules epochContext(SqlSession session, Header header) {
         EpochTransactionRules lane = self.epochContext(session, self.lane(header.card()));
@@ -174,9 +174,9 @@ public final class Reviewer {
         if (new CommittedChangeTable(session).isCommitted(proposal.id())) {
             proposals.add(proposal, ProposalState.COMMITTED, content, Optional.of(appended), ciphertext);
             new CommittedContentApplier(self, session).materialize(proposal);
-            // The change is already committed, which proves that its header is valid. Approve only the header, and only
-            // if this organization cannot read the content. Content rules would compare the change with a later state
-            // of the card.
+            // The change is already committed, so its header is valid. If this organization cannot read the content,
+            // approve the header. Otherwise do not respond: the review rules would compare the change with a later
+            // state of the card.
             return !reader && !erased && retention.isRecent(self.lane(header.card()), header)
                     ? respond(session, proposal, ReviewScope.HEADER, new ReviewVerdict(List.of(), List.of()))
                     : Optional.empty();
@@ -249,8 +249,8 @@ public final class Reviewer {
         }
         ReviewVerdict findings = applyRules(session, proposal, opened);
         if (readiness != ReviewReadiness.READY && !findings.approves()) {
-            // Do not refuse: the missing content may have caused the findings. The proposal is reviewed again each time
-            // it is resent.
+            // Do not refuse: the review rules may have failed only because part of the card is missing. The proposal is
+            // reviewed again each time it is resent.
             return Optional.empty();
         }
         ReviewVerdict verdict = readiness == ReviewReadiness.READY ? findings : withIncompleteHistory(findings);
@@ -271,8 +271,8 @@ public final class Reviewer {
     }
 
     /**
-     * Returns the verdict including attachments, or empty while files are missing. An approval attests that this
-     * organization has checked its own copy of each file.
+     * Completes a review by taking the change's attachment files into account. Returns empty while any file is still
+     * missing, because an approval attests that this organization has verified its own copy of each file.
      */
     private Optional<ReviewVerdict> withFiles(SqlSession session, Proposal proposal, ReviewVerdict approval) {
         return switch (new AttachmentTable(session).worstState(proposal.id())) {
@@ -346,7 +346,10 @@ public final class Reviewer {
         }
     }
 
-    /** Logs where the review failed. The failure's message is omitted, because it may quote the content. */
+    /**
+     * Logs an internal error during a review, and returns a refusal. The log has the stack trace but not the exception
+     * message, which may quote patient data.
+     */
     private static ReviewVerdict refuseAfterFailure(Proposal proposal, String rule, Throwable failure) {
         if (failure instanceof StoreException storeFailure) {
             // A database failure is not the change's fault, so do not refuse the change. The review is retried.

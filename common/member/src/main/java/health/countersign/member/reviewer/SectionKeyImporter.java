@@ -65,8 +65,8 @@ record SectionKeyImporter(LocalMember self, SqlSession session) {
     }
 
     /**
-     * Returns whether the change depends on an erasure of its section that this organization still sees as undecided.
-     * The author has already seen that erasure on the ledger.
+     * Returns whether the change depends on an erasure of its section that is still pending at this organization. In
+     * that case, the change's author is ahead and has already seen the erasure on the ledger.
      */
     private boolean followsOpenErasure(Header header) {
         return header.requires().stream()
@@ -76,8 +76,8 @@ record SectionKeyImporter(LocalMember self, SqlSession session) {
     }
 
     /**
-     * Stores the index keys (from which touch keys are derived) that a change delivers to a card's new parties. This
-     * organization needs them to write to the card's other sections.
+     * Stores the index keys that this organization receives when it becomes a party of a card. Each section has an
+     * index key, from which its touch keys are derived. A party needs that key to write to the section.
      */
     void importIndexKeys(ProposalSubmitted submitted) {
         Proposal proposal = submitted.proposal();

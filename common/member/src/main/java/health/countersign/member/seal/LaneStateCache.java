@@ -29,26 +29,34 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Caches the state of one lane. It consists of a state loaded from the store and an in-memory overlay of the
- * transactions that this process has applied since. A database snapshot may show any of these states, not only the
- * latest. If it shows an unknown state, another replica wrote it, and the cache is reloaded.
+ * Caches the ledger state of one lane. The cache holds a state loaded from the database, plus an in-memory overlay of
+ * the transactions that this process has applied since. A database snapshot may lag behind the overlay without
+ * invalidating it. If the snapshot shows a transaction that the cache does not know, another replica applied it, and
+ * the cache is reloaded.
  */
 final class LaneStateCache {
-    /** The number of changes above which the in-memory overlay is dropped, as soon as the store contains them all. */
+    /**
+     * The size limit of the in-memory overlay of recently applied changes. Above this limit, the cache is reloaded as
+     * soon as the database contains all of those changes.
+     */
     private static final int MAX_CHANGES = 2_000;
 
     private static final int CACHE_SIZE = 10_000;
 
     /**
-     * The advance of a lane to its next transaction, with the valid changes of that transaction and the consortium
-     * version in force after it.
+     * One ledger transaction to apply to the cached lane state.
+     *
+     * @param from the id of the lane's previous transaction
+     * @param to the id of this transaction
+     * @param validChanges the valid changes in this transaction
+     * @param version the consortium version in force after this transaction
      */
     record Step(String from, String to, Collection<Proposal> validChanges, long version) {}
 
     private final int lane;
     /**
-     * The lane advances that have not been applied to the cache yet. The queue is concurrent, because event loops add
-     * to it and must not block while a validation holds the lock.
+     * The ledger transactions that have not been applied to the cache yet. The queue is concurrent, so that event loops
+     * can add to it without waiting for this cache's lock.
      */
     private final Queue<Step> steps = new ConcurrentLinkedQueue<>();
 
@@ -94,8 +102,8 @@ final class LaneStateCache {
     }
 
     /**
-     * Returns the batch of changes in a ledger transaction, if the same transaction was already validated unsigned
-     * against the lane's current state.
+     * Returns the batch in a ledger transaction, if it needs no further validation. That is the case if this
+     * organization already validated the transaction before it was sealed, against the lane's current state.
      */
     synchronized Optional<Batch> validatedBatch(Transaction tx) {
         return validDraft

@@ -54,8 +54,8 @@ public final class LaneStateProvider {
     }
 
     /**
-     * Returns the batch of changes in a ledger transaction, if the same transaction was already validated unsigned
-     * against the lane's current state.
+     * Returns the batch in a ledger transaction, if it needs no further validation. That is the case if this
+     * organization already validated the transaction before it was sealed, against the lane's current state.
      */
     public Optional<Batch> validatedBatch(int lane, Transaction tx) {
         return lanes.get(lane).validatedBatch(tx);

@@ -156,7 +156,8 @@ public final class SealHandler {
         if (amendment.isPresent()
                 && state.lane() > 0
                 && self.epochs().amendmentAfter(state.version()).isEmpty()) {
-            return Optional.empty(); // wait: this organization has not yet seen lane 0 adopt a new consortium version
+            // Wait. Lane 0 enters each new epoch first, and this organization has not seen that happen yet.
+            return Optional.empty();
         }
         List<Violation> violations = violations(drafted, draft, epochContext, state);
         if (!violations.isEmpty()) {

@@ -11,21 +11,20 @@ import java.util.Map;
 import java.util.function.LongSupplier;
 
 /**
- * Admission control for submissions. When changes arrive faster than they are decided, it rejects new ones before they
- * are signed, which keeps latency low for the admitted ones. Confined to one event loop.
+ * Limits the rate of new changes under overload. When changes arrive faster than they are decided, new ones are
+ * rejected before they are signed. This keeps latency low for the admitted changes. Confined to one event loop.
  *
- * <p>Throughput is estimated from the decisions of the last few seconds. If there are too few decisions, admission
- * stops once the oldest change has waited too long. If that change keeps waiting, the cause is unavailable members and
- * not overload. Changes may then wait for days, so admission resumes. The latency of changes must never raise the
- * limit, or a long queue would sustain itself.
+ * <p>Throughput is estimated from the decisions of the last few seconds. If there are too few decisions for an
+ * estimate, admission stops once the oldest change has waited too long. If that change waits much longer still, the
+ * cause is unavailable members and not overload. Admission then resumes, because such an outage can last for days. The
+ * measured latency of changes must never raise the limit: a long queue would then keep itself long.
  */
 final class AdmissionController {
     /** The number of undecided changes per section up to which new changes are always admitted. */
     static final int MIN_CAPACITY = 16;
 
     /**
-     * The number of undecided changes up to which new changes are admitted while decisions are fast. Such a burst
-     * clears quickly.
+     * The limit on undecided changes that allows short bursts. It applies only while changes are being decided quickly.
      */
     static final int BURST_CAPACITY = 64;
 
@@ -47,8 +46,8 @@ final class AdmissionController {
      */
     private static final int BATCHES = 3;
     /**
-     * The factor by which the load is multiplied for callers that can wait. They thus use only half of the capacity,
-     * and leave the rest to callers that cannot wait.
+     * The factor by which the measured load is multiplied for low-priority callers. These callers can therefore use
+     * only half of the capacity. The rest is reserved for callers that cannot wait.
      */
     private static final int LOW_PRIORITY_WEIGHT = 2;
 
@@ -73,7 +72,10 @@ final class AdmissionController {
      * unavailable.
      */
     private static final class SectionLoad {
-        /** The signing time of each undecided change, in signing order. */
+        /**
+         * The undecided changes, in signing order. The key is the change, and the value is the time at which it was
+         * signed, in nanoseconds.
+         */
         private final Map<ChangeId, Long> open = new LinkedHashMap<>();
 
         private final Deque<DecisionSample> decided = new ArrayDeque<>();

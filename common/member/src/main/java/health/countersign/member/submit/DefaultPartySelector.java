@@ -16,17 +16,19 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Chooses the parties of a new card whose author names none. They are either all consortium members, or the author, the
- * members that the Patient references, and the members configured to share the author's cards.
+ * Chooses the parties of a new card if its author names none. The parties are the author, the members that the Patient
+ * references, and the members configured to share the author's cards. If the consortium has no such configuration, all
+ * members are parties.
  */
 final class DefaultPartySelector {
 
     private DefaultPartySelector() {}
 
     /**
-     * Returns the default parties of a new card: the author, the members that the Patient references, and the author's
-     * partners (members configured to share its cards). A partner is omitted if a referenced member has the same roles,
-     * unless the partner may write the identity section. If no partners are configured at all, all members are parties.
+     * Returns the default parties of a new card. They are the author, the members that the Patient references, and the
+     * author's partners. Partners are members that are configured to share the author's cards. A referenced member
+     * replaces a partner with the same roles, unless that partner is allowed to write the identity section. If the
+     * consortium configures no partners at all, all members are parties.
      */
     static Parties of(Epoch epoch, OrganizationId author, List<JsonNode> resources) {
         ConsortiumDocument document = epoch.document();

@@ -25,7 +25,10 @@ final class DependencyPendingException extends RuntimeException {
                 detail, Optional.of(Problem.of(404, "card-unknown", "Card not found", detail)));
     }
 
-    /** Creates the exception for an unresolved reference. Its target may still arrive, or may not be on any card. */
+    /**
+     * Creates the exception for a FHIR reference that does not resolve. The referenced entry may still arrive from
+     * Kafka, or it may not exist on any card.
+     */
     static DependencyPendingException reference(String pointer) {
         return new DependencyPendingException(
                 "the reference at " + pointer + " does not resolve to an entry", Optional.empty());

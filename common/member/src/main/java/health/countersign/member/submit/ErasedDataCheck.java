@@ -24,7 +24,8 @@ public record ErasedDataCheck(SqlSession session) {
             + " registration=new, use 'submit --new-registration', or send an HL7 v2 message with NEWREG in EVN-4.";
 
     /**
-     * Checks the entries that are new on the submission's card. Entries that the card has can always be updated.
+     * Checks that a submission does not add erased data to its card. Updates to the card's existing entries are always
+     * accepted.
      *
      * @throws ProblemException 422 {@code patient-erased} or {@code entry-erased}; 410 if the card itself is erased
      */
@@ -51,8 +52,9 @@ public record ErasedDataCheck(SqlSession session) {
     }
 
     /**
-     * Returns whether a Patient belongs to a card that was erased as a whole. If the patient has since registered
-     * again, new Patient resources are accepted on the new card, but the erased resources are not.
+     * Returns whether a Patient resource matches a card that was erased as a whole. There is one exception: if the
+     * patient has registered again, the new card accepts new Patient resources for that person. The erased resources
+     * themselves still match.
      */
     private static boolean isErasedPatient(JsonNode patient, Set<CardId> related, ErasedDataRegistry tombstones) {
         return Stream.concat(
@@ -61,7 +63,7 @@ public record ErasedDataCheck(SqlSession session) {
                 .anyMatch(tombstones::isWholeCard);
     }
 
-    /** Returns the cards of the given card's patient from which any data was erased. */
+    /** Returns the cards that belong to the same patient as the given card and have had data erased. */
     private Set<CardId> relatedErasures(CardId card, ErasedDataRegistry tombstones) {
         Set<CardId> related = new HashSet<>();
         for (CardId linked : new LinkedCardFinder(session).of(card)) {

@@ -20,8 +20,10 @@ final class OutboxRetentionPolicy {
     private final Map<SignedMessage, Integer> polls = new HashMap<>();
 
     /**
-     * Counts one more outbox poll for each given message, whose change must already be decided. Returns the messages
-     * that have been retained long enough.
+     * Returns the outbox messages that have been retained long enough and can be deleted. Each call counts as one poll
+     * toward the retention limit.
+     *
+     * @param settled the messages whose changes are already decided
      */
     List<SignedMessage> pollExpired(List<SignedMessage> settled) {
         polls.keySet().retainAll(Set.copyOf(settled));

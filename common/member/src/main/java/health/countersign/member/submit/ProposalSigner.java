@@ -63,10 +63,10 @@ public record ProposalSigner(
     private static final byte[] EMPTY = {};
 
     /**
-     * Signs an ordered group of changes of one card, which commit together or not at all, and stores them in the
-     * outbox.
+     * Signs a group of changes to one card, and stores them in the outbox. The changes are committed in order, and
+     * either all or none of them are.
      *
-     * @param complete false to accept references that do not resolve, and perhaps never will
+     * @param complete whether every FHIR reference must resolve; if false, unresolved references are accepted
      * @throws DependencyPendingException if a missing dependency may still arrive
      * @throws ProblemException if the changes cannot be proposed
      */
@@ -91,8 +91,8 @@ public record ProposalSigner(
     }
 
     /**
-     * A change that is not signed yet, with its content and content hash (commitment). Changes that commit together
-     * each list all of these hashes in their headers.
+     * An unsigned change with its content and its content hash ({@code commitment}). If several changes must be
+     * committed together, each header lists the content hashes of all of them.
      */
     private record Draft(Submission submission, Content content, Digest commitment) {}
 

@@ -22,14 +22,15 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Finds the base versions (the versions that a change replaces) for resubmitting a proposal. These are its original
- * bases, or the resubmissions of those. It finds none if another change has since modified anything that the proposal
- * touches.
+ * Finds the entry versions that a resubmitted proposal must replace. Normally these are the versions that the original
+ * proposal replaced. If the change that wrote such a version was itself resubmitted, its resubmission is used. Finds
+ * nothing if another change has since modified the same data.
  */
 record RebaseResolver(SqlSession session, Header header) {
     /**
-     * Returns the version that the resubmission must build on, for each name that the proposal touches. Returns empty
-     * if another change has since modified any of them.
+     * Returns the versions that a resubmitted proposal must replace. The key is the name of an item that the proposal
+     * modifies, such as {@code Type/id}. The value is the change that wrote its latest version, if any. Returns empty
+     * if another change has since modified any of these items.
      */
     Optional<Map<String, Optional<ChangeId>>> of(ContentDecryptionResult.Opened opened) {
         Map<String, Optional<ChangeId>> newBases = new HashMap<>();
@@ -51,7 +52,9 @@ record RebaseResolver(SqlSession session, Header header) {
         return Optional.of(newBases);
     }
 
-    /** Returns the current keys of the section. Without keys, the section has no current versions. */
+    /**
+     * Returns the current keys of the proposal's section. Empty means that the section has no current entries either.
+     */
     private Optional<SectionKeys> keys() {
         CardId card = header.card();
         return new TouchVersionTable(session)

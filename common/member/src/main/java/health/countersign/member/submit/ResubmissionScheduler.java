@@ -12,9 +12,10 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * Periodically resubmits proposals that failed without being refused and could not be resubmitted immediately. A
- * proposal may have had to wait for another member's resubmission, the service may have been down, or it may be a
- * repeated failure. The backoff doubles with each attempt. If there are several replicas, the first one resubmits.
+ * Periodically resubmits proposals that failed without being refused, for example by expiring. It handles those that
+ * could not be resubmitted immediately. That happens if a dependency had to be resubmitted first, if this service was
+ * down, or if the proposal failed repeatedly. The backoff doubles with each attempt. With several replicas, the one
+ * that gets to a proposal first resubmits it.
  */
 public final class ResubmissionScheduler {
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(10);
@@ -24,8 +25,8 @@ public final class ResubmissionScheduler {
     private final Resubmitter resubmitter;
     private final Submitter submitter;
     /**
-     * When this scheduler first saw each failed proposal. It uses {@link System#nanoTime}, because a wrong wall clock
-     * may be the reason that the proposal expired.
+     * The key is a failed proposal, and the value is when this scheduler first saw it. Times come from {@link
+     * System#nanoTime}, because a wrong wall clock may be why the proposal expired.
      */
     private Map<ChangeId, Long> firstSeen = Map.of();
 
@@ -65,7 +66,10 @@ public final class ResubmissionScheduler {
         });
     }
 
-    /** Returns the minimum wait before a resubmission. It never exceeds the time that reviewers had to respond. */
+    /**
+     * Returns the minimum wait before a failed proposal is resubmitted. The wait is never longer than the proposal's
+     * review period.
+     */
     static Duration backoff(FailedProposal failed) {
         if (failed.resubmissions() == 0) {
             return Duration.ZERO;

@@ -33,16 +33,16 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Resubmits the content of this organization's proposals that failed although nobody opposed them. A proposal qualifies
- * if it, or a change that it requires, expired. It also qualifies if a competing event was committed first: the
- * section's first keys, a new epoch, a change of the card's parties, or the end of a consent. Changes that must commit
- * together are resubmitted together.
+ * Resubmits this organization's proposals that failed only because of timing. One case is that the proposal or one of
+ * its dependencies expired. The other case is that something committed earlier made it outdated. That can be another
+ * change that created the section's keys, a new epoch, a change of the card's parties, or the end of a consent. Changes
+ * that must be committed together are resubmitted together.
  */
 public record Resubmitter(LocalMember self, ProposalSigner signer, InstantSource clock) {
     /**
-     * Resubmits a proposal that has just failed, and returns the new proposals. Returns none if a change that it
-     * requires is not available. A proposal that expires repeatedly is left to {@link #resubmitLater}, because the
-     * cause, such as a wrong clock, may persist.
+     * Resubmits a proposal that has just failed, and returns the new proposals. The list is empty if one of its
+     * dependencies is not available. A proposal that has expired more than once is not resubmitted here, because the
+     * cause, such as a wrong clock, may persist. {@link #resubmitLater} retries it after a backoff.
      */
     public List<OutboxRecord> resubmit(SqlSession session, ChangeId change) {
         return findFailed(session, change)
@@ -53,7 +53,10 @@ public record Resubmitter(LocalMember self, ProposalSigner signer, InstantSource
                 .orElse(List.of());
     }
 
-    /** Resubmits a proposal at a later time, after other members have resubmitted the changes that it requires. */
+    /**
+     * Resubmits a failed proposal that could not be resubmitted immediately. For example, other members may first have
+     * had to resubmit its dependencies.
+     */
     public List<OutboxRecord> resubmitLater(SqlSession session, ChangeId change) {
         Optional<FailedProposals> failed = findFailed(session, change)
                 .filter(all -> new ResubmissionTable(session).find(change).isPresent())
@@ -83,8 +86,9 @@ public record Resubmitter(LocalMember self, ProposalSigner signer, InstantSource
     }
 
     /**
-     * Returns the failed proposal and those that must commit together with it, if they can be resubmitted. They cannot
-     * if this organization withdrew one, which it does by refusing its own proposal.
+     * Returns a failed proposal together with the proposals that must be committed with it. Returns empty if they
+     * cannot be resubmitted, for example because this organization withdrew one of them. A withdrawal is stored as the
+     * author's refusal of its own proposal.
      */
     private Optional<FailedProposals> findFailed(SqlSession session, ChangeId change) {
         ProposalGroupFinder groups = new ProposalGroupFinder(session);
@@ -123,8 +127,9 @@ public record Resubmitter(LocalMember self, ProposalSigner signer, InstantSource
     }
 
     /**
-     * Returns whether a proposal was rejected only because a new epoch or a change of the card's parties came first.
-     * Returns false if it was refused or lost a conflict with another change, whatever happened later.
+     * Returns whether a proposal was rejected only because a new epoch or a change of the card's parties was committed
+     * first. If the proposal was refused or conflicted with another change, the result is false even if the epoch or
+     * the parties changed afterward.
      */
     private boolean isOvertaken(SqlSession session, StoredProposal stored) {
         Header header = stored.header();
@@ -176,8 +181,8 @@ public record Resubmitter(LocalMember self, ProposalSigner signer, InstantSource
             return Optional.empty();
         }
         Optional<Map<String, Optional<ChangeId>>> bases = new RebaseResolver(session, header).of(opened);
-        // Give up if another change has modified the same data. Also give up a change of the card's parties if a
-        // competing one was committed first.
+        // Do not resubmit if another change has modified the same data. Likewise, do not resubmit a change of the
+        // card's parties if another change has already replaced them.
         if (bases.isEmpty()
                 || (header.handover().isPresent() && CardHandoverApplier.hasOutdatedParties(session, header))) {
             new ResubmissionTable(session).remove(last);
@@ -236,8 +241,9 @@ public record Resubmitter(LocalMember self, ProposalSigner signer, InstantSource
         try {
             return session.inSavepoint(() -> signer.sign(session, group, true));
         } catch (DependencyPendingException pending) {
-            // If a required change failed, sign nothing; the resubmission is retried later if it is still due. If a
-            // reference never resolved in the first place, sign without resolving it.
+            // A dependency is missing. If it is only a FHIR reference that did not resolve for the original proposal
+            // either, sign anyway. If it is a change that failed, sign nothing now; a later poll retries the
+            // resubmission if it is still due.
             boolean neverExisted = pending.problem().isEmpty()
                     && group.get(0).requires().size()
                             == failed.all().get(0).header().requires().size();

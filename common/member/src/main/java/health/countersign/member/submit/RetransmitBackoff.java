@@ -16,7 +16,10 @@ final class RetransmitBackoff {
 
     private final Map<SignedMessage, NextAttempt> schedule = new HashMap<>();
 
-    /** Tracks exactly these messages: schedules the new ones and forgets all others. */
+    /**
+     * Sets the messages to resend. New messages are added to the schedule, and messages that are no longer in the
+     * collection are dropped.
+     */
     void track(Collection<SignedMessage> messages, long now) {
         schedule.keySet().retainAll(Set.copyOf(messages));
         messages.forEach(

@@ -27,13 +27,13 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Resends, byte for byte, the messages that this organization signed for undecided changes and batches. Kafka may have
- * lost an acknowledged record, or a consumer may have lost its state.
+ * Resends this organization's signed messages about undecided changes and batches, byte for byte. This is necessary
+ * because Kafka can lose an acknowledged record, and a consumer can lose its state.
  *
- * <p>At startup and after log truncation, it resends everything at once, including recently decided proposals. A
- * committed proposal delivers its content to members that have not read it yet. A rejected or expired proposal makes
- * the validator publish its outcome again. At other times, each message follows its own backoff, and only the replica
- * that owns the lane resends it.
+ * <p>At startup and after log truncation, all messages are resent at once, including recently decided proposals.
+ * Resending a committed proposal delivers its content to members that have not read it yet. Resending a rejected or
+ * expired proposal makes the validator publish its outcome again. At other times, each message has its own backoff, and
+ * only the replica that owns the lane resends it.
  */
 public final class Retransmitter {
     private static final long POLL_MILLIS = 5_000;

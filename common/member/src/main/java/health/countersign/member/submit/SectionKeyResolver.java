@@ -34,10 +34,10 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Resolves the keys under which a change is encrypted. When a section's readers or their keys change, the next change
- * rotates the section key. A former member or an attacker with a stolen key thus cannot read later changes, and a new
- * reader cannot read earlier ones. The key is also rotated after an erasure, and after it was shared with a reader that
- * has since left.
+ * Selects or generates the keys that encrypt a change. The section key is rotated whenever the section's readers or
+ * their own keys have changed. As a result, a former member or an attacker with a stolen key cannot read later changes,
+ * and a new reader cannot read earlier ones. The key is also rotated after an erasure, and when an organization that
+ * was given the key loses access.
  */
 record SectionKeyResolver(SqlSession session, Epoch epoch, KeyWrapper wrapper, CardId card) {
 
@@ -81,9 +81,9 @@ record SectionKeyResolver(SqlSession session, Epoch epoch, KeyWrapper wrapper, C
     }
 
     /**
-     * Returns whether a new change may be encrypted with the keys that an undecided proposal introduces. That
-     * proposal's author knows the keys, so it must be a party that may write the section. Otherwise it could gain read
-     * access.
+     * Returns whether a new change can safely be encrypted with keys from a pending proposal. The author of that
+     * proposal must be a party with write access to the section. That author knows the keys, so any other author would
+     * gain unauthorized read access.
      */
     private boolean mayIntroduceKeys(ChangeId open, Section section, Parties parties) {
         return new ProposalTable(session)
@@ -123,8 +123,8 @@ record SectionKeyResolver(SqlSession session, Epoch epoch, KeyWrapper wrapper, C
     }
 
     /**
-     * Wraps the index keys (from which touch keys are derived) of all sections except identity for a card's new
-     * parties. They cannot write to these sections without them.
+     * Encrypts the card's index keys for its new parties. Each section has an index key, from which its touch keys are
+     * derived. A party needs that key to write to the section. The identity section is not included.
      */
     List<Wrap> indexKeys(Parties before, Handover handover) {
         List<Wrap> wraps = new ArrayList<>();

@@ -50,9 +50,7 @@ public record SubmissionAuthorizer(LocalMember self, Epoch epoch) {
                     422,
                     "amendment-missing",
                     "Protocol feature not enabled",
-                    "This operation requires the protocol feature '" + feature.wire()
-                            + "', which is not enabled yet. The members enable it by adopting the first amendment"
-                            + " to the consortium document.");
+                    "This operation requires the protocol feature '" + feature.wire() + "', which is not enabled yet. It is enabled once the members have updated the" + " consortium document for the first time.");
         }
     }
 
@@ -90,14 +88,13 @@ public record SubmissionAuthorizer(LocalMember self, Epoch epoch) {
     private void require(SqlSession session, CardId card, Handover handover) {
         if (!epoch.allows(ProtocolFeature.HANDOVER)) {
             throw notHandedOver(
-                    "The parties of a card cannot be changed until the consortium has adopted its first amendment.");
+                    "The parties of a card cannot be changed yet. This feature is enabled once the" + " members have updated the consortium document for the first time.");
         }
         if (!epoch.members().containsAll(handover.parties())) {
             throw notHandedOver("All parties must be consortium members.");
         }
         if (!epoch.canBeWritten(Section.IDENTITY, Parties.of(handover.parties()))) {
-            throw unsatisfiable("The new parties could not provide the approvals that a change to the identity section"
-                    + " needs, so the card's parties could never be changed again.");
+            throw unsatisfiable("The card's parties cannot be changed as requested. The new parties could not approve" + " changes to the identity section, so the parties could never be changed again.");
         }
         if (new CardTable(session).parties(card).isEmpty()) {
             throw DependencyPendingException.card();

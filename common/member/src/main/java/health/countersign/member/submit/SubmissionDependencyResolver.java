@@ -73,9 +73,10 @@ record SubmissionDependencyResolver(LocalMember self, SqlSession session, Stored
     }
 
     /**
-     * Returns the changes that must be committed before the submission. Changes that the caller names, or whose entries
-     * it proves with a citation, are always included: a reviewer's ledger node may lag behind. Changes that wrote a
-     * referenced entry are included only while uncommitted, because reviewers find them in Kafka.
+     * Returns the changes that must be committed before the submission. Three kinds are included: changes that the
+     * caller names, changes whose entries the submission cites as proof, and changes that wrote a referenced entry. The
+     * first two are always included, because a reviewer's ledger node may lag behind. The third is included only while
+     * uncommitted, because reviewers find those changes in Kafka.
      *
      * @param complete whether every reference into a readable section must resolve
      * @throws DependencyPendingException if such a reference does not resolve
@@ -99,9 +100,10 @@ record SubmissionDependencyResolver(LocalMember self, SqlSession session, Stored
     }
 
     /**
-     * Returns the non-parties that may read the change by the patient's consent, in ascending order.
+     * Returns the organizations that are allowed to read the change by the patient's consent, in ascending order. The
+     * card's parties are not included.
      *
-     * @param requires receives the changes that wrote their Consents
+     * @param requires an output parameter, to which the changes that wrote those Consents are added
      */
     List<OrganizationId> readers(Epoch epoch, Parties parties, Instant now, Set<ChangeId> requires) {
         ConsentAccessEvaluator consents = new ConsentAccessEvaluator(self, session, submission.card());
@@ -148,8 +150,8 @@ record SubmissionDependencyResolver(LocalMember self, SqlSession session, Stored
     }
 
     /**
-     * Rejects a submission whose {@code bases} (the versions that the author saw) name anything that the change does
-     * not touch.
+     * Rejects a submission whose {@code bases} field lists an item that the change does not modify. That field gives
+     * the versions that the author saw.
      */
     void requireBasesTouched(Set<String> facts) {
         Set<String> touched = new HashSet<>(facts);
@@ -158,16 +160,16 @@ record SubmissionDependencyResolver(LocalMember self, SqlSession session, Stored
             throw new ProblemException(
                     422,
                     "base-untouched",
-                    "'bases' lists an entry outside the change",
+                    "'bases' lists an entry that the change does not modify",
                     "'bases' (the versions that the change replaces) lists an item that the change does"
                             + " not modify. Remove that item from 'bases'.");
         }
     }
 
     /**
-     * Returns the change's touches, each with its base: the version that the change replaces. The base is the version
-     * that the caller names, or else the latest version. If the caller names none for an entry, its latest version must
-     * be this organization's own.
+     * Returns the change's touches, each with the version that it replaces. The caller can specify that version; the
+     * default is the latest one. For an entry, the default is allowed only if this organization wrote the latest
+     * version.
      */
     List<Touch> touches(SectionKeys keys, Set<String> facts, List<Touch> structural) {
         requireSeen(keys);
@@ -193,9 +195,9 @@ record SubmissionDependencyResolver(LocalMember self, SqlSession session, Stored
     }
 
     /**
-     * Prevents a change from replacing another organization's entry unless it names that version in {@code bases}. Ids
-     * are unique only within the system that assigned them: two hospitals that both number their entries from 1 do not
-     * mean the same entry.
+     * Prevents a change from accidentally overwriting another organization's entry. To replace such an entry, the
+     * submission must name its current version in {@code bases}. Ids are unique only within the system that assigned
+     * them, so two hospitals can use the same id for different entries.
      */
     private void requireSeen(SectionKeys keys) {
         List<Version> unseen = IntStream.range(0, submission.entries().size())

@@ -98,11 +98,12 @@ public final class Submitter {
     }
 
     /**
-     * Submits changes for a caller that waits for the outcome anyway. The future succeeds when the proposal is signed
-     * and stored; it reaches the event log eventually. Under overload, signing is delayed.
+     * Submits changes with low priority, for a caller that waits for the outcome anyway. Under overload, signing is
+     * delayed. The future succeeds when the proposals are signed and stored; they reach Kafka later.
      *
-     * @param group one change or a group; for a group, {@code inTransaction} and the result refer to its last change
-     * @param admissionMillis how many milliseconds to wait for admission before the change is rejected
+     * @param group one change, or several that are committed together. {@code inTransaction} and the result refer to
+     *     the last one.
+     * @param admissionMillis how many milliseconds to wait under overload before the change is rejected
      * @param referenceMillis how many milliseconds to wait for referenced entries to arrive
      */
     public Future<OutboxRecord> enqueue(

@@ -11,11 +11,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The cards whose section could no longer be changed if an amendment (a new version of the consortium document) took
- * effect.
+ * The cards that a proposed version of the consortium document would block. Under that version, the given section of
+ * these cards could no longer be changed.
  *
  * @param count the number of such cards in the whole consortium
- * @param cards the first such cards of which this organization is a party
+ * @param cards the first such cards that have this organization as a party
  */
 public record AmendmentImpact(Section section, long count, List<CardId> cards) {
     private static final int MAX_NAMED = 100;

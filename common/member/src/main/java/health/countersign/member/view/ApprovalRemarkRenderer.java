@@ -41,11 +41,11 @@ final class ApprovalRemarkRenderer {
     }
 
     /**
-     * Returns the reviewers' remarks on one entry and on its change as a whole. Their JSON pointers are relative to the
-     * entry's resource.
+     * Returns the reviewers' remarks on one entry and on its change as a whole. The JSON pointers in the remarks are
+     * relative to the entry's resource.
      *
      * @param header supplies the change's header; called only if Kafka has approvals that the ledger lacks
-     * @param onLedger the approvals on the ledger, which may be older than anything in Kafka
+     * @param onLedger the approvals recorded on the ledger; Kafka may no longer retain them
      * @param index the index of the entry in its change
      */
     ArrayNode of(ChangeId change, Supplier<Header> header, List<Approval> onLedger, int index) {

@@ -47,8 +47,8 @@ import java.util.stream.Stream;
 /** Renders a card as this organization may see it, and its history with the author and signers of every version. */
 public record CardJsonRenderer(LocalMember self, ProposalStatusRenderer proposals) {
     /**
-     * The number of matching cards from which a search cannot be about one patient. Such a search uses a common id, or
-     * an identifier without a system.
+     * The number of matches at which a patient search is assumed to cover more than one person. This happens with a
+     * common id, or with an identifier that has no system. Linked cards are then not added to the result.
      */
     private static final int MAX_CARDS_PER_PERSON = 100;
 
@@ -56,9 +56,9 @@ public record CardJsonRenderer(LocalMember self, ProposalStatusRenderer proposal
     private static final String CLAIM = "Claim";
 
     /**
-     * Returns a card as JSON, with the sections that this organization may read. Committed entries have their version
-     * and ledger position. Entries that are only proposed are listed separately as unconfirmed. A card whose creation
-     * is still pending has only those.
+     * Returns a card as JSON, with the sections that this organization is allowed to read. Committed entries have their
+     * version and ledger position. Proposed entries are listed separately as unconfirmed. If the card's creation is
+     * still pending, all its entries are unconfirmed.
      */
     public Optional<ObjectNode> card(SqlSession session, CardId card) {
         UnconfirmedEntryRenderer unconfirmed = new UnconfirmedEntryRenderer(self, session, proposals, card);
@@ -110,8 +110,8 @@ public record CardJsonRenderer(LocalMember self, ProposalStatusRenderer proposal
     }
 
     /**
-     * Adds an empty JSON object for each section. Returns each section's array for entries that are proposed but not
-     * committed.
+     * Adds an empty JSON object for each section, and returns a map for adding uncommitted entries. The key is the
+     * section. The value is the JSON array for its proposed entries.
      */
     private Map<Section, ArrayNode> addSections(ObjectNode sections) {
         Map<Section, ArrayNode> unconfirmed = new EnumMap<>(Section.class);

@@ -25,7 +25,10 @@ import java.util.Optional;
  */
 public record CardProofBuilder(LocalMember self, SqlSession session) {
     private static final int MAX_PAGE_SIZE = 1_000;
-    /** The content length at which a page of changes ends. The last change on a page may exceed it. */
+    /**
+     * The size limit for the content on one page of changes, in bytes. The change that crosses the limit is still
+     * included, and ends the page.
+     */
     private static final long MAX_BYTES = 8_000_000;
 
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;

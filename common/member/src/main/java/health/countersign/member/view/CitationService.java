@@ -27,8 +27,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Issues citations: selected fields of a committed change, with Merkle proofs. Parties of the card may request them if
- * they write claims or may read the section. Only the latter may request the whole content.
+ * Issues citations: selected fields of a committed change, with Merkle proofs. The requester must be a party of the
+ * card. It must also be allowed to write claims or to read the section. Requesting the whole content requires read
+ * access to the section.
  *
  * @param contents a cache that is shared between requests
  */
@@ -98,8 +99,7 @@ public record CitationService(LocalMember self, SqlSession session, CitedContent
         if (!requester.equals(self.id())
                 && !new HistoryAccessPolicy(self, session, proposal.header().card())
                         .grantsAccess(proposal.proposal(), requester)) {
-            throw Problems.forbidden("The requesting organization has no access to this change:"
-                    + " it became a party of the card later, without access to the earlier history.");
+            throw Problems.forbidden("The requesting organization is not allowed to read this change. It became a party of" + " the card after the change was made, and the card's history was not shared with it.");
         }
         boolean reader = self.document().reads(requester, proposal.header().section());
         if (fields.contains(DisclosableField.CONTENT) && !reader) {
@@ -141,8 +141,8 @@ public record CitationService(LocalMember self, SqlSession session, CitedContent
     }
 
     /**
-     * Rejects a requester that neither writes claims nor may read the section. Call it before any lookup, so that a
-     * request cannot reveal which entries exist.
+     * Rejects a requester unless it is allowed to write claims or to read the section. Call this before any lookup, so
+     * that a request cannot reveal which entries exist.
      */
     private void requireEntitled(OrganizationId requester, Section section) {
         if (!isEntitled(requester, section)) {

@@ -80,8 +80,8 @@ public record ConsortiumStatusRenderer(
     }
 
     /**
-     * Returns since when a member has been unresponsive. This is the time of the first proposal that needed the
-     * member's review and arrived after the member's last message.
+     * Returns the time since which a member has been unresponsive. This is the arrival time of the first proposal that
+     * awaits its review. Only proposals that arrived after the member's last message are considered.
      */
     private Optional<Instant> silentSince(OrganizationId member, Optional<LastSeen> lastSeen, Instant now) {
         long joined = epoch.all().stream()

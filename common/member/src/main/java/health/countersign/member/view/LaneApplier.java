@@ -52,8 +52,8 @@ public record LaneApplier(
     private static final Logger LOG = LoggerFactory.getLogger(LaneApplier.class);
 
     /**
-     * The result of verifying a transaction. It includes the lane's head at that time, and the consortium versions
-     * before and after the transaction.
+     * The result of verifying a ledger transaction. It includes the lane's latest transaction at the time of
+     * verification, and the consortium versions before and after the verified transaction.
      */
     private record VerifiedTransaction(Head from, TransactionVerdict verdict, long before, long after) {}
 
@@ -61,7 +61,7 @@ public record LaneApplier(
      * Verifies the lane's next ledger transaction and applies it to the local database. The future succeeds when the
      * result is durable.
      *
-     * @return whether proposed batches may be waiting for the lane to advance before this organization can sign them
+     * @return whether the caller should check for unsigned batches that arrived early and can now be sealed
      */
     public Future<Boolean> apply(Transaction tx, long height) {
         return tx.parent().isEmpty() ? verifyGenesis(tx).map(true) : advance(tx, height);
@@ -208,8 +208,8 @@ public record LaneApplier(
     }
 
     /**
-     * Returns the changes in a transaction that another replica applied. They are needed to wake the requests that wait
-     * for them at this replica.
+     * Returns the changes in a transaction that another replica has already applied. This replica still has to wake its
+     * own requests that wait for those changes.
      */
     private static List<EndorsedChange> changes(Transaction tx) {
         try {

@@ -112,8 +112,9 @@ public final class LedgerFollowerService {
     }
 
     /**
-     * Returns whether this service has caught up with the ledger. The target is the end of each lane at the first call
-     * that reached the ledger. Until then, the future fails while the ledger is unavailable.
+     * Returns whether this service has caught up with the ledger since startup. The first successful call records the
+     * latest transaction of each lane, and all calls compare against those transactions. Until they are recorded, the
+     * future fails if the ledger is unavailable.
      */
     public Future<Boolean> isCaughtUp() {
         if (initialHeads.isEmpty()) {

@@ -27,10 +27,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Marks pending proposals as expired when Kafka can no longer report their outcome. That is the case if {@link
- * OutcomeRetentionPolicy} considers them too old, or if a recreated topic no longer holds them. It first reads the
- * broker's time and the ledger, so that a database rebuild never treats such a proposal as pending. Proposals that
- * arrived while the ledger was unavailable are handled later.
+ * Marks pending proposals as expired when Kafka can no longer report their outcome. This applies to proposals that are
+ * too old according to {@link OutcomeRetentionPolicy}, and to proposals that were lost when a topic was recreated. At
+ * startup, the handler reads the broker's time and the ledger before any proposals are consumed. A database rebuild
+ * therefore never treats such a proposal as pending. Proposals that arrive while the ledger is unavailable are checked
+ * later.
  */
 public final class LostOutcomeHandler {
     private static final long POLL_MILLIS = 60_000;
@@ -109,8 +110,7 @@ public final class LostOutcomeHandler {
                 .<Void>mapEmpty()
                 .onFailure(failure -> LOG.atInfo()
                         .addKeyValue("failure", failure.getClass().getSimpleName())
-                        .log("failed to check for proposals with a lost outcome, because Kafka or the"
-                                + " ledger is unavailable; retrying later"));
+                        .log("failed to check for old pending proposals that should be marked as" + " expired, because Kafka or the ledger is unavailable; retrying later"));
     }
 
     private Future<LogTimes> times(Collection<Integer> lanes) {
@@ -160,7 +160,8 @@ public final class LostOutcomeHandler {
                         .find(proposal.change())
                         .filter(stored -> retention.isPastRetention(stored.header(), times.now()))
                         .isPresent());
-        // Skip this organization's own proposals: if Kafka lost them, they are sent again instead of being expired.
+        // Find the proposals that Kafka has lost. Skip this organization's own, which are resent instead of being
+        // expired.
         Stream<Summary> lostWithLog = proposals.undecided(times.startOf(lane)).stream()
                 .filter(proposal -> !new Outbox(session).contains(proposal.change()));
         Set<ChangeId> ended = Stream.concat(pastRetention, lostWithLog)

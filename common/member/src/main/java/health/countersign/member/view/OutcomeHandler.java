@@ -68,9 +68,9 @@ public record OutcomeHandler(
     }
 
     /**
-     * Stores the validator's decisions from one Kafka poll, and resubmits proposals that failed only because of a
-     * concurrent change. Events that report enough approvals are written with lower priority, because callers wait for
-     * the final outcome.
+     * Stores the validator's decisions from one Kafka poll. Resubmits proposals that failed only because of a
+     * concurrent change. The intermediate event that a proposal has enough approvals is stored with lower priority,
+     * because callers wait only for the final outcome.
      */
     public Future<Void> onOutcomes(RecordBatch poll) {
         List<Event> events =
@@ -78,8 +78,8 @@ public record OutcomeHandler(
         if (events.isEmpty()) {
             return Future.succeededFuture();
         }
-        // Catch up with the ledger first. A proposal that was rejected because the ledger changed is resubmitted
-        // immediately, and needs the new state.
+        // If a proposal was rejected because of a new epoch or new parties, catch up with the ledger first. The
+        // proposal is resubmitted immediately, and must be based on the new state.
         boolean overtaken = events.stream()
                 .anyMatch(event -> event instanceof ProposalRejected rejected
                         && ProposalFailureClassifier.reportsLedgerChange(rejected.rejection()));

@@ -40,8 +40,8 @@ public final class ReadModelReadiness {
     }
 
     /**
-     * Whether a data source (Kafka or the ledger) is still being read, is unavailable, or has been read up to its end
-     * at startup.
+     * The progress of reading a data source (Kafka or the ledger) after startup. The source is still being read, is
+     * unavailable, or has delivered everything that it held at startup.
      */
     private enum SourceState {
         NOT_READ,
@@ -115,8 +115,9 @@ public final class ReadModelReadiness {
     }
 
     /**
-     * Checks that the access audit log has not been lost or replaced. Earlier activity on the ledger shows that an
-     * audit log must exist. The check therefore runs before this service signs or writes anything.
+     * Checks that the access audit log has not been lost or replaced. If the ledger shows earlier activity by this
+     * organization, an audit log must exist. The check runs before this service signs or writes anything, so that new
+     * activity is not mistaken for earlier activity.
      */
     private Future<Boolean> checkAuditLog() {
         return store.write(session -> new AuditLogContinuityCheck(session).confirm(self))
@@ -133,8 +134,7 @@ public final class ReadModelReadiness {
         if (state == State.FILLING && initialSyncDone && next == SourceState.AWAY) {
             LOG.atWarn()
                     .addKeyValue("away", unavailableSources())
-                    .log("a data source is unavailable at startup;"
-                            + " serving possibly stale data from the read model");
+                    .log("Kafka or the ledger is unavailable at startup;" + " serving possibly stale data from the local database");
             transitionTo(State.BEHIND);
         } else if (sources.values().stream().allMatch(SourceState.READ::equals)) {
             complete();

@@ -30,7 +30,10 @@ public final class StartupEndOffsets {
         consumer = Optional.of(joined);
     }
 
-    /** Lowers the target offset of a lane after the event log lost its records from this offset on. */
+    /**
+     * Lowers the offset that the read model must reach in a lane. Call this when Kafka has lost the lane's records from
+     * offset {@code from} onward.
+     */
     public void onTruncated(TopicLane lane, long from) {
         remaining.ifPresent(ends -> ends.computeIfPresent(lane, (known, end) -> Math.min(end, from)));
     }

@@ -20,11 +20,11 @@ import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.resource.ResourceType;
 
 /**
- * The complete list of Kafka ACLs that Countersign needs. Anything not listed is denied, except to brokers and the
- * operator, which are unrestricted.
+ * The complete list of Kafka ACLs that Countersign needs. Anything not listed is denied. Brokers and the operator are
+ * exempt and have full access.
  *
- * <p>ACLs apply to whole topics, so they do not stop a member from writing a record in another member's name. The
- * signature in each record does.
+ * <p>ACLs apply to whole topics, so they cannot stop a member from writing a record in another member's name. The
+ * signature in each record prevents that.
  *
  * @param application the validators' {@code streams.application}, which is the prefix of their groups, transactional
  *     ids and internal topics

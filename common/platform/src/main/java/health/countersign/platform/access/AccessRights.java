@@ -16,9 +16,9 @@ import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 
 /**
- * Brings the brokers' Kafka ACLs in line with an {@link AccessPlan}: creates missing ACLs and removes surplus ones. It
- * does not restore ACLs that an operator revoked by hand. Brokers keep no record of revocations, so a missing ACL
- * counts as revoked if other principals have an equivalent one.
+ * Updates the brokers' Kafka ACLs to match an {@link AccessPlan}. It creates missing ACLs and removes surplus ones, but
+ * does not restore ACLs that an operator revoked by hand. Brokers keep no record of revocations. A missing ACL is
+ * therefore assumed to be revoked if other principals have an equivalent ACL.
  */
 public final class AccessRights {
     /**

@@ -36,8 +36,9 @@ public final class AclHistoryAnalyzer {
     }
 
     /**
-     * Returns whether the ACL is on the Kafka topic for amendments and grants neither read nor write. Such an ACL may
-     * come from an older release, in which the topic was unused and all principals could only describe it.
+     * Returns whether an ACL may be a placeholder from an older release. Such an ACL is on the Kafka topic for
+     * consortium updates, and grants neither read nor write. Older releases did not use that topic, and only allowed
+     * principals to describe it.
      */
     private static boolean isReservation(AclBinding binding) {
         AclOperation operation = binding.entry().operation();
@@ -62,9 +63,10 @@ public final class AclHistoryAnalyzer {
     }
 
     /**
-     * Returns whether a missing ACL was revoked, as opposed to never granted. All principals get their ACLs at the same
-     * time. The ACL was therefore revoked if its principal has no ACLs while others do, or if an equivalent resource
-     * still has ACLs. A topic that is new in this release has none yet, so its ACLs do not count as revoked.
+     * Returns whether a missing ACL was revoked by an operator, as opposed to never granted. The result is inferred
+     * from the other ACLs, because all principals get theirs at the same time. The ACL counts as revoked if its
+     * principal has no ACLs while others do. It also counts as revoked if an equivalent resource still has ACLs. A
+     * topic that is new in this release has no ACLs yet, so its ACLs do not count as revoked.
      */
     boolean wasRevoked(AclBinding missing) {
         return !principals.isEmpty()

@@ -35,8 +35,8 @@ public final class Authenticator {
     private static final String SERVICE_SUFFIX = "-service";
 
     /**
-     * The maximum lifetime of a token that another organization's service issued itself. It applies if the settings do
-     * not list that issuer.
+     * The default for the maximum lifetime of a token that another organization's service issued itself. It applies if
+     * that service is not configured as an issuer.
      */
     private static final Duration DEFAULT_MAX_LIFETIME = Duration.ofHours(2);
 
@@ -138,9 +138,10 @@ public final class Authenticator {
     }
 
     /**
-     * Authenticates a token that another organization's service issued itself, using the keys published in a consortium
-     * amendment. Returns empty if no such keys apply. They never apply to this service's own organization, or to a
-     * configured issuer that also serves other organizations.
+     * Authenticates a token that another organization's service issued itself. The token is verified with the keys that
+     * the issuing organization published in an update of the consortium document. Returns empty if there are no such
+     * keys for the issuer. Also returns empty for this service's own organization, and for a configured issuer that
+     * serves other organizations too.
      */
     private Optional<Caller> authenticateService(UnverifiedJwt token) {
         String name = token.claim("iss").orElse("");

@@ -14,8 +14,8 @@ public record BrowserSignInConfiguration(
     private static final String OPENID = "openid";
 
     /**
-     * Returns the sign-in configuration, or empty if no token issuer has an OAuth client for this service's web pages.
-     * Users must then supply a token themselves.
+     * Returns the sign-in configuration for this service's web pages. Returns empty if no token issuer has an OAuth
+     * client for them. In that case, users must supply a token themselves.
      */
     public static Optional<BrowserSignInConfiguration> of(Optional<SmartConfiguration> configuration) {
         return configuration
@@ -31,8 +31,8 @@ public record BrowserSignInConfiguration(
     }
 
     /**
-     * Returns the OAuth scopes that the web page requests. Adds {@code openid} if signing out also ends the identity
-     * provider's session, because that requires an ID token.
+     * Returns the OAuth scopes that the web page requests. They include {@code openid} if sign-out must also end the
+     * session at the identity provider. Ending that session requires an ID token.
      */
     private static String scopeOf(SmartSettings smart) {
         boolean hasOpenId = List.of(smart.pageScope().split(" ", -1)).contains(OPENID);

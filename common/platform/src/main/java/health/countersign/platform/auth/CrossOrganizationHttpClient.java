@@ -51,7 +51,8 @@ public final class CrossOrganizationHttpClient {
     }
 
     /**
-     * Sends a GET request to a known service. If there is no response, the failure's message gives the reason.
+     * Sends a GET request to another organization's service, whose URL must be known. If there is no response, the
+     * failure's message gives the reason.
      *
      * @param path the path and query, such as {@code /v1/cards}
      */
@@ -59,7 +60,10 @@ public final class CrossOrganizationHttpClient {
         return send(service, path, (uri, token) -> client.get(uri, withToken(headers, token)));
     }
 
-    /** Sends a POST request with a JSON body to a known service. Fails in the same way as {@link #get}. */
+    /**
+     * Sends a POST request with a JSON body to another organization's service, whose URL must be known. Fails in the
+     * same way as {@link #get}.
+     */
     public Future<Reply> post(OrganizationId service, String path, Buffer json) {
         return send(
                 service,
@@ -67,7 +71,10 @@ public final class CrossOrganizationHttpClient {
                 (uri, token) -> client.post(uri, withToken(Map.of("content-type", "application/json"), token), json));
     }
 
-    /** Streams a 200 response from a known service to the reader, which must limit its size. */
+    /**
+     * Downloads a 200 response from another organization's service, whose URL must be known. The body is streamed to
+     * the given reader, which must limit its size.
+     */
     public Future<Void> download(
             OrganizationId service, String path, Function<ReadStream<Buffer>, Future<Void>> reader) {
         return token(service)

@@ -1,6 +1,9 @@
 package health.countersign.platform.auth;
 
-/** The resources to which a token grants a FHIR permission, in increasing order: none, those of one patient, or all. */
+/**
+ * The extent of a token's FHIR permission. In increasing order, it covers no resources, the resources of one patient,
+ * or all resources.
+ */
 public enum FhirAccessLevel {
     NONE,
 

@@ -19,17 +19,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Caches the public keys of one token issuer by key id. An unknown key id triggers one reload, which all waiting
- * callers share, so key rotation rejects no caller. {@link JwksRateLimiter} limits the reloads that forged key ids can
- * cause. If a reload fails, the cached keys stay valid.
+ * Caches the public keys of one token issuer by key id. A token with an unknown key id triggers a reload, and all
+ * waiting callers share that reload. Key rotation therefore causes no rejected requests. {@link JwksRateLimiter} limits
+ * the reloads that forged key ids can cause. If a reload fails, the cached keys stay valid.
  */
 final class JwksCache {
     private static final Logger LOG = LoggerFactory.getLogger(JwksCache.class);
     private static final Pattern ADDRESS = Pattern.compile("https?://.*");
 
     /**
-     * The timeout for fetching the issuer's keys. It is short, because requests wait for the fetch if their key is
-     * unknown or the cache is older than {@code MAX_AGE}.
+     * The timeout for fetching the issuer's keys. It is short, because API requests can be waiting for the fetch. A
+     * request waits if its token has an unknown key id, or if the cache is older than {@code MAX_AGE}.
      */
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
@@ -127,7 +127,10 @@ final class JwksCache {
                 .or(() -> Optional.ofNullable(retired.get(id)).map(RetiredKey::key));
     }
 
-    /** Returns the age of the cached keys as an absolute value, in case the clock was set back. */
+    /**
+     * Returns the time since the keys were loaded. The result is never negative: if the clock was set back, the
+     * absolute difference is returned.
+     */
     private synchronized Duration age() {
         return readAt.equals(Instant.MIN)
                 ? MAX_AGE

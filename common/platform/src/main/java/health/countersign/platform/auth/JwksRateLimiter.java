@@ -11,10 +11,16 @@ final class JwksRateLimiter {
     private static final Duration PAUSE = Duration.ofSeconds(1);
     private static final Duration BURST_WINDOW = Duration.ofMinutes(1);
 
-    /** The instant up to which past loads have used up the rate limit. Each load advances it by one second. */
+    /**
+     * The state of the rate limiter. Each load moves this instant forward by one second. While it is in the future,
+     * loads must wait.
+     */
     private Instant usedUntil = Instant.MIN;
 
-    /** Records one more load and returns how long it must wait. */
+    /**
+     * Counts one load of the issuer's keys against the rate limit. Returns how long the caller must wait before loading
+     * them.
+     */
     Duration acquire(Instant now) {
         Instant earliest = now.minus(BURST_WINDOW);
         usedUntil = (usedUntil.isBefore(earliest) ? earliest : usedUntil).plus(PAUSE);

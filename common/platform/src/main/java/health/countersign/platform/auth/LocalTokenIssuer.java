@@ -24,9 +24,9 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Issues access tokens on a single machine that has no identity provider. It can issue tokens for any organization
- * whose services are configured to trust it. Anyone who reads its key can do the same, so only the file's owner may
- * have access to the key file.
+ * Issues access tokens in a single-machine setup that has no identity provider. It can issue tokens for any
+ * organization whose services are configured to trust it. Anyone with its private key could issue such tokens too, so
+ * the key file must be accessible only to its owner.
  */
 public final class LocalTokenIssuer {
     static final Duration TOKEN_LIFETIME = Duration.ofMinutes(10);
@@ -80,7 +80,8 @@ public final class LocalTokenIssuer {
     }
 
     /**
-     * Issues a ten-minute token with which a patient can only read their own record and write its Consents.
+     * Issues a patient's token, which is valid for ten minutes. It allows only reading that patient's record and
+     * writing the record's Consents.
      *
      * @param patient the id of the Patient resource
      */

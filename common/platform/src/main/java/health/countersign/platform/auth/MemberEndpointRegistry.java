@@ -43,7 +43,10 @@ public final class MemberEndpointRegistry {
         return self;
     }
 
-    /** Returns the consortium version in force. Results from this class stay valid until it changes. */
+    /**
+     * Returns the current version number of the consortium. Callers can cache URLs and keys from this registry until
+     * that number changes.
+     */
     long version() {
         return inForce.get().version();
     }
@@ -59,7 +62,10 @@ public final class MemberEndpointRegistry {
         return Optional.ofNullable(addresses.get(organization));
     }
 
-    /** Returns the organization's token keys by key id, or empty if no amendment has supplied any. */
+    /**
+     * Returns the public keys that verify the organization's access tokens, as a map from key id to key. Returns empty
+     * if no amendment (update of the consortium document) has published any.
+     */
     synchronized Optional<Map<String, VerificationKey>> tokenKeys(OrganizationId organization) {
         refresh();
         return Optional.ofNullable(keys.get(organization));
@@ -76,8 +82,9 @@ public final class MemberEndpointRegistry {
     }
 
     /**
-     * Stores a member's new service URL and token keys from an amendment. Each is applied even if the other is invalid,
-     * so that a bad URL cannot keep stolen keys valid.
+     * Stores the service URL and token signing keys that a member published in an amendment (an update of the
+     * consortium document). The URL and the keys are validated separately, so that an invalid URL cannot block the
+     * replacement of stolen keys.
      */
     private void applyContact(Amendment amendment, Contact contact) {
         Optional<URI> address = address(contact.service());

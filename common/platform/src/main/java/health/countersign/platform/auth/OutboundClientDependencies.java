@@ -2,6 +2,9 @@ package health.countersign.platform.auth;
 
 import java.time.InstantSource;
 
-/** The settings, registry of member URLs and clock that a service needs to call the services of other organizations. */
+/**
+ * The dependencies for calling the services of other organizations: the outbound settings, the registry of member URLs,
+ * and a clock.
+ */
 public record OutboundClientDependencies(
         OutboundSettings settings, MemberEndpointRegistry endpoints, InstantSource clock) {}

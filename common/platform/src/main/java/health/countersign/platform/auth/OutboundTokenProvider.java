@@ -96,7 +96,8 @@ public final class OutboundTokenProvider {
         long inForce = endpoints.map(MemberEndpointRegistry::version).orElse(0L);
         if (version != inForce) {
             version = inForce;
-            cache.clear(); // The new consortium version may have rotated the signing key.
+            // Discard the cached tokens, because the new consortium version may have rotated their signing key.
+            cache.clear();
         }
         Instant now = clock.instant();
         CachedToken last = cache.get(service);
@@ -132,9 +133,9 @@ public final class OutboundTokenProvider {
     }
 
     /**
-     * Returns the local token issuer with this organization's current key. That is the key published in the
-     * consortium's amendments, or else the configured key. Rotated keys are stored next to the configured key file, and
-     * their file names start with its name.
+     * Returns a local token issuer that signs with this organization's current key. If the organization has published a
+     * key in the consortium document, that key is used. Otherwise the configured key is used. Rotated keys are stored
+     * next to the configured key file, in files whose names start with that file's name.
      */
     private LocalTokenIssuer issuer(OutboundSettings.Local local) throws IOException {
         Set<String> keyIds = endpoints

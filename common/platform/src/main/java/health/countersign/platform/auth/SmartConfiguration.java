@@ -37,7 +37,8 @@ public record SmartConfiguration(String issuer, Optional<URI> jwksUri, SmartSett
         Map<String, Object> members = new LinkedHashMap<>();
         TreeSet<String> capabilities = new TreeSet<>(OWN_CAPABILITIES);
         capabilities.addAll(smart.capabilities());
-        // The specification requires omitting the issuer unless apps can identify the signed-in user.
+        // Include the issuer only if apps can identify the signed-in user through OpenID Connect, as the SMART
+        // specification requires.
         if (capabilities.contains(OPENID_CONNECT)) {
             members.put("issuer", issuer);
         }

@@ -24,7 +24,7 @@ record UnverifiedJwt(JWSObject jws, Map<String, Object> claims) {
     private static final int MAX_CHARACTERS = 16 * 1024;
     private static final Set<JOSEObjectType> TYPES = Set.of(JOSEObjectType.JWT, new JOSEObjectType("application/jwt"));
 
-    /** The types that RFC 9068 reserves for access tokens. */
+    /** The values of the JWT {@code typ} header that mark an access token (RFC 9068). */
     private static final Set<JOSEObjectType> ACCESS_TYPES =
             Set.of(new JOSEObjectType("at+jwt"), new JOSEObjectType("application/at+jwt"));
 
@@ -37,8 +37,8 @@ record UnverifiedJwt(JWSObject jws, Map<String, Object> claims) {
     private static final Set<String> ACCESS_KINDS = Set.of("Bearer", "DPoP", "access");
 
     /**
-     * The claims that only ID tokens and logout tokens have. Older Keycloak versions also put a nonce in access tokens,
-     * but the {@code typ} claim identifies those.
+     * The claims that mark a token as an ID token or a logout token. Older Keycloak versions also put {@code nonce} in
+     * access tokens; such tokens are recognized as access tokens by their {@code typ} claim.
      */
     private static final Set<String> LOGIN_CLAIMS = Set.of("nonce", "at_hash", "c_hash", "s_hash", "events");
 
@@ -46,8 +46,8 @@ record UnverifiedJwt(JWSObject jws, Map<String, Object> claims) {
     private static final Set<String> ACCESS_CLAIMS = Set.of("scope", "scp", "client_id", "cid", "appid");
 
     /**
-     * The claims that can hold scopes. Only the first one present applies, so a user's roles do not extend an app's
-     * scopes.
+     * The names of the claims that can hold scopes, in order of preference. Only the first claim that a token contains
+     * is used. This prevents a user's roles from adding to the scopes granted to an app.
      */
     private static final List<String> SCOPE_CLAIMS = List.of("scope", "scp", "roles");
 
@@ -144,8 +144,8 @@ record UnverifiedJwt(JWSObject jws, Map<String, Object> claims) {
     }
 
     /**
-     * Returns the value of a claim if it has exactly one. The claim may be a list, as Keycloak uses for a user's
-     * organizations.
+     * Returns the value of a claim, or empty unless it has exactly one value. A list with one element also counts,
+     * because Keycloak sends a user's organizations as a list.
      */
     Optional<String> singleValue(String name) {
         Set<String> values = strings(claims.get(name));

@@ -1,2 +1,5 @@
-/** Bearer token authentication: pinned issuers, their keys, and a local issuer for single-machine setups. */
+/**
+ * Bearer token authentication: the configured trusted issuers, their keys, and a local issuer for single-machine
+ * setups.
+ */
 package health.countersign.platform.auth;

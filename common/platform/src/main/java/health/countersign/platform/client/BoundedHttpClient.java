@@ -87,7 +87,8 @@ public final class BoundedHttpClient {
     }
 
     /**
-     * Sends a request with one timeout for the whole exchange, because a trickling response would otherwise never end.
+     * Sends a request. One timeout covers the whole exchange, so that a server cannot keep the request open forever by
+     * responding very slowly.
      */
     private Future<Reply> send(HttpMethod method, String uri, Map<String, String> headers, Buffer body) {
         RequestOptions options =

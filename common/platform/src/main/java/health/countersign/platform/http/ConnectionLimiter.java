@@ -12,8 +12,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Limits the number of a server's connections, and closes those on which no request starts in time. The idle timeout is
- * not enough, because headers that trickle in byte by byte count as activity.
+ * Limits the number of open connections to a server, and closes a connection if no request starts on it in time. An
+ * ordinary idle timeout is not enough, because a client can avoid it by sending headers one byte at a time.
  */
 final class ConnectionLimiter {
     private final int maxConnections;
@@ -37,7 +37,7 @@ final class ConnectionLimiter {
      */
     static void begin(RoutingContext request) {
         ConnectionState state = pipeline(request.request().connection()).get(ConnectionState.class);
-        if (state != null) { // null if the connection is closed
+        if (state != null) { // The state is null if the connection is already closed.
             state.begin();
             request.addHeadersEndHandler(v -> {
                 if (isShuttingDown(request)) {

@@ -36,18 +36,21 @@ public final class HttpServerFactory {
     private static final Pattern INVALID_ESCAPE = Pattern.compile("%(?![0-9A-Fa-f]{2})");
 
     /**
-     * The size limit for the request line, and separately for all headers together. It leaves room for an event stream
-     * cursor (a subscriber's resume position) that covers 256 lanes.
+     * The size limit in bytes for the request line. The same limit applies to all headers together. It is large enough
+     * for a request that resumes an event stream and sends a position for each of 256 lanes.
      */
     static final int MAX_HEAD_BYTES = 24 * 1024;
 
     /**
-     * The maximum number of open connections per server. It exceeds the number of event streams that a service serves.
-     * Each connection uses about ten kilobytes.
+     * The maximum number of open connections per server. It is higher than the number of event streams that a service
+     * serves, because each stream holds a connection open. Each connection uses about ten kilobytes.
      */
     private static final int MAX_CONNECTIONS = 4_000;
 
-    /** How long the remainder of an unwanted request body is read and discarded. */
+    /**
+     * How long the server keeps reading and discarding a request body that it does not need, before it closes the
+     * connection.
+     */
     private static final long DISCARD_MILLIS = 5_000;
 
     /**
@@ -56,10 +59,13 @@ public final class HttpServerFactory {
      */
     private static final long STOP_SECONDS = 20;
 
-    /** The routing context key of the request's problem formatter. */
+    /** The key under which the routing context stores the {@code ProblemFormatter} for the request's error response. */
     private static final String FORMATTER = ProblemFormatter.class.getName();
 
-    /** The routing context key of the supplier that lists unavailable dependencies. */
+    /**
+     * The key under which the routing context stores a supplier of outage messages, one for each unavailable
+     * dependency.
+     */
     private static final String OUTAGES = HttpServerFactory.class.getName();
 
     /** The routing context key of the request's body size limit. */
@@ -150,7 +156,8 @@ public final class HttpServerFactory {
                 .setMaxHeaderSize(MAX_HEAD_BYTES)
                 .setMaxFormAttributeSize(MAX_HEAD_BYTES)
                 .setMaxFormFields(MAX_FORM_FIELDS)
-                .setHttp2ClearTextEnabled(false) // an upgrade to HTTP/2 in the middle of a body loses the response
+                // Disable h2c, because an upgrade to HTTP/2 during a request body loses the response.
+                .setHttp2ClearTextEnabled(false)
                 .setDecompressionSupported(false)
                 .setPerFrameWebSocketCompressionSupported(false)
                 .setPerMessageWebSocketCompressionSupported(false);
@@ -183,7 +190,10 @@ public final class HttpServerFactory {
         return server.shutdown(STOP_SECONDS, TimeUnit.SECONDS);
     }
 
-    /** Adds final routes that return 405 for a known path with an unsupported method. */
+    /**
+     * Adds fallback routes after all other routes. They return 405 if the path is known but the HTTP method is not
+     * supported.
+     */
     private static void refuseOtherMethods(Router router) {
         Map<String, Set<String>> methods = new TreeMap<>();
         router.getRoutes().stream()
@@ -256,8 +266,8 @@ public final class HttpServerFactory {
     }
 
     /**
-     * Returns an error that names the size limit that the request body exceeded, or empty for other failures. The error
-     * from Vert.x does not name the limit.
+     * If the request failed because its body is too large, returns an error that states the size limit. Returns empty
+     * for other failures. Vert.x's own error does not state the limit.
      */
     private static Optional<Problem> limitProblem(RoutingContext context) {
         if (context.failure() == null && context.statusCode() == 413) {

@@ -10,8 +10,8 @@ import io.vertx.ext.web.handler.HttpException;
 import java.util.Locale;
 
 /**
- * Strictly parses request bodies in our own JSON formats. FHIR bodies contain decimals, so they are read as bytes
- * instead.
+ * Strictly parses request bodies in Countersign's own JSON formats. It does not parse FHIR bodies, because they contain
+ * decimal numbers; those bodies are passed on as raw bytes.
  */
 public final class JsonBodyParser {
     /** The body size from which parsing moves to a worker thread. */

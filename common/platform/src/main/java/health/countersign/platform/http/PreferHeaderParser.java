@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Parses the {@code PreferHeaderParser} request header (RFC 7240). */
+/** Parses the {@code Prefer} request header (RFC 7240). */
 public final class PreferHeaderParser {
     private static final Pattern WAIT = Pattern.compile("(?:^|[,;\\s])wait=(\\d{1,6})(?:$|[,;\\s])");
 

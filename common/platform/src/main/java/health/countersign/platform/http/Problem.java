@@ -69,8 +69,8 @@ public record Problem(
     }
 
     /**
-     * Returns a copy whose detail text starts with the given causes. Causes that the detail already mentions are not
-     * repeated.
+     * Returns a copy of this error with the given explanatory sentences prepended to its detail text. Sentences that
+     * the detail already contains are skipped.
      */
     public Problem withCauses(List<String> causes) {
         String fullDetail = Stream.concat(causes.stream().filter(cause -> !detail.contains(cause)), Stream.of(detail))

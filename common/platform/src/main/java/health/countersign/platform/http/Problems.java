@@ -61,7 +61,7 @@ public final class Problems {
                 .asRetryable();
     }
 
-    /** Maps a failure to the problem that the caller receives. */
+    /** Converts an exception or an HTTP error status to the RFC 9457 error that is sent to the caller. */
     public static Problem of(Throwable failure, int status) {
         return toException(failure, status).problem();
     }

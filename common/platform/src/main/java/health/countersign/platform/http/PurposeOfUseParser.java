@@ -6,12 +6,12 @@ import java.util.Set;
 
 /** Parses the {@code X-Purpose-Of-Use} header, which states why a caller reads a patient's data. */
 public final class PurposeOfUseParser {
-    /** The code that is reported instead of a purpose given as free text. */
+    /** The code that replaces a free-text purpose of use when the purpose is disclosed to others. */
     private static final String OTHER = "other";
 
     private static final int MAX_LENGTH = 200;
 
-    /** The codes of HL7's v3 PurposeOfUseParser. */
+    /** The codes of the HL7 v3 PurposeOfUse value set. */
     private static final Set<String> CODES = Set.of("""
         BIORCH BTG CAREMGT CLINTRCH CLINTRCHNPC CLINTRCHPC CLINTRL CLMATTCH COC COVAUTH COVERAGE DISASTER
         DONAT DSRCH ELIGDTRM ELIGVER ENROLLM ERTREAT ETREAT FAMRQT FRAUD GOV HACCRED HCOMPL HDECD HDIRECT
@@ -23,8 +23,8 @@ public final class PurposeOfUseParser {
     private PurposeOfUseParser() {}
 
     /**
-     * Returns the stated purpose: an HL7 PurposeOfUseParser code such as {@code TREAT}, or free text. Fails with 400 if
-     * it is too long.
+     * Returns the request's purpose of use: an HL7 PurposeOfUse code such as {@code TREAT}, or free text. Fails with
+     * 400 if it is too long.
      */
     public static Optional<String> of(HttpServerRequest request) {
         String purpose = request.getHeader("x-purpose-of-use");

@@ -10,7 +10,7 @@ public final class SwaggerUiHandler {
     private static final String DOCS_PATH = "/health/countersign/platform/http/docs/";
     private static final WebJar SWAGGER_UI = WebJar.of("org.webjars", "swagger-ui");
 
-    /** Static, so that all services in one JVM share the files. */
+    /** The files of the Swagger UI page. The map is static, so that all services in one JVM share it. */
     private static final Map<String, WebFile> FILES = Map.of(
             "/docs", WebFile.read(DOCS_PATH + "index.html"),
             "/docs/start.js", WebFile.read(DOCS_PATH + "start.js"),

@@ -5,7 +5,10 @@ import java.io.StringReader;
 import java.util.Properties;
 import org.apache.commons.io.function.Uncheck;
 
-/** A browser library that is a Maven dependency, and is therefore listed in the bill of materials. */
+/**
+ * Reads the files of a JavaScript library that is packaged as a WebJar. As a Maven dependency, such a library is listed
+ * in the software bill of materials.
+ */
 public final class WebJar {
     /**
      * The code that is prepended to a CommonJS script to run it in a browser. It defines {@code module} and {@code

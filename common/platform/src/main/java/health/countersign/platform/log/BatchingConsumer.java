@@ -23,16 +23,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A Kafka consumer that combines records arriving at about the same time into one poll. This saves work, because each
- * poll has a fixed cost and a broker responds as soon as one record arrives. After an idle period, the consumer waits
- * only briefly for more records, since organizations respond at about the same time. Under load, it waits until the
- * poll interval has elapsed.
+ * A Kafka consumer that returns records arriving close together from a single poll. A broker responds as soon as one
+ * record arrives, and each poll has a fixed cost, so batching saves work. After an idle period, the consumer waits only
+ * briefly for more records, because the organizations' replies to a change arrive close together. Under load, it waits
+ * until the poll interval has elapsed.
  */
 public class BatchingConsumer<K, V> extends KafkaConsumer<K, V> {
     private static final long LINGER_NANOS = TimeUnit.MILLISECONDS.toNanos(3);
     /**
-     * The timeouts of the two extra polls that add records to a batch. The first collects a fetch that has already
-     * completed. The second collects records that arrived after that fetch.
+     * The timeouts of the two extra polls that follow a non-empty poll to enlarge its batch. The first extra poll
+     * collects records that are already fetched. The second collects records that reached the broker after that fetch.
      */
     private static final List<Duration> FOLLOW_UP_TIMEOUTS = List.of(Duration.ZERO, Duration.ofMillis(2));
 
@@ -59,10 +59,10 @@ public class BatchingConsumer<K, V> extends KafkaConsumer<K, V> {
     }
 
     /**
-     * Makes this consumer resume at the new end of a truncated log, such as after a power failure. Without this call,
-     * truncation makes the next poll fail.
+     * Enables recovery from log truncation, which can follow a broker's power failure. The consumer then resumes at the
+     * new end of the partition. Without this call, truncation makes the next poll fail.
      *
-     * @param listener receives, on the polling thread, the first lost offset of each partition
+     * @param listener is called on the polling thread with a map from each truncated partition to its first lost offset
      */
     public void resumeAfterTruncation(Consumer<Map<TopicPartition, Long>> listener) {
         truncationListener = Optional.of(listener);

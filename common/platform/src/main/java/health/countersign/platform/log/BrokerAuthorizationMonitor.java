@@ -7,8 +7,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tracks whether the brokers deny this process access, based on its reads and appends. A denial is logged at once and
- * then once a minute.
+ * Tracks whether Kafka denies this process access, based on the results of the process's reads and writes. The first
+ * denial is logged immediately, and repeated denials once a minute.
  */
 public final class BrokerAuthorizationMonitor {
     /**

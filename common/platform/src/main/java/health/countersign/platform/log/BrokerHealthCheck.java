@@ -10,15 +10,16 @@ import org.apache.kafka.clients.admin.DescribeClusterOptions;
 
 /**
  * Checks whether Kafka is available. Consumers cannot report an outage, because they just wait. The check also fails if
- * the last append failed, because one surviving broker out of three responds but accepts no records. The admin client
- * is created on the first check, since most single-machine processes are never checked.
+ * the last write failed. This catches a cluster that still responds but accepts no records, as when two of three
+ * brokers are down. The admin client is created on the first check, because single-machine setups rarely run health
+ * checks.
  */
 final class BrokerHealthCheck {
     private static final int TIMEOUT_MILLIS = 1_500;
 
     /**
-     * How long the health check keeps failing after a failed append. If the cause persists, the retry of that append
-     * fails within this time.
+     * How long the health check keeps failing after a failed write to Kafka. If the outage continues, a retry of the
+     * write fails within this time and restarts the period.
      */
     private static final long FAILURE_TTL_NANOS = TimeUnit.SECONDS.toNanos(60);
 
@@ -44,8 +45,8 @@ final class BrokerHealthCheck {
     }
 
     /**
-     * Estimates the current time on the broker that accepted the last record. Returns a time far in the past if no
-     * record has been accepted yet.
+     * Estimates the current time on the clock of the Kafka broker that accepted the last record. Returns a time far in
+     * the past if no record has been accepted yet.
      */
     synchronized Instant brokerTime() {
         return appended.plusNanos(System.nanoTime() - appendedAt);
@@ -57,7 +58,7 @@ final class BrokerHealthCheck {
         failedAt = System.nanoTime();
     }
 
-    /** Fails unless the brokers respond and accepted the last record. */
+    /** Checks Kafka's health. The future fails if the brokers do not respond, or if the last write failed. */
     Future<Void> check() {
         if (isFailing()) {
             return Future.failedFuture("the last write to Kafka failed");

@@ -8,7 +8,7 @@ import org.apache.kafka.common.header.internals.RecordHeaders;
 
 /**
  * A copy of an unprocessable Kafka record, for {@link Topic#DEAD_LETTERS}. The copy is truncated to fit that topic's
- * size limit. If Kafka rejected it, the write would be retried forever and block the lane.
+ * size limit. An oversized copy would be rejected and retried forever, which would block the lane.
  */
 public final class DeadLetter {
     /** The size to which a dead letter's value is truncated. It exceeds any value that our own producers write. */
@@ -53,7 +53,10 @@ public final class DeadLetter {
         return letter;
     }
 
-    /** Truncates a reason, which may contain an arbitrarily long field name chosen by the sender. */
+    /**
+     * Shortens the failure reason of a dead letter. The reason can quote a field name from the invalid record, so its
+     * length is otherwise unlimited.
+     */
     static String truncate(String reason) {
         return reason.length() > MAX_REASON_CHARACTERS ? reason.substring(0, MAX_REASON_CHARACTERS) : reason;
     }

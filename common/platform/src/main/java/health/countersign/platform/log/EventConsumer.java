@@ -23,8 +23,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Consumes topics as a member of a consumer group, in which each lane is assigned to one member at a time. Only offsets
- * of processed records are committed. All other records are redelivered to this or another member.
+ * Consumes topics as part of a Kafka consumer group, which assigns each lane to one consumer at a time. Only offsets of
+ * processed records are committed. Unprocessed records are redelivered to this or another consumer.
  */
 public final class EventConsumer {
     private static final long HANDOVER_SECONDS = 10;
@@ -67,7 +67,7 @@ public final class EventConsumer {
                 new PartitionDispatcher(vertx, stream, lanes, authorizationMonitor).betweenPolls(this::commitIfDue);
     }
 
-    /** Joins the group. The handler receives records as soon as lanes are assigned. */
+    /** Joins the consumer group. Records are passed to the {@code LaneHandler} as soon as lanes are assigned. */
     Future<EventConsumer> start(Set<Topic> topics) {
         kafka.subscribe(topics.stream().map(Topic::wire).toList(), new RebalanceListener());
         return stream.subscription().map(subscribed -> {
@@ -76,7 +76,7 @@ public final class EventConsumer {
         });
     }
 
-    /** Returns the lanes currently assigned to this member. The assignment can change at any time. */
+    /** Returns the lanes currently assigned to this consumer. The assignment can change at any time. */
     public Future<Set<TopicLane>> lanes() {
         return stream.assignment()
                 .map(partitions -> partitions.stream().map(TopicLane::of).collect(Collectors.toUnmodifiableSet()));
@@ -112,8 +112,9 @@ public final class EventConsumer {
     }
 
     /**
-     * Returns whether another consumer in the group has committed offsets up to the end offset. In the outcomes topic,
-     * any committed offset is enough, because that topic can end with a transaction marker that consumers never see.
+     * Returns whether another consumer in the group has finished the lane, which means that its committed offset has
+     * reached {@code end}. For the topic of change outcomes, any committed offset counts as finished. That topic can
+     * end with a Kafka transaction marker, so its end offset may never be committed.
      */
     private static boolean isDoneByOthers(TopicLane lane, long end, OffsetAndMetadata done) {
         return done != null && (done.offset() >= end || lane.topic() == Topic.OUTCOMES);
@@ -152,8 +153,9 @@ public final class EventConsumer {
     }
 
     /**
-     * Commits offsets if the commit interval has elapsed. Call this only between polls. A poll can reassign a lane, and
-     * a commit queued behind that poll would rewind the lane's new owner.
+     * Commits offsets if the commit interval has elapsed. Call this only between polls. A poll can move a lane to
+     * another consumer. A commit that ran after such a poll would overwrite that consumer's progress with an older
+     * offset.
      */
     private Future<Void> commitIfDue() {
         long now = System.nanoTime();

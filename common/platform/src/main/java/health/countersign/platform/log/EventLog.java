@@ -30,8 +30,8 @@ public final class EventLog {
     public static final int MAX_RECORD_BYTES = 900 * 1024;
 
     /**
-     * The topics whose records get a header with the sender's time, so that decisions about a change do not depend on
-     * the broker's clock alone.
+     * The topics whose records get a Kafka header with the sender's clock time. With this header, time-based decisions
+     * about a change do not depend on the broker's clock alone.
      */
     private static final Set<String> SENDER_TIMED_TOPICS = Set.of(Topic.PROPOSALS.wire(), Topic.ANSWERS.wire());
 
@@ -90,8 +90,8 @@ public final class EventLog {
     }
 
     /**
-     * Estimates the current time on the broker that accepted this log's last record. Returns a time far in the past if
-     * no record has been accepted yet.
+     * Estimates the current time on the clock of the Kafka broker that accepted the last record from this log. Returns
+     * a time far in the past if no record has been accepted yet.
      */
     public Instant brokerTime() {
         return brokers.brokerTime();
@@ -166,8 +166,8 @@ public final class EventLog {
     }
 
     /**
-     * Returns a second event log that shares this log's producer, for optional work. Its failures do not affect this
-     * log's {@link #available} check. Closing this log also closes the shared producer.
+     * Returns a second event log for writes that the service can do without. Failures of the second log do not affect
+     * this log's {@link #available} check. Both logs share one producer, which is closed when this log is closed.
      */
     public EventLog optionalView() {
         return new EventLog(vertx, settings, metrics, producer, fetchCache, Future::succeededFuture);

@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Opens event logs for the services of a process. Services with the same Kafka settings can share one producer and one
- * reader, because a broker's cost per request barely depends on its content.
+ * reader. Sharing reduces the load on the brokers, because a large request costs them little more than a small one.
  */
 public final class EventLogFactory {
     private record ClientKey(Vertx vertx, KafkaSettings settings) {}
@@ -67,8 +67,8 @@ public final class EventLogFactory {
     }
 
     /**
-     * Releases one event log's hold on the shared Kafka clients. The last release closes them. Until then they stay
-     * open and still deliver that log's pending appends.
+     * Decrements the reference count of the shared Kafka clients when an event log closes. The clients are closed when
+     * the count reaches zero. Until then, they still deliver the closed log's pending writes.
      */
     private synchronized Future<Void> release(ClientKey clientKey) {
         SharedClients clients = open.get(clientKey);

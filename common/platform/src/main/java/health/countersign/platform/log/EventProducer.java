@@ -23,8 +23,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Sends records to Kafka in call order, using an idempotent producer that waits for all replicas. Sends run on a
- * dedicated thread, because the Kafka producer blocks while it has no broker metadata. After an authentication failure
- * the producer is replaced, because one that fails before it has a producer id never recovers.
+ * dedicated thread, because the Kafka producer blocks while it has no broker metadata. After an authentication failure,
+ * the Kafka producer is replaced. It would never recover if the failure came before it had obtained its producer id.
  */
 final class EventProducer {
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(3);
@@ -69,8 +69,8 @@ final class EventProducer {
     }
 
     /**
-     * Sends a record, or fails it at once if it has already waited in the queue for the whole delivery timeout. Without
-     * this check, each queued record would block for another full timeout.
+     * Sends a record. A record that has already been queued for the whole delivery timeout fails immediately instead.
+     * Otherwise, each queued record would block the sending thread for another full timeout.
      */
     @SuppressWarnings("FutureReturnValueIgnored") // the callback receives the same result
     private void send(ProducerRecord<String, byte[]> record, long enqueuedAt, Callback callback) {
@@ -82,7 +82,8 @@ final class EventProducer {
         try {
             current().send(record, callback);
         } catch (RuntimeException e) {
-            // Kafka throws some errors instead of passing them to the callback, such as for a closed producer
+            // Pass the exception to the callback. Kafka throws some errors directly, for example if the producer is
+            // closed.
             callback.onCompletion(null, e);
         }
     }
@@ -105,7 +106,8 @@ final class EventProducer {
                             boolean sent = executor.awaitTermination(CLOSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
                             Duration left = CLOSE_TIMEOUT.minusNanos(System.nanoTime() - startNanos);
                             current().close(sent && !left.isNegative() ? left : Duration.ZERO);
-                            // Once the producer is closed, the remaining sends fail immediately.
+                            // Wait for the sending thread to finish. Its queued sends fail immediately, because the
+                            // producer is closed.
                             return executor.awaitTermination(CLOSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
                         },
                         false)

@@ -27,8 +27,8 @@ public final class EventReader {
     private final RecordConsumer kafka;
     private final PartitionDispatcher dispatcher;
     /**
-     * The offset that each lane must reach to be caught up: its end offset when the reader started. A lane is removed
-     * once it gets there.
+     * The lanes that are still catching up. The key is a lane, and the value is its end offset at the time the reader
+     * started. A lane is removed when the reader reaches that offset.
      */
     private final Map<TopicLane, Long> catchUpTargets = new HashMap<>();
 
@@ -67,9 +67,9 @@ public final class EventReader {
     }
 
     /**
-     * Registers a progress listener, which is called after each poll and at least once per second. It receives a time
-     * and the lanes that were fully processed as of that time. Kafka is not queried for this, so a lane whose broker
-     * does not respond may wrongly appear fully processed.
+     * Registers a progress listener, which is called after each poll and at least once per second. The listener
+     * receives a timestamp and the lanes that had no unprocessed records at that time. The list is based on local state
+     * only. A lane can therefore be listed wrongly while its broker does not respond.
      */
     public void onProgress(BiConsumer<Set<TopicLane>, Instant> listener) {
         progressListener = Optional.of(listener);
@@ -92,8 +92,8 @@ public final class EventReader {
     }
 
     /**
-     * Lowers the offset that a lane must reach to be caught up, because Kafka lost the lane's records from the given
-     * offset on.
+     * Handles log truncation, in which Kafka lost a lane's records from the given offset on. Lowers the lane's catch-up
+     * target, so that the reader does not wait for the lost records.
      */
     void onTruncated(TopicLane lane, long from) {
         catchUpTargets.computeIfPresent(lane, (same, end) -> Math.min(end, from));

@@ -29,7 +29,10 @@ public record KafkaAdmin(Admin client, Context context) {
                         })));
     }
 
-    /** Sends a request. A failure is unwrapped to its cause, because Kafka wraps only some of them. */
+    /**
+     * Runs a request on the Kafka admin client. Kafka wraps only some failures in another exception, so this method
+     * removes any wrapper and fails with the cause.
+     */
     public <T> Future<T> call(Function<Admin, KafkaFuture<T>> request) {
         return Future.fromCompletionStage(request.apply(client).toCompletionStage(), context)
                 .recover(failure ->

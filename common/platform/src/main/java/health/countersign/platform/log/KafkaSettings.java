@@ -110,9 +110,10 @@ public record KafkaSettings(
         Map<String, Object> config = common();
         config.put("acks", "all");
         config.put("enable.idempotence", true);
-        // Allow only one request in flight. Otherwise the second batch can overtake a first batch that hit a leaderless
-        // partition. The broker accepts the second batch, because it does not know the producer yet. It then rejects
-        // the first as out of order until the send times out.
+        // Allow only one request in flight, to preserve the order of batches. Otherwise, a second batch can overtake a
+        // first batch that was sent while the partition had no leader. The broker accepts the second batch, because it
+        // has no sequence number for this producer yet. It then rejects the first as out of order until the send times
+        // out.
         config.put("max.in.flight.requests.per.connection", 1);
         config.put("linger.ms", linger.toMillis());
         config.put("batch.size", 128 * 1024);
@@ -137,8 +138,8 @@ public record KafkaSettings(
         config.put("fetch.max.wait.ms", (int) fetchWait.toMillis());
         config.put("max.partition.fetch.bytes", FETCH_BYTES);
         config.put("fetch.max.bytes", BROKER_FETCH_BYTES);
-        // Return all fetched records at once, because leftover records would exclude their partition from the next
-        // fetch.
+        // Let one poll return all fetched records. Kafka does not fetch again from a partition while records of that
+        // partition are still buffered.
         config.put("max.poll.records", 10_000);
         return config;
     }

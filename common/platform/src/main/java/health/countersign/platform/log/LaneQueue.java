@@ -6,9 +6,9 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * The queue of one lane's unprocessed Kafka records. The reader pauses the lane while this queue is full. All lanes of
- * a reader get equal shares of one fixed byte budget. This bounds memory, since there may be hundreds of lanes and
- * decoding multiplies a record's size.
+ * The queue of one lane's unprocessed Kafka records. Fetching for the lane is paused while the queue is full. The
+ * queues of one Kafka consumer get equal shares of a fixed byte budget. The budget limits memory use, because there can
+ * be hundreds of lanes, and a decoded record is several times larger than its bytes.
  */
 final class LaneQueue {
     private static final int MAX_RECORDS = 2_000;
@@ -23,7 +23,10 @@ final class LaneQueue {
         bytes += record.size();
     }
 
-    /** Removes the next batch: either a run of valid records, or a single invalid record. */
+    /**
+     * Removes and returns the next batch of records. A batch holds either consecutive valid records or a single invalid
+     * record.
+     */
     List<FetchedRecord> take() {
         List<FetchedRecord> poll = new ArrayList<>();
         while (!waiting.isEmpty()
@@ -48,18 +51,18 @@ final class LaneQueue {
     }
 
     /**
-     * Returns whether the queue has reached its record limit or its share of the byte budget.
+     * Returns whether the queue is full, by number of records or by bytes.
      *
-     * @param lanes the number of lanes that the reader has
+     * @param lanes the number of lanes that share the consumer's byte budget equally
      */
     boolean isFull(int lanes) {
         return waiting.size() >= MAX_RECORDS || bytes >= TOTAL_BYTES / lanes;
     }
 
     /**
-     * Returns whether the queue is at or below half of both its limits.
+     * Returns whether the queue is at most half full, both by number of records and by bytes.
      *
-     * @param lanes the number of lanes that the reader has
+     * @param lanes the number of lanes that share the consumer's byte budget equally
      */
     boolean isHalfEmpty(int lanes) {
         return waiting.size() <= MAX_RECORDS / 2 && bytes <= TOTAL_BYTES / lanes / 2;

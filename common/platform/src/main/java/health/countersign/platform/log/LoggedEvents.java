@@ -7,7 +7,8 @@ import java.util.List;
 /**
  * The events of one Kafka record, with the record's position and append time.
  *
- * @param appendTime the broker's append time, with millisecond precision; decisions about changes use it as their clock
+ * @param appendTime the time at which the broker stored the record, with millisecond precision. It serves as the
+ *     current time when the outcome of a change is decided.
  */
 public record LoggedEvents(Position position, Instant appendTime, List<Event> events) {
     public LoggedEvents {

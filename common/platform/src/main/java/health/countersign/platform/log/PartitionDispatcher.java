@@ -61,7 +61,7 @@ final class PartitionDispatcher {
         return this;
     }
 
-    /** Sets the test for failures that stop the dispatcher. All other failures are retried. */
+    /** Sets the predicate that selects the failures that stop the dispatcher. All other failures are retried. */
     PartitionDispatcher stopWhen(Function<Throwable, Boolean> test) {
         isFatal = test;
         return this;
@@ -88,9 +88,9 @@ final class PartitionDispatcher {
     }
 
     /**
-     * Returns whether all records of a partition before the given offset are handled. If the partition's worker is
-     * idle, this also checks the consumer's position, because a partition can end with transaction markers that are
-     * never delivered.
+     * Returns whether all records of a partition before the given offset have been handled. A partition can end with
+     * Kafka transaction markers, which are never delivered as records. Therefore, the consumer's position is also
+     * checked when no records of the partition are being processed.
      */
     Future<Boolean> reached(TopicPartition partition, long end) {
         boolean done = end
@@ -110,7 +110,10 @@ final class PartitionDispatcher {
         return lanes;
     }
 
-    /** Removes these lanes and returns their workers once their work in progress has finished. */
+    /**
+     * Stops dispatching records for the given partitions. Once their work in progress has finished, returns a map from
+     * each partition to its worker.
+     */
     Future<Map<TopicPartition, PartitionWorker>> remove(Collection<TopicPartition> partitions) {
         Map<TopicPartition, PartitionWorker> taken = new HashMap<>();
         for (TopicPartition partition : partitions) {

@@ -39,8 +39,8 @@ final class PartitionWorker {
     }
 
     /**
-     * The delays between retries of a failed batch. The maximum is low, so that processing resumes soon after a long
-     * outage, such as of a database, has ended.
+     * The delays between retries of a failed batch. The maximum delay is short, so that processing resumes quickly even
+     * after a long outage, for example of the database.
      */
     private static final Backoff BACKOFF_MILLIS = Backoff.doubling(100, 3_200);
 
@@ -75,7 +75,7 @@ final class PartitionWorker {
         return queue;
     }
 
-    /** Returns whether all offered records are processed. */
+    /** Returns whether all records that were passed to this worker have been processed. */
     boolean isIdle() {
         return !busy && queue.isEmpty();
     }
@@ -87,7 +87,7 @@ final class PartitionWorker {
                 : OptionalLong.of(next.get().offset());
     }
 
-    /** Returns the offset after the last processed record, in the form in which it is committed. */
+    /** Returns the offset to commit to Kafka, which is the offset after the last processed record. */
     Optional<OffsetAndMetadata> next() {
         return next;
     }

@@ -21,8 +21,8 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 
 /**
  * A Kafka consumer that decodes records into events. If its group has no valid offset for a lane, it starts at the
- * lane's oldest record. It passes an {@code Error} during a poll, such as running out of memory, to the uncaught
- * exception handler. Vert.x would swallow the error, and the reader would stall silently.
+ * lane's oldest record. If a poll throws an {@code Error}, such as {@code OutOfMemoryError}, the error goes to the
+ * uncaught exception handler. Otherwise Vert.x would swallow it, and consumption would stop silently.
  */
 class RecordConsumer extends BatchingConsumer<String, FetchedRecord.Decoded> {
     /**
@@ -48,7 +48,10 @@ class RecordConsumer extends BatchingConsumer<String, FetchedRecord.Decoded> {
         this.inGroup = config.containsKey(ConsumerConfig.GROUP_ID_CONFIG);
     }
 
-    /** Disables the automatic offset reset, with which Kafka would silently rewind after log truncation. */
+    /**
+     * Returns a copy of the configuration with {@code auto.offset.reset} set to {@code none}. Otherwise the consumer
+     * would silently rewind after log truncation.
+     */
     private static Map<String, Object> withoutReset(Map<String, Object> config) {
         Map<String, Object> own = new HashMap<>(config);
         own.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "none");
@@ -81,8 +84,8 @@ class RecordConsumer extends BatchingConsumer<String, FetchedRecord.Decoded> {
     }
 
     /**
-     * Returns the lanes that were caught up at the last poll. Tracking starts with the first call. This method is
-     * thread-safe.
+     * Returns the lanes that the last poll read to their end. The consumer only starts tracking these lanes when this
+     * method is first called. This method is thread-safe.
      */
     final CaughtUpLanes caughtUpLanes() {
         if (caughtUp.isEmpty()) {

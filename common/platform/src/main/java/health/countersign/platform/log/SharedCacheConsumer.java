@@ -27,12 +27,18 @@ final class SharedCacheConsumer extends RecordConsumer {
      * would notice a rebalance late.
      */
     private static final Duration MAX_POLL_GAP = Duration.ofMillis(500);
-    /** The timeout of a fetch from Kafka, which limits how long the lanes served from the cache have to wait. */
+    /**
+     * The timeout for polling Kafka for lanes that are not cached. It is short, because no cached records are delivered
+     * during that poll.
+     */
     private static final Duration FETCH_TIMEOUT = Duration.ofMillis(50);
 
     private final SharedFetchCache cache;
     private final Semaphore signal = new Semaphore(0);
-    /** The next offset of each lane that is served from the cache. */
+    /**
+     * The lanes whose records come from the shared cache instead of from Kafka. The key is the lane's partition, and
+     * the value is the next offset to read.
+     */
     private final Map<TopicPartition, OffsetAndMetadata> cachedLanes = new HashMap<>();
     /** Lanes that the caller has paused. */
     private final Set<TopicPartition> pausedByCaller = new HashSet<>();
@@ -100,8 +106,8 @@ final class SharedCacheConsumer extends RecordConsumer {
     }
 
     /**
-     * Returns whether Kafka must be polled, either because a lane is not served from the cache or because none is
-     * assigned yet.
+     * Returns whether this consumer must poll Kafka itself. That is the case if it has no assigned lanes yet, or if the
+     * shared cache does not serve all of them.
      */
     private boolean needsFetch() {
         Set<TopicPartition> own = assignment();
@@ -136,7 +142,10 @@ final class SharedCacheConsumer extends RecordConsumer {
         return records.isEmpty() ? ConsumerRecords.empty() : new ConsumerRecords<>(records, next);
     }
 
-    /** Switches a lane to the cache, and stops fetching it, once its position is within the cached window. */
+    /**
+     * Switches each lane to the shared cache if the cache covers the lane's current offset. This consumer then stops
+     * fetching that lane from Kafka.
+     */
     private void switchToCache() {
         Set<TopicPartition> lanes = assignment();
         if (!cache.subscribe(signal, lanes)) {

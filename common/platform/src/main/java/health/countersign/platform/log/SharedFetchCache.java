@@ -174,8 +174,9 @@ final class SharedFetchCache {
     }
 
     /**
-     * Returns whether the fetch thread is still needed, which requires at least two consumers. If not, marks the thread
-     * as stopped under the same lock, so that a later subscription starts a new thread.
+     * Returns whether the cache's fetch thread should keep running, which requires at least two consumers. If it should
+     * not, this method also marks the thread as stopped. Both steps hold the same lock, so that the next subscription
+     * reliably starts a new thread.
      */
     private synchronized boolean isNeeded() {
         if (consumers.size() < MIN_CONSUMERS) {
@@ -219,7 +220,7 @@ final class SharedFetchCache {
         added.removeAll(consumer.assignment());
         consumer.assign(lanes);
         if (!added.isEmpty()) {
-            consumer.seekToEnd(added); // with an empty list Kafka would seek all partitions
+            consumer.seekToEnd(added); // The list must not be empty, or Kafka would seek to the end of all partitions.
         }
         Map<TopicPartition, Window> newWindows =
                 added.stream().collect(Collectors.toMap(lane -> lane, lane -> new Window(consumer.position(lane))));

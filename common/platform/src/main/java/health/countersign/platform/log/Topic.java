@@ -32,12 +32,14 @@ public enum Topic {
     /** The topic for proposed changes: their headers, author signatures, encrypted content and wraps. */
     PROPOSALS("proposals", Retention.FOREVER),
     /**
-     * The topic for approvals and refusals of changes, and for clock ticks that advance an idle lane's time. The
-     * broker's append time is the clock for deciding changes.
+     * The topic for the reviewers' approvals and refusals of changes. The broker's timestamps on these records serve as
+     * the clock for deciding changes. The topic also carries tick records, which keep that clock advancing on an idle
+     * lane.
      */
     ANSWERS("answers", Retention.FOR_A_WHILE),
     /**
-     * The topic for batches of changes: first unsigned, for members to seal, and then as assembled ledger transactions.
+     * The topic for batches of changes. Each batch appears first unsigned, so that members can seal it. It appears
+     * again as the assembled ledger transaction.
      */
     BATCHES("batches", Retention.FOR_A_WHILE),
     /** The topic for seals on batches, objections to invalid batches, and requests to start a new epoch. */
@@ -53,8 +55,8 @@ public enum Topic {
      */
     CONSORTIUM("consortium", Retention.FOREVER),
     /**
-     * A reserved topic that is not used, because keys in a topic with unlimited retention could not be erased. Readers
-     * get missing keys from {@link #KEYS} instead.
+     * A reserved topic that is not used. It keeps records forever, so encryption keys written to it could never be
+     * erased. Organizations get missing keys from {@link #KEYS} instead.
      */
     WRAPS("wraps", Retention.FOREVER),
     /** The topic for records that could not be processed, with their original bytes and the reason. */
@@ -62,8 +64,8 @@ public enum Topic {
     /** A reserved topic that is not used. Each notification service stores its subscriptions in a topic of its own. */
     SUBSCRIPTIONS("subscriptions", Retention.LATEST),
     /**
-     * The topic that delivers decryption keys and change content to organizations that lack them, keyed by card,
-     * section and recipient. It also holds confirmations that data was erased.
+     * The topic that delivers decryption keys and change content to organizations that lack them. Its Kafka record key
+     * consists of card, section and recipient. The topic also holds confirmations that data was erased.
      */
     KEYS("keys", Retention.LATEST);
 

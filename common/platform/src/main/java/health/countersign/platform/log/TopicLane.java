@@ -20,8 +20,8 @@ public record TopicLane(Topic topic, int lane) {
     }
 
     /**
-     * Returns whether an event belongs in this lane: it states either this lane's number or none. An event with another
-     * lane's number was copied from that lane and is invalid here.
+     * Returns whether an event is valid in this lane. An event is valid if it contains this lane's number or no lane
+     * number. An event with another lane's number was copied from that lane.
      */
     public boolean accepts(Event event) {
         OptionalInt stated = event.statedLane();
@@ -43,7 +43,10 @@ public record TopicLane(Topic topic, int lane) {
         return lanes.stream().map(TopicLane::partition).collect(Collectors.toSet());
     }
 
-    /** Returns the lanes for which the asynchronous predicate is true, given each lane's offset. */
+    /**
+     * Filters lanes with an asynchronous predicate. The input maps each lane to an offset, and the predicate is applied
+     * to each lane and its offset.
+     */
     static Future<Set<TopicLane>> filter(
             Map<TopicLane, Long> offsets, BiFunction<TopicLane, Long, Future<Boolean>> predicate) {
         Map<TopicLane, Future<Boolean>> results = new HashMap<>();

@@ -9,11 +9,11 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The required configuration of one topic. The list of all plans is the single source for creating, checking and
- * printing topics.
+ * The required configuration of one Kafka topic. The code that creates, checks and prints topics all uses these plans.
  *
- * @param replicas the replication factor; if empty, it and {@code min.insync.replicas} use the brokers' defaults
- * @param config the topic configuration, by Kafka property name
+ * @param replicas the replication factor; if empty, the brokers' defaults apply to it and to {@code
+ *     min.insync.replicas}
+ * @param config a map from Kafka property name to value
  */
 public record TopicPlan(Topic topic, int partitions, Optional<Integer> replicas, Map<String, String> config) {
     private static final String MIN_ISR = "min.insync.replicas";
@@ -80,10 +80,11 @@ public record TopicPlan(Topic topic, int partitions, Optional<Integer> replicas,
     }
 
     /**
-     * Returns the properties that should be corrected on an existing topic, with their new values. An earlier version
-     * or the brokers' defaults may have set other values. Services can still use the topic without these corrections.
+     * Returns the recommended corrections for an existing topic, as a map from Kafka property name to new value. The
+     * current values may come from an earlier Countersign version or from the brokers' defaults. Services can use the
+     * topic even without these corrections.
      *
-     * @param found the topic's effective configuration, by Kafka property name
+     * @param found the topic's effective configuration, as a map from Kafka property name to value
      */
     Map<String, String> configUpdates(Map<String, String> found) {
         Map<String, String> updates = new TreeMap<>();

@@ -47,9 +47,10 @@ public final class Topics {
     }
 
     /**
-     * Creates every {@link Topic} with one partition per lane and with broker timestamps. Checks existing topics, and
-     * corrects their compression and size-based retention if needed. Several processes may call this concurrently. A
-     * client that may not create topics only checks them, and logs a warning if corrections are needed.
+     * Creates every missing {@link Topic} with one partition per lane and with broker timestamps. Checks existing
+     * topics, and corrects their compression and size-based retention if needed. Several processes can call this
+     * concurrently. If this client is not allowed to create topics, it only checks them and logs a warning about needed
+     * corrections.
      *
      * @return a future that fails with {@link IllegalStateException} if topics are misconfigured, or are missing and
      *     cannot be created; the message names each topic and property
@@ -117,8 +118,8 @@ public final class Topics {
     }
 
     /**
-     * Removes the missing topics from the list of topics to check, or fails if any of them is required. The code that
-     * uses an optional topic reports which features are disabled.
+     * Handles topics that do not exist. Fails if any of them is required. Missing optional topics are excluded from
+     * further checks; the code that uses them reports which features are disabled.
      */
     private Future<Void> without(List<TopicPlan> missing) {
         if (!missing.stream().allMatch(topic -> topic.topic().isOptional())) {
@@ -129,10 +130,7 @@ public final class Topics {
     }
 
     private static IllegalStateException forbidden(List<TopicPlan> missing) {
-        return new IllegalStateException("Kafka topics are missing or not visible to this client: "
-                + missing.stream().map(topic -> topic.topic().wire()).collect(Collectors.joining(", "))
-                + ". This client may not create them; ask the consortium's operator to run './countersign"
-                + " topics create --rights'");
+        return new IllegalStateException("Kafka topics are missing or not visible to this client: " + missing.stream().map(topic -> topic.topic().wire()).collect(Collectors.joining(", ")) + ". This client is not allowed to create them; ask the consortium's operator to run" + " './countersign topics create --rights'");
     }
 
     private Future<Void> createdByAnyone(KafkaFuture<Void> creation) {

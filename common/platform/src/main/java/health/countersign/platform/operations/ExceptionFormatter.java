@@ -35,8 +35,8 @@ final class ExceptionFormatter {
     }
 
     /**
-     * Returns whether any exception in the cause chain quotes its input. Wrapping exceptions often repeat such a
-     * message.
+     * Returns whether the cause chain contains an exception whose message may quote parsed input, as parser errors do.
+     * The whole chain is checked, because a wrapping exception often repeats the message of its cause.
      */
     private static boolean mayQuoteInput(IThrowableProxy failure) {
         for (IThrowableProxy next = failure; next != null; next = next.getCause()) {

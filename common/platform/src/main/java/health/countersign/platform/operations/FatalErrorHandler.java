@@ -35,8 +35,8 @@ public final class FatalErrorHandler {
     }
 
     /**
-     * Passes an error to the thread's uncaught exception handler, for use where a library would swallow it. This method
-     * returns normally unless that handler halts the process.
+     * Passes an error to the thread's uncaught exception handler. Use it in code whose errors a library would otherwise
+     * swallow. This method returns normally unless that handler halts the process.
      */
     public static void escalate(Error error) {
         Thread thread = Thread.currentThread();

@@ -29,8 +29,8 @@ public final class HealthCheckRegistry {
     record Report(boolean ready, Map<String, Boolean> up, List<String> outages) {}
 
     /**
-     * One monitored component. A check that is still running is not started again, because each attempt would occupy
-     * another thread.
+     * A monitored component with its health check. Only one run of the check is active at a time, because each
+     * additional run would occupy another thread.
      */
     private static final class Component {
         private final boolean required;
@@ -91,8 +91,8 @@ public final class HealthCheckRegistry {
     }
 
     /**
-     * Adds a component whose outage is shown only in health checks and metrics. API callers are not told, because the
-     * component never delays a request.
+     * Adds a component whose outage appears only in health checks and metrics. Its outage is not reported in API
+     * responses, because it never delays a request.
      */
     public HealthCheckRegistry addInformational(String name, Supplier<Future<Void>> check) {
         return add(name, new Component(false, "", check));
@@ -125,7 +125,10 @@ public final class HealthCheckRegistry {
         return this;
     }
 
-    /** Returns one sentence for each unavailable component, to explain a delay to callers. */
+    /**
+     * Returns one message for each unavailable component. The API uses these messages to tell callers why a request is
+     * delayed.
+     */
     public Future<List<String>> outages() {
         return check().map(Report::outages);
     }

@@ -18,8 +18,8 @@ public final class SecretFilePermissionCheck {
     private SecretFilePermissionCheck() {}
 
     /**
-     * Returns whether only the file's owner has access to it. One exception supports mounted Kubernetes Secrets: a file
-     * owned by root may be group-readable if this process does not run as root.
+     * Returns whether only the file's owner has access to it. As an exception, a file owned by root is also allowed to
+     * be group-readable, unless this process runs as root. The exception supports mounted Kubernetes Secrets.
      */
     public static boolean isPrivate(Path file) throws IOException {
         return !POSIX || isPrivate(Files.getPosixFilePermissions(file), isOwnedByRoot(file) && !isRunningAsRoot());

@@ -13,7 +13,10 @@ record SettingKey(List<String> path) {
         path = List.copyOf(path);
     }
 
-    /** Returns the child key for a record component: {@code brokerAddress} becomes {@code broker-address}. */
+    /**
+     * Returns the key of a setting that is nested under this one. The Java field name is converted to kebab case:
+     * {@code brokerAddress} becomes {@code broker-address}.
+     */
     SettingKey component(String name) {
         return child(name.replaceAll("([a-z0-9])([A-Z])", "$1-$2").toLowerCase(Locale.ROOT));
     }

@@ -19,8 +19,8 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Builds records from a settings source, one component at a time. It collects all problems instead of stopping at the
- * first.
+ * Builds the Java records that hold settings, field by field, from the settings file and the environment. It collects
+ * all errors instead of stopping at the first.
  */
 final class SettingsBinder {
     /**

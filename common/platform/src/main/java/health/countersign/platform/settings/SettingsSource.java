@@ -73,8 +73,9 @@ final class SettingsSource {
     }
 
     /**
-     * Returns the key {@code <key>-file}, which names the file that holds a secret. Also records that key, so that it
-     * is never reported as unknown, even if the secret is set directly.
+     * Returns the companion setting {@code <key>-file}, whose value is the path of a file that holds the secret. Also
+     * marks the companion setting as known. It is then never reported as an unknown setting, even if the secret is set
+     * directly.
      */
     SettingKey secretFileKey(SettingKey key) {
         SettingKey fileKey = key.suffixed(FILE_SUFFIX);

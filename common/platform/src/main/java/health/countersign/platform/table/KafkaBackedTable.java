@@ -24,10 +24,10 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * One replica's in-memory copy of a key-value table that is stored in a compacted Kafka topic. A consumer group elects
- * one replica as leader, and a transactional id fences former leaders. The topic, the group and the transactional id
- * all use the table's name. After any failure, close this copy and open a new one. Confined to the Vert.x context that
- * opened it.
+ * One service replica's in-memory copy of a key-value table that is stored in a compacted Kafka topic. A consumer group
+ * elects one replica as leader, and a transactional id fences former leaders. The topic, the group and the
+ * transactional id all use the table's name. After any failure, close this copy and open a new one. Use it only on the
+ * Vert.x context that opened it.
  */
 public final class KafkaBackedTable {
     /**
@@ -102,8 +102,8 @@ public final class KafkaBackedTable {
     }
 
     /**
-     * Joins the consumer group that elects the leader: the replica that is assigned the topic's only partition. This
-     * consumer reads no records.
+     * Joins the consumer group that elects the leader among the service's replicas. The replica that is assigned the
+     * topic's only partition becomes the leader. The given consumer is used only for the election and reads no records.
      */
     private void joinElection(KafkaConsumer<String, byte[]> kafka) {
         kafka.subscribe(List.of(topic.name()), new ConsumerRebalanceListener() {
@@ -135,7 +135,10 @@ public final class KafkaBackedTable {
         listener = changed;
     }
 
-    /** Succeeds once all records that any replica has written so far have been read. */
+    /**
+     * Brings this copy of the table up to date. The future succeeds once the copy includes every record that any
+     * replica has written so far.
+     */
     public Future<Void> refresh() {
         return guarded(topic.endOffset().compose(this::awaitOffset).timeout(READ_SECONDS, TimeUnit.SECONDS));
     }

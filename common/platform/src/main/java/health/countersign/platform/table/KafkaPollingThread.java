@@ -23,7 +23,7 @@ final class KafkaPollingThread {
     private volatile KafkaConsumer<String, byte[]> consumer;
     private volatile boolean closed;
 
-    /** Starts the thread. Both callbacks run on it. */
+    /** Starts the polling thread. Both callbacks passed to this constructor run on that thread. */
     KafkaPollingThread(
             Context context,
             Map<String, Object> config,

@@ -62,7 +62,7 @@ final class TableWriter {
         });
     }
 
-    @SuppressWarnings("FutureReturnValueIgnored") // the callback or the commit reports the same failure
+    @SuppressWarnings("FutureReturnValueIgnored") // send failures are reported by the callback or the commit
     private void send(Producer<String, byte[]> kafka, String key, Optional<byte[]> value, Callback callback) {
         kafka.send(new ProducerRecord<>(topic, 0, key, value.orElse(null)), callback);
     }

@@ -4,15 +4,15 @@ import health.countersign.domain.ChangeId;
 import java.util.Optional;
 
 /**
- * Selected fields of a committed resource, disclosed to a reviewer who may be unable to read the resource's section.
- * Each field has been verified with a Merkle proof against a committed change of the same card. A field that was not
- * disclosed is empty.
+ * Selected fields of a committed resource, disclosed to a reviewer who may have no read access to the resource's
+ * section. Each field has been verified with a Merkle proof against a committed change of the same card. A field that
+ * was not disclosed is empty.
  *
  * @param change the committed change that created the resource
  * @param code the {@code system|code} of the resource's first coding
- * @param period {@code start/end} as in the resource; either may be missing, as in {@code start/}
- * @param encounter {@code Encounter/<id>}
- * @param patient {@code Patient/<id>}
+ * @param period the resource's time as {@code start/end}; either part can be missing, as in {@code start/}
+ * @param encounter the resource's encounter, as {@code Encounter/<id>}
+ * @param patient the resource's patient, as {@code Patient/<id>}
  */
 public record CitedEntry(
         ChangeId change,

@@ -7,14 +7,18 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Checks that a FHIR R4 Consent means "these recipients may read the whole record" and nothing narrower. An absent
- * element restricts nothing. An element that is present must have a value that is known not to narrow the permission.
+ * Checks whether Countersign can enforce a FHIR R4 Consent. It can do so only if the Consent lets its recipients read
+ * the whole record. An absent element restricts nothing. An element that is present must have a value that is known not
+ * to narrow the permission.
  *
- * <p>Do not make this check more lenient than in a released version. Reviewers that still run that version would refuse
- * Consents that upgraded authors accept.
+ * <p>Do not make this check more lenient than in a released version. Organizations that have upgraded could then
+ * propose Consents that organizations on the older version refuse.
  */
 final class ConsentEnforceabilityCheck {
-    /** The policy rule of a Consent that records emergency access. Stored Consents contain this exact text. */
+    /**
+     * The text of {@code Consent.policyRule} that marks a Consent as a record of emergency access. Stored Consents
+     * contain this exact text.
+     */
     private static final String EMERGENCY_POLICY = "Opened in an emergency, without the patient's word";
 
     private static final String HL7 = "http://terminology.hl7.org/CodeSystem/";
@@ -66,8 +70,9 @@ final class ConsentEnforceabilityCheck {
     }
 
     /**
-     * Returns whether a category is compatible with record access. Local categories are accepted, but some HL7 codes
-     * denote research, advance directives and the like.
+     * Returns whether a {@code Consent.category} value is acceptable for a Consent that grants access to the record.
+     * Locally defined categories are accepted. HL7 codes for other purposes, such as research or advance directives,
+     * are not.
      */
     private static boolean isAccessCategory(JsonNode category) {
         return ACCESS_CATEGORIES.containsAll(codes(category, ACT_CODE))
@@ -75,8 +80,8 @@ final class ConsentEnforceabilityCheck {
     }
 
     /**
-     * Returns whether the policy is known to be an opt-in. A policy that is only linked or described in free text could
-     * be an opt-out.
+     * Returns whether the Consent's policy is known to be an opt-in. Returns false if the policy is given only as a
+     * link or as free text, because it could then be an opt-out.
      */
     private static boolean isOptIn(JsonNode consent) {
         JsonNode rule = consent.path("policyRule");
@@ -103,8 +108,8 @@ final class ConsentEnforceabilityCheck {
     }
 
     /**
-     * Returns whether the actor is a recipient. Another role, such as custodian or author, limits the provision to that
-     * actor's data.
+     * Returns whether a {@code Consent.provision.actor} has the role of a recipient of the data. Any other role, such
+     * as custodian or author, would limit the Consent to that actor's data.
      */
     private static boolean isRecipient(JsonNode actor) {
         JsonNode reference = actor.path("reference");

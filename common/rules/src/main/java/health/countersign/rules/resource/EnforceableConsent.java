@@ -23,8 +23,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The access that a Consent grants, if the system can enforce all its terms: the listed organizations may read the card
- * during a period.
+ * The read access that a FHIR Consent grants: the listed organizations are allowed to read the card during a period. It
+ * exists only for a Consent whose terms Countersign can fully enforce.
  *
  * @param until the end of the period, exclusive
  */
@@ -62,15 +62,15 @@ public record EnforceableConsent(List<OrganizationId> readers, Instant from, Ins
                                 <= 0);
     }
 
-    /** Returns the code with which an API response reports whether a Consent is enforced or only recorded. */
+    /** Returns the status code of a Consent for API responses: {@code enforced} or {@code recorded-not-enforced}. */
     public static String effect(boolean enforced) {
         return enforced ? "enforced" : "recorded-not-enforced";
     }
 
     /**
-     * Returns whether Consents are enforced under this amendment (version of the consortium's policies). It must enable
-     * the consent feature. It must also let all members read the consent section, because every author and reviewer
-     * applies Consents.
+     * Returns whether the given version of the consortium's policies enforces Consents. Two conditions must hold. The
+     * consent feature must be enabled. All members must be allowed to read the consent section, because each needs the
+     * Consents to write and review changes.
      */
     public static boolean areEnforced(Amendment latest) {
         Set<Role> readerRoles = latest.document()
@@ -102,10 +102,11 @@ public record EnforceableConsent(List<OrganizationId> readers, Instant from, Ins
     }
 
     /**
-     * Converts a FHIR date to the instant at which its year, month or day starts in UTC. A dateTime with a time of day
-     * is converted unchanged.
+     * Converts a FHIR date or dateTime to an instant. A value without a time of day becomes the start of its year,
+     * month or day in UTC. A value with a time of day is converted exactly.
      *
-     * @param shift the number of years, months or days to add, depending on the date's precision
+     * @param shift how many years, months or days to add to a value without a time of day; the unit is the value's
+     *     precision
      */
     private static Instant toInstant(String text, int shift) {
         if (text.length() > DAY) {

@@ -10,7 +10,10 @@ public record EntryFieldPaths(FieldPath patient, FieldPath encounter, FieldPath 
             TableFileReader.rows("content-v1.txt").stream()
                     .collect(Collectors.toUnmodifiableMap(cells -> cells[0], cells -> of(cells, 1)));
 
-    /** Parses four consecutive cells of a table row, starting at index {@code first}. */
+    /**
+     * Parses the paths of the patient, encounter, code and time from a row of a resource type table. They are in four
+     * consecutive cells, starting at index {@code first}.
+     */
     static EntryFieldPaths of(String[] cells, int first) {
         return new EntryFieldPaths(
                 FieldPath.of(cells[first]),
@@ -20,8 +23,9 @@ public record EntryFieldPaths(FieldPath patient, FieldPath encounter, FieldPath 
     }
 
     /**
-     * Returns the paths of the fields that version 1 of the content format hashes separately, so that each can be
-     * disclosed with a proof.
+     * Returns the paths of a resource type's patient, encounter, code and time, as defined by version 1 of the format
+     * of change content. That format hashes each of these fields separately, so that each can be disclosed with a
+     * proof.
      *
      * @throws ResourceSectionTable.UnsupportedTypeException if version 1 does not support the type
      */

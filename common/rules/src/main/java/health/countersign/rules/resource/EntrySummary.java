@@ -87,7 +87,8 @@ public record EntrySummary(String type, String id, String code, String period, S
     }
 
     /**
-     * Returns this summary as a {@link CitedEntry}, as a reviewer would see it if the author disclosed all its fields.
+     * Converts this summary to a {@link CitedEntry}, which holds the fields of a resource that are disclosed to a
+     * reviewer. All fields are included.
      */
     public CitedEntry cite(ChangeId change) {
         return new CitedEntry(

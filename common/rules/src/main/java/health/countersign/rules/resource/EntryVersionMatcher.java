@@ -20,9 +20,9 @@ public final class EntryVersionMatcher {
     private EntryVersionMatcher() {}
 
     /**
-     * Returns whether two resources are probably versions of the same record. A shared identifier is enough. Otherwise
-     * they must not contradict each other and must have the same code. Two Conditions may differ in code if they start
-     * on the same day.
+     * Returns whether two resources are probably versions of the same card entry. They are if they share an identifier.
+     * Otherwise they must have the same code, and their identifiers and names must not conflict. Two Conditions that
+     * start on the same day are allowed to differ in code.
      */
     public static boolean isLikelyMatch(JsonNode one, JsonNode other) {
         return shareIdentifier(one, other)
@@ -32,8 +32,8 @@ public final class EntryVersionMatcher {
     }
 
     /**
-     * Returns whether two resources are certainly versions of the same record, even if their ids come from different
-     * systems. They must share an identifier, or be a {@link #isLikelyMatch likely match} with the same start time.
+     * Returns whether two resources are certainly versions of the same card entry, even if different systems assigned
+     * their ids. They must share an identifier, or be a {@link #isLikelyMatch likely match} with the same start time.
      */
     public static boolean isCertainMatch(JsonNode one, JsonNode other) {
         return shareIdentifier(one, other) || (isLikelyMatch(one, other) && sameStart(one, other));
@@ -43,7 +43,10 @@ public final class EntryVersionMatcher {
         return Identifier.anyMatch(one, other, Identifier::matchesExactly);
     }
 
-    /** Returns whether the resources have different identifiers in one system, or different names. */
+    /**
+     * Returns whether two resources conflict. They conflict if they have different values for the same identifier
+     * system, or if both have a {@code name} element and these differ.
+     */
     private static boolean contradict(JsonNode one, JsonNode other) {
         return Identifier.anyMatch(one, other, Identifier::contradicts)
                 || (one.hasNonNull("name")

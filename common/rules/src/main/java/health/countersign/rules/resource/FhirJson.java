@@ -63,7 +63,8 @@ public final class FhirJson {
     }
 
     /**
-     * Parses a single JSON object, or returns empty if the bytes are malformed. Signed content can be malformed too.
+     * Parses a single JSON object, or returns empty if the bytes are malformed. A valid signature on the bytes does not
+     * guarantee that they are well-formed.
      */
     public static Optional<JsonNode> tryRead(byte[] body) {
         try {

@@ -29,8 +29,8 @@ public final class AmountRules {
     private AmountRules() {}
 
     /**
-     * Requires that the items' net amounts add up to the total. The rule is skipped if any item has no net amount, as
-     * in synthetic test claims.
+     * Creates the rule that the net amounts of a resource's items must add up to its total. The rule is skipped if any
+     * item has no net amount, as in synthetic test claims.
      */
     public static ReviewRule itemsAddUp(RuleSettings settings) {
         return perEntry(
@@ -41,7 +41,10 @@ public final class AmountRules {
                         .map(sum -> "/" + sum.total()));
     }
 
-    /** Requires that totals and payments are numbers that are safe for arithmetic. Negative amounts are refunds. */
+    /**
+     * Creates the rule that totals and payments must be numbers within a range that is safe for arithmetic. Negative
+     * amounts are allowed, because they represent refunds.
+     */
     public static ReviewRule inRange() {
         return perEntry(
                 "amount-out-of-range",
@@ -54,8 +57,8 @@ public final class AmountRules {
     }
 
     /**
-     * Requires that an item's net amount equals unit price times quantity times factor, if the net amount and the unit
-     * price are present.
+     * Creates the rule that an item's net amount must equal unit price times quantity times factor. The rule is skipped
+     * if the net amount or the unit price is missing.
      */
     public static ReviewRule netOfItem(RuleSettings settings) {
         return perEntry(
@@ -85,7 +88,10 @@ public final class AmountRules {
         return Money.number(node).orElse(BigDecimal.ONE);
     }
 
-    /** The field names of a sum: the list of parts, the amount of each part, and the total. */
+    /**
+     * The names of the FHIR elements that are compared in a sum check. {@code parts} names a list, {@code amount} names
+     * the amount in each list item, and {@code total} names the expected sum.
+     */
     private record Sum(String parts, String amount, String total) {
         boolean isWrong(JsonNode resource, BigDecimal tolerance) {
             List<Optional<Money>> amounts = FieldPath.of(parts)
@@ -100,9 +106,9 @@ public final class AmountRules {
         }
 
         /**
-         * Returns whether the sum of the amounts differs from the total. Amounts in a currency other than the total's
-         * are ignored. If the total has no currency, each currency is summed separately, and one matching sum is
-         * enough.
+         * Returns whether the sum of the amounts differs from the total. If the total has a currency, amounts in other
+         * currencies are ignored. If it has none, the amounts are summed per currency, and the result is false if any
+         * of these sums equals the total.
          */
         private static boolean sumDiffers(List<Money> amounts, Money total, BigDecimal tolerance) {
             Stream<String> currencies = total.currency().isEmpty()

@@ -33,8 +33,8 @@ record CardPatientMatcher(List<JsonNode> patients) {
     enum Referent {
         THIS_PERSON,
         /**
-         * The reference is an absolute URL with the patient's id, but the card does not record which server assigned
-         * that id.
+         * The reference probably points to the card's patient. It is an absolute URL with the patient's id, but the
+         * card does not record which server assigned that id.
          */
         PROBABLY,
         ANOTHER,
@@ -42,8 +42,8 @@ record CardPatientMatcher(List<JsonNode> patients) {
     }
 
     /**
-     * Returns the card's patient, built from the Patient resources on the card and in the change. If the card has none
-     * yet, the change defines the patient.
+     * Creates a matcher from the Patient resources on the card and in the proposed change. If the card has no Patient
+     * yet, the change alone defines the patient. Returns empty if neither has a Patient.
      */
     static Optional<CardPatientMatcher> of(ProposedChange change, ReviewerCardView card) {
         List<JsonNode> patients = Stream.concat(card.entries(PATIENT), change.entries().stream())
@@ -171,8 +171,8 @@ record CardPatientMatcher(List<JsonNode> patients) {
     }
 
     /**
-     * Returns the targets of the Patients' links. Local references are normalized to {@code Type/id}, and others are
-     * unchanged.
+     * Returns the references in the {@code Patient.link} elements of the card's Patients. Local references are
+     * normalized to {@code Type/id}, and others are unchanged.
      */
     private Stream<String> linkTargets() {
         return patients.stream()

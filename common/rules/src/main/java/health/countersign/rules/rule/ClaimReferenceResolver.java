@@ -21,13 +21,17 @@ final class ClaimReferenceResolver {
 
     private ClaimReferenceResolver() {}
 
-    /** Returns the field in which a claim response or payment refers to its claim, or empty for other types. */
+    /**
+     * Returns the name of the field in which a claim response or payment references its claim. Returns empty for other
+     * resource types.
+     */
     static Optional<String> field(CardEntry entry) {
         return Optional.ofNullable(FIELDS.get(entry.type()));
     }
 
     /**
-     * Returns the entry that a claim response or payment is for, or empty if it is in neither the change nor the card.
+     * Returns the claim or invoice that a claim response or payment references. Returns empty if it is neither in the
+     * proposed change nor on the card.
      */
     static Optional<CardEntry> of(CardEntry entry, ProposedChange change, ReviewerCardView card) {
         return field(entry).flatMap(field -> find(entry.resource().path(field), change, card));

@@ -63,7 +63,10 @@ public final class ClaimReplacementFinder {
         return priors(claim).anyMatch(prior -> refersTo(prior.node(), earlier)) && sameProvider(claim, earlier);
     }
 
-    /** Returns a claim's references to the claims that it replaces, with their locations. */
+    /**
+     * Returns the references in {@code Claim.related} that point to the claims that this claim replaces. Each comes
+     * with its JSON pointer within the claim.
+     */
     static Stream<FieldPath.LocatedNode> priors(JsonNode claim) {
         return FieldPath.of("related")
                 .locate(claim)

@@ -25,7 +25,7 @@ public final class ClaimResponseRules {
 
     private ClaimResponseRules() {}
 
-    /** Requires that the claim that a response refers to is on the card. */
+    /** Creates the rule that a claim response must reference a claim that is on the card. */
     public static ReviewRule claimExists() {
         return perEntry(
                 "answer-names-no-claim",
@@ -36,7 +36,10 @@ public final class ClaimResponseRules {
                         .map(field -> "/" + field));
     }
 
-    /** Reports a response that refers to no claim, because it cannot be compared with one. */
+    /**
+     * Creates the rule that reports a claim response without a reference to a claim. Such a response cannot be checked
+     * against its claim.
+     */
     public static ReviewRule hasClaimReference() {
         return perEntry(
                 "answer-without-claim",
@@ -55,8 +58,9 @@ public final class ClaimResponseRules {
     }
 
     /**
-     * Checks that a claim response lists the same items as its claim, and no other diagnoses. A mismatch can be
-     * legitimate, because some insurers bundle or split items.
+     * Creates the rule that compares a claim response with its claim. Both must list the same items, and every
+     * diagnosis in the response must also be in the claim. A mismatch can be legitimate, because some insurers bundle
+     * or split items.
      */
     public static ReviewRule sameItems() {
         return responseRule(

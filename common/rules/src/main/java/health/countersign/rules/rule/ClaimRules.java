@@ -23,8 +23,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Review rules that check that a claim bills care that is committed to the card, includes proof of that care, and
- * describes it accurately.
+ * Review rules for claims. They check that the billed care is committed to the card, that the claim includes proof of
+ * this, and that the claim describes the care accurately.
  */
 public final class ClaimRules {
     private static final String CLAIM = "Claim";
@@ -36,9 +36,9 @@ public final class ClaimRules {
     private ClaimRules() {}
 
     /**
-     * Reports a claim that references no billable care on this card. This can be legitimate, because laboratories,
-     * dentists and pharmacies bill care that is on no card. Preauthorizations and predeterminations are exempt, because
-     * they bill nothing yet.
+     * Creates the rule that reports a claim without a reference to billable care on this card. Such a claim can be
+     * legitimate, because laboratories, dentists and pharmacies bill care that is not recorded on any card.
+     * Preauthorizations and predeterminations are exempt, because they bill nothing yet.
      */
     public static ReviewRule billsCare() {
         return claimRule(
@@ -64,8 +64,9 @@ public final class ClaimRules {
     }
 
     /**
-     * Reports diagnoses and documents that a claim references without a citation (proof that they were committed). They
-     * only support the claim, and not every billing office receives such proofs.
+     * Creates the rule that reports a claim that references a diagnosis or document without proof that it was
+     * committed. This is checked separately from billed care, because these resources are only supporting information.
+     * Also, not every billing office receives proofs for them.
      */
     public static ReviewRule citesSupport() {
         return claimRule(
@@ -77,8 +78,9 @@ public final class ClaimRules {
     }
 
     /**
-     * Reports a claim that references care with the status {@code entered-in-error}. Only reviewers who can read that
-     * care's section can detect this. A canceled encounter is accepted, because it may incur a fee.
+     * Creates the rule that reports a claim for care with the status {@code entered-in-error}. Only reviewers with read
+     * access to the clinical resource can detect this. A claim for a canceled encounter is accepted, because a
+     * cancellation may incur a fee.
      */
     public static ReviewRule careNotWithdrawn() {
         return claimRule(
@@ -95,8 +97,8 @@ public final class ClaimRules {
     }
 
     /**
-     * Reports a claim whose proof of care refers to an outdated version of the clinical resource. Only reviewers who
-     * can read that resource's section can detect this.
+     * Creates the rule that reports a claim whose proof of the billed care is for an outdated version of the clinical
+     * resource. Only reviewers with read access to that resource can detect this.
      */
     public static ReviewRule careCurrent() {
         return claimRule(
@@ -185,8 +187,8 @@ public final class ClaimRules {
     }
 
     /**
-     * Returns whether the claim bills the target of the reference, instead of only mentioning it as support. A target
-     * of unknown type is assumed to be billed.
+     * Returns whether the claim charges for the referenced resource, as opposed to mentioning it as supporting
+     * information. A resource of unknown type is assumed to be billable.
      */
     private static boolean isBilled(FoundReference found, CardEntry claim) {
         return DuplicateClaimDetector.isBill(claim.resource())

@@ -8,7 +8,10 @@ import health.countersign.rules.ReviewRule;
 import health.countersign.rules.ReviewerCardView;
 import java.util.stream.Stream;
 
-/** Review rules that check that an update names the version that it replaces, and that the updated resource exists. */
+/**
+ * Review rules for changes that update a resource. The change must state which version it replaces, and the resource
+ * must already exist.
+ */
 public final class CorrectionRules {
     private CorrectionRules() {}
 
@@ -21,7 +24,7 @@ public final class CorrectionRules {
                         isOnCard(entry, card) && change.base(entry.name()).isEmpty() ? Stream.of("") : Stream.empty());
     }
 
-    /** Requires that the entry that a change claims to correct is on the card. */
+    /** Creates the rule that a change can only update an entry that exists on the card. */
     public static ReviewRule targetExists() {
         return perEntry(
                 "correction-of-nothing",

@@ -22,14 +22,18 @@ public final class CoverageRules {
     private static final Set<String> INSURED = Set.of("Claim", "ExplanationOfBenefit", "ClaimResponse");
     private static final String COVERAGE = "Coverage";
     /**
-     * The path of a claim's date of service. It falls back to the creation date, which is the best available estimate.
+     * The path of a claim's date of service. If the claim has none, the path selects the claim's creation date as the
+     * best available estimate.
      */
     private static final FieldPath SERVICE_DATE =
             FieldPath.of("item.servicedDate|item.servicedPeriod|billablePeriod|created");
 
     private CoverageRules() {}
 
-    /** Requires that the coverage was in force on the date of service. It may have ended since. */
+    /**
+     * Creates the rule that a claim's coverage must have been in force on the date of service. Coverage that ended
+     * after that date is accepted.
+     */
     public static ReviewRule inForce() {
         return perEntry(
                 "coverage-not-in-force",

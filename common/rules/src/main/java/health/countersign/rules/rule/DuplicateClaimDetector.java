@@ -53,8 +53,9 @@ final class DuplicateClaimDetector {
     }
 
     /**
-     * Returns whether two claims bill the same care to the same insurer. For two responses to one claim, returns
-     * whether both are final and name no different insurer or coverage.
+     * Returns whether two claims, or two responses to one claim, are duplicates. Claims are duplicates if they bill the
+     * same care to the same insurer. Responses are duplicates if both are final and they do not conflict in insurer or
+     * coverage.
      */
     static boolean isDuplicate(CardEntry entry, CardEntry other) {
         JsonNode one = entry.resource();
@@ -82,7 +83,10 @@ final class DuplicateClaimDetector {
         return copy.without(List.of("id", "meta", "text"));
     }
 
-    /** Returns the insurance that a claim is sent to. A second insurer receives a separate claim. */
+    /**
+     * Returns the focal entry of {@code Claim.insurance}, which is the insurance that this claim is submitted to.
+     * Returns the whole list if no entry is focal. A second insurer receives a separate claim.
+     */
     private static JsonNode focal(JsonNode claim) {
         return FieldPath.of("insurance")
                 .all(claim)
@@ -92,8 +96,8 @@ final class DuplicateClaimDetector {
     }
 
     /**
-     * Returns whether the claims have no service in common, as when one service is billed later than the rest of its
-     * encounter.
+     * Returns whether two claims have no billed service in common. This happens when one service is billed later than
+     * the other services of the same encounter.
      */
     private static boolean billOtherServices(JsonNode one, JsonNode other) {
         boolean dated = Stream.of(one, other)
@@ -137,8 +141,8 @@ final class DuplicateClaimDetector {
     }
 
     /**
-     * Returns whether two resources have conflicting values at a path. Values are compared only within one
-     * representation, so a code never conflicts with a text.
+     * Returns whether two resources have conflicting values at a path. Only values of the same kind are compared, such
+     * as code with code or text with text. A code therefore never conflicts with a text.
      */
     static boolean differ(JsonNode one, JsonNode other, String path) {
         boolean comparable = false;

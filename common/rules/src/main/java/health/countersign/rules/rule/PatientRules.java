@@ -31,8 +31,8 @@ final class PatientRules {
     private PatientRules() {}
 
     /**
-     * Requires that a resource is about the card's patient. The same applies to any clinical resource that the change
-     * includes proof of, such as billed care.
+     * Creates the rule that every resource in a change must be about the card's patient. The rule also covers clinical
+     * resources that the change cites as proof, such as the care that a claim bills.
      */
     static ReviewRule samePatient() {
         return perEntry(
@@ -82,9 +82,9 @@ final class PatientRules {
     }
 
     /**
-     * Returns whether a Patient already on the card confirms that the new Patient is the same person. An existing
-     * Patient without a real name would match anybody. In that case, the new Patient must also not contradict the
-     * card's other Patients.
+     * Returns whether a proposed Patient ({@code entry}) is the same person as a Patient already on the card ({@code
+     * witness}). A blank or unidentified existing Patient would match anybody. In that case, the proposed Patient must
+     * also not contradict the card's identified Patients.
      */
     private static boolean vouchesFor(CardEntry witness, CardEntry entry, List<CardEntry> known) {
         JsonNode patient = entry.resource();
@@ -103,8 +103,8 @@ final class PatientRules {
     }
 
     /**
-     * Returns JSON pointers to the resource's subject references that have the given classification, such as "another
-     * person" or "unknown".
+     * Finds the subject references of a resource that compare with the card's patient in the given way, such as
+     * "another person" or "unknown". Returns a JSON pointer to each.
      */
     private static Stream<String> subjects(
             CardEntry entry,

@@ -93,7 +93,11 @@ public final class PaymentRules {
                 && paid.get().earliest().isBefore(created.get().earliest());
     }
 
-    /** The field paths at which an entry stores the claim that it pays and the amount. */
+    /**
+     * The field paths of the payments in a resource. {@code request} is the path of the reference to the paid claim,
+     * and {@code amount} is the path of the amount. {@code each} is the path of the list of payments; it is empty if
+     * the resource itself is the payment.
+     */
     private record PaymentFields(String each, String request, String amount) {
         Stream<FieldPath.LocatedNode> in(JsonNode resource) {
             Stream<FieldPath.LocatedNode> parts = each.isEmpty()

@@ -80,8 +80,8 @@ public final class ReferenceRules {
     }
 
     /**
-     * Returns whether this organization could read the reference's target if it existed, judging by the section of the
-     * target's type.
+     * Returns whether this organization has read access to the section that holds resources of the referenced type. The
+     * referenced resource need not exist.
      */
     private static boolean wouldBeVisible(FhirReference reference, ReviewerCardView card) {
         Optional<Section> section =

@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The review rules that several kinds of organization apply, grouped by subject. By default, a rule blocks a change
- * only for a defect that every hospital would consider an error. Data that is merely unusual is only reported. Each
- * organization may configure stricter severities.
+ * The review rules that several kinds of organization apply, grouped by topic. By default, a rule blocks a change only
+ * for a defect that every hospital would consider an error. Unusual data is reported without blocking the change. Each
+ * organization can configure stricter severities.
  */
 public final class SharedRuleCatalog {
     private SharedRuleCatalog() {}

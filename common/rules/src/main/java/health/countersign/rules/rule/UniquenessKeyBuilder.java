@@ -15,10 +15,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Derives the keys that make concurrent changes conflict if they record the same business event, such as paying one
- * claim. A change must touch these keys for each of its resources: {@code billed|<care>} for the care that a claim
- * bills, {@code paid|<claim>} for payments, {@code answer|<claim>} for explanations of benefit and {@code
- * response|<claim>} for claim responses.
+ * Derives the touch keys that prevent a business event, such as the payment of a claim, from being recorded twice.
+ * Concurrent changes that record the same event touch the same key, so they conflict. A change must touch these keys
+ * for each of its resources: {@code billed|<care>} for the care that a claim bills, {@code paid|<claim>} for payments,
+ * {@code answer|<claim>} for explanations of benefit and {@code response|<claim>} for claim responses.
  *
  * <p>Care and claims are written as {@code Type/id}, regardless of the reference format. A claim that is referenced by
  * identifier is written as {@code Claim?identifier=system|value}.
@@ -45,8 +45,8 @@ public final class UniquenessKeyBuilder {
     }
 
     /**
-     * Returns the keys that a change with this resource must touch, one for each business event that it records, such
-     * as {@code paid|Claim/9}.
+     * Returns one touch key for each business event that the resource records. For example, a payment of Claim 9 yields
+     * {@code paid|Claim/9}. A change that writes the resource must touch all these keys.
      *
      * @param typeOf looks up the target type of a reference, if known; see {@link ProposedChange#typeOf}
      */
@@ -65,17 +65,17 @@ public final class UniquenessKeyBuilder {
     }
 
     /**
-     * Returns the keys that a change must touch for one of its resources, one for each business event that it records,
-     * such as {@code paid|Claim/9}.
+     * Returns one touch key for each business event that the entry records. For example, a payment of Claim 9 yields
+     * {@code paid|Claim/9}. The change that writes the entry must touch all these keys.
      */
     public static NavigableSet<String> of(CardEntry entry, ProposedChange change) {
         return of(entry.resource(), change::typeOf);
     }
 
     /**
-     * Returns the care that a claim bills, as {@code Type/id}. This includes its procedures and either its prescription
-     * or, if it has none, its encounters. An encounter is therefore billed only once, even if each of its prescriptions
-     * has a separate claim.
+     * Returns the resources that a claim bills, each as {@code Type/id}. The claim's procedures are always included. So
+     * is its prescription; only a claim without a prescription includes its encounters. Separate claims for the
+     * prescriptions of one encounter therefore do not count as billing that encounter again.
      */
     private static Stream<String> billedCare(JsonNode claim, Function<FhirReference, Optional<String>> typeOf) {
         Stream<String> main = claim.has("prescription")

@@ -28,8 +28,8 @@ public final class UniquenessRules {
     private UniquenessRules() {}
 
     /**
-     * Requires that a change declares a touch for each of its resources, and for each business event that they record,
-     * such as paying a claim.
+     * Creates the rule that a change must declare all required touches. It needs one for each resource that it writes.
+     * It also needs one for each business event that these resources record, such as the payment of a claim.
      */
     public static ReviewRule allFactsTouched() {
         return perEntry(
@@ -108,8 +108,9 @@ public final class UniquenessRules {
     }
 
     /**
-     * Returns a predicate that matches claims for the same care as the given claim, or responses to the same claim as
-     * the given response. A claim that references no care on the card matches only its exact copies.
+     * Returns a predicate that selects possible duplicates of the given entry. For a claim, these are claims for the
+     * same care. For a claim response, they are responses to the same claim. If a claim references no care on the card,
+     * only its exact copies are selected.
      */
     private static Predicate<CardEntry> sameFact(CardEntry entry, ProposedChange change, ReviewerCardView card) {
         if (!entry.type().equals("Claim")) {

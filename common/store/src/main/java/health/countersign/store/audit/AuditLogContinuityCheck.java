@@ -17,31 +17,34 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Detects that an organization's access audit log has gone missing. Unlike the read model, the log cannot be rebuilt. A
- * service that starts on a different disk, path or database must therefore not start a second log unless it is
- * configured to.
+ * Detects that an organization's access audit log has gone missing, as when a service starts with a different disk,
+ * path or database. Unlike the read model, the audit log cannot be rebuilt. The service is therefore not allowed to
+ * start a new log unless its settings permit this.
  */
 public record AuditLogContinuityCheck(SqlSession session) {
     /**
-     * The metadata key that marks a new audit log as unconfirmed. It is removed once the ledger shows that the
-     * organization had no earlier audit log.
+     * The metadata key that is set while it is unknown whether a new audit log replaces a lost one. The key is removed
+     * once the ledger shows that the organization was not active before.
      */
     private static final String UNCONFIRMED_KEY = "record of reads may not be the first";
 
-    /** A table that exists in every version that stores the audit log separately from the read model. */
+    /**
+     * The name of a table that serves as a version marker. If it exists, the database was written by a release that
+     * stores the audit log separately from the read model.
+     */
     private static final String MARKER_TABLE = "repeats";
 
     /**
-     * The number of committed changes to sample for earlier activity. An active member has authored or approved at
-     * least one change in a sample of this size.
+     * The number of committed changes that are checked to find out whether this organization was active before. An
+     * active member is assumed to have authored or approved at least one of that many changes.
      */
     private static final int SAMPLE_SIZE = 5_000;
 
     /**
-     * The state of a store before it is opened.
+     * The parts of an organization's database that exist before the service opens it.
      *
      * @param hasReadModel whether a read model exists
-     * @param hadSeparateLog whether that read model had a separate audit log
+     * @param hadSeparateLog whether the read model was written by a release that stores the audit log separately
      * @param hasAuditLog whether an audit log exists
      * @param location the actual or expected location of the audit log
      */
@@ -98,10 +101,10 @@ public record AuditLogContinuityCheck(SqlSession session) {
     }
 
     /**
-     * Records that a new audit log may not be the organization's first. If the read model is new too, then either the
-     * organization is new or both were lost.
+     * Marks the audit log as unconfirmed if both it and the read model are new. In that case, either the organization
+     * is new or it has lost its data; {@link #confirm} later determines which.
      *
-     * @param allowNewLog whether the settings explicitly allow a new audit log
+     * @param allowNewLog whether the settings explicitly allow a new audit log; if so, the mark is removed instead
      */
     public void begin(StoreState state, boolean allowNewLog) {
         if (allowNewLog) {
@@ -112,8 +115,8 @@ public record AuditLogContinuityCheck(SqlSession session) {
     }
 
     /**
-     * Confirms that no earlier audit log existed. Call this when the read model has caught up with the ledger, and
-     * before this organization seals or writes anything more.
+     * Checks that the organization had no earlier audit log that is now lost. Call this when the read model has caught
+     * up with the ledger, and before this organization seals or writes anything more.
      *
      * @return an error if the organization was active before its current audit log was started; the service must then
      *     stop working
@@ -138,8 +141,9 @@ public record AuditLogContinuityCheck(SqlSession session) {
     }
 
     /**
-     * Returns whether the organization authored or approved any change in a sample of the committed changes. Checking
-     * seals alone would miss an active member, because other members may always have sealed first.
+     * Returns whether the organization authored or approved any change in a sample of the committed changes. This
+     * detects past activity even if the ledger has no seal from the organization. An active member can lack seals if
+     * other members always sealed the batches first.
      */
     private boolean hasWritten(OrganizationId self) {
         return session

@@ -22,7 +22,10 @@ public record AuditLogRedactor(SqlSession session) {
     /** The text that replaces each redacted value. */
     public static final String MARK = "[erased]";
 
-    /** The placeholder card id for redaction notices: audit entries that record the redaction of another entry. */
+    /**
+     * The dummy card id under which redaction notices are stored. A redaction notice is an audit log entry that records
+     * the redaction of another entry.
+     */
     public static final CardId NOTICES = new CardId("ffffffff-ffff-ffff-ffff-ffffffffffff");
 
     private static final int PAGE_SIZE = 1_000;
@@ -76,7 +79,10 @@ public record AuditLogRedactor(SqlSession session) {
                 .of(NOTICES).stream().map(AccessEvent::what).collect(Collectors.toSet());
     }
 
-    /** Returns whether an entry is marked as redacted and exactly matches one of the given redaction notices. */
+    /**
+     * Returns whether an audit log entry was redacted legitimately. It must be marked as redacted, and exactly match
+     * one of the given notices. A notice is a later log entry that records a redaction.
+     */
     static boolean isRedacted(HashChainPosition previous, LoggedAccess entry, Set<String> notices) {
         AccessEvent event = entry.event();
         boolean marked =
@@ -85,8 +91,9 @@ public record AuditLogRedactor(SqlSession session) {
     }
 
     /**
-     * Builds the text of the audit entry that records a redaction. The hash in this text also covers the preceding
-     * entry, because the redacted entry's original hash can no longer prove which entry precedes it.
+     * Builds the text of the audit log entry that records a redaction. The text contains the sequence number of the
+     * redacted entry and a hash of its new content. That hash also covers the preceding entry. This preserves the hash
+     * chain, because the entry's original hash can no longer be verified.
      */
     private static String notice(HashChainPosition previous, LoggedAccess entry) {
         return "redaction %d %s"

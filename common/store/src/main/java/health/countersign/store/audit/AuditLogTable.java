@@ -21,8 +21,8 @@ public record AuditLogTable(SqlSession session) {
     public static final CardId NO_PATIENT = new CardId("00000000-0000-0000-0000-000000000000");
 
     /**
-     * The separator in the audit entry of a citation (fields disclosed as proof of care). It precedes the Encounter for
-     * which the citation was requested.
+     * The separator in the audit text {@code citation <change> for <Encounter>}. That text records a request to
+     * disclose fields of a change as proof of care for an Encounter.
      */
     public static final String FOR = " for ";
 
@@ -121,8 +121,8 @@ public record AuditLogTable(SqlSession session) {
     }
 
     /**
-     * Returns the audit entries that record a request for a citation (fields disclosed as proof of care), across all
-     * cards. Only entries after the given sequence number and before the given time are included.
+     * Returns the audit entries that record a request to disclose fields as proof of care. All cards are searched. Only
+     * entries after the given sequence number and before the given time are included.
      */
     public List<LoggedAccess> citations(long after, Instant before, int limit) {
         return session.list(

@@ -11,9 +11,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Migrates audit entries that an early version stored in the read model, which may be deleted and rebuilt, to the
- * access audit log. Entries that are already in the log are skipped, so the migration can be interrupted and restarted
- * at any point.
+ * Moves audit entries from the read model, where an early release stored them, to the access audit log. They are not
+ * safe in the read model, because that database can be deleted and rebuilt. Entries that are already in the log are
+ * skipped, so the migration can be interrupted and restarted at any point.
  */
 public record LegacyAuditLogMigration(SqlSession session) {
     private static final String MIGRATED_COUNT_KEY = "reads taken over";
@@ -24,7 +24,8 @@ public record LegacyAuditLogMigration(SqlSession session) {
     }
 
     /**
-     * Migrates the entries of the next cards after the given card id. Must run on the store's writer.
+     * Migrates the audit entries of the next batch of cards, starting after the given card id. Must run on the store's
+     * writer thread.
      *
      * @return the card id from which to continue; empty when all entries are migrated
      */
@@ -53,8 +54,8 @@ public record LegacyAuditLogMigration(SqlSession session) {
     }
 
     /**
-     * Returns the legacy entries that are not in the log yet. Duplicates are counted, because a user may have read the
-     * same data twice in one millisecond.
+     * Returns the audit entries from an earlier release that are not in the log yet. Identical entries are matched one
+     * to one, because a user may have read the same data twice in one millisecond.
      */
     private static List<AccessEvent> missing(List<AccessEvent> legacy, List<AccessEvent> recorded) {
         Map<AccessEvent, Integer> counts = new HashMap<>();

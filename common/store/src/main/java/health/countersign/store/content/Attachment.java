@@ -27,7 +27,10 @@ public record Attachment(long size, Digest plain, Digest file, Bytes key) {
     private static final String TEXT = "([1-9][0-9]{0,8}) ([0-9a-f]{64}) ([0-9a-f]{64}) ([0-9a-f]{64})";
     private static final Pattern TEXT_PATTERN = Pattern.compile(TEXT);
 
-    /** Matches an attachment field. It cannot match inside a JSON string, because quotation marks are escaped there. */
+    /**
+     * Matches a JSON field that holds a reference to an attachment file. It cannot match inside a JSON string, because
+     * quotation marks are escaped there.
+     */
     private static final Pattern FIELD = Pattern.compile(String.join(
             "\\s*+",
             "\"_(data|url)\"",

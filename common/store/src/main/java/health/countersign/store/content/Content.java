@@ -25,7 +25,8 @@ import java.util.stream.Stream;
  * @param reason the author's reason for the change
  * @param facts the names of the one-time business events that the change records, such as paying a claim, in ascending
  *     order
- * @param citations selected fields of the earlier changes that it builds on, with their Merkle proofs
+ * @param citations fields that this change quotes from earlier changes, with Merkle proofs that the fields are
+ *     authentic
  */
 public record Content(Bytes seed, String reason, List<Entry> entries, List<String> facts, List<Citation> citations) {
     /** The maximum number of entries (FHIR resources) in a change. More would not fit into one Kafka record. */
@@ -53,14 +54,16 @@ public record Content(Bytes seed, String reason, List<Entry> entries, List<Strin
         }
         if (names.size() != entries.size() + facts.size()) {
             throw new InvalidChangeException(
-                    "a change must not list the same entry or the same fact (a one-time business event,"
-                            + " such as a payment) twice");
+                    "a change must not contain the same entry twice, or record the same one-time" + " business event (such as a payment) twice");
         }
     }
 
     /** One FHIR resource, byte for byte as it was received. */
     public record Entry(String type, String id, Bytes body) {
-        /** Returns the name under which a change touches this entry, such as {@code Observation/123}. */
+        /**
+         * Returns the entry's type and id, such as {@code Observation/123}. The entry's touch key is derived from this
+         * name.
+         */
         public String name() {
             return type + "/" + id;
         }
@@ -90,8 +93,8 @@ public record Content(Bytes seed, String reason, List<Entry> entries, List<Strin
         }
 
         /**
-         * Checks that an entry's type or id fits the database columns and their indexes. Review rules validate these
-         * too, but a change can be committed without this organization's approval.
+         * Checks that an entry's type or id fits the database columns and their indexes. Checking this during review is
+         * not enough, because a change can be committed without this organization's approval.
          */
         private static String requireStorable(String name) {
             if (name.length() > MAX_NAME || name.indexOf('\0') >= 0) {

@@ -31,7 +31,7 @@ public final class ContentCipher {
 
     private ContentCipher() {}
 
-    /** Encrypts with a new random salt, which has never been used with this key. */
+    /** Encrypts a change's content. Each call uses a new random salt, so no salt is used twice with one section key. */
     public static Bytes encrypt(byte[] sectionKey, Header header, byte[] plain) {
         return encrypt(sectionKey, header, plain, Bytes.random(SALT_BYTES).array());
     }

@@ -4,8 +4,8 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * A marker that a writer stores in each transaction, so that it can determine whether a COMMIT succeeded if the
- * response was lost. A killed process leaves one row behind.
+ * A database row that shows whether a COMMIT succeeded. The writer updates the row in every transaction, and reads it
+ * back if the database's response to the COMMIT is lost. A killed process leaves its row behind.
  */
 final class CommitMark {
     private final String name = "writer " + UUID.randomUUID();

@@ -21,21 +21,23 @@ public interface DatabaseDialect extends AutoCloseable {
     void release(SqlSession session);
 
     /**
-     * Begins a group of writes that become durable together. No other transaction can write meanwhile, in any process
-     * that shares the store.
+     * Begins a group of writes that become durable together. Until the group ends, no other transaction can write, even
+     * from another process.
      *
-     * @return whether {@link #rollback} would roll back only this group
+     * @return true if {@link #rollback} would undo only this group; false if the open transaction also holds earlier
+     *     groups
      */
     boolean begin(SqlSession writer);
 
     /**
-     * Makes the current group of writes durable before returning. A failure means that none of these writes is stored,
-     * or ever will be.
+     * Makes the current group of writes durable before returning. If this method throws, none of these writes is
+     * stored, or ever will be.
      *
-     * @param visible whether readers must see the writes
-     * @param onUnknown called each time the database cannot be asked whether the commit succeeded; the query is then
-     *     retried
-     * @return how many milliseconds readers and other writers may be left waiting; 0 if the writes are already visible
+     * @param visible whether readers must see the writes when this method returns
+     * @param onUnknown called after each failed attempt to ask the database whether the commit succeeded; another
+     *     attempt follows
+     * @return how many milliseconds the transaction is allowed to stay open, which hides the writes and blocks other
+     *     writers; 0 if the writes are already visible
      */
     long persist(SqlSession writer, boolean visible, Runnable onUnknown);
 

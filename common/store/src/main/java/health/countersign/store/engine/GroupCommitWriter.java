@@ -31,7 +31,7 @@ public final class GroupCommitWriter implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(GroupCommitWriter.class);
 
-    /** The guarantee that a caller waits for. */
+    /** The state that a write must reach before its caller is notified. */
     private enum CompletionLevel {
         DONE_SOMETIME,
         DURABLE,
@@ -208,7 +208,7 @@ public final class GroupCommitWriter implements AutoCloseable {
         rejectAsClosed();
     }
 
-    /** Waits for the next work. Returns empty when it is time to make earlier writes visible to readers. */
+    /** Waits for the next queued task. Returns empty if earlier writes must be made visible to readers first. */
     private Optional<Work<?>> awaitWork() {
         try {
             return invisibleMillis > 0
@@ -236,8 +236,8 @@ public final class GroupCommitWriter implements AutoCloseable {
     }
 
     /**
-     * Waits for more writes to queue up until the given {@link System#nanoTime} value. After an idle period that time
-     * has already passed, so the write starts immediately.
+     * Waits until the given {@link System#nanoTime} value, so that more writes can join the next commit. After an idle
+     * period, that time has already passed and the method returns immediately.
      */
     private void gather(long until) {
         long left = until - System.nanoTime();
@@ -299,8 +299,8 @@ public final class GroupCommitWriter implements AutoCloseable {
     }
 
     /**
-     * Begins a group commit. If the database's write lock cannot be acquired, also fails all queued writes, which would
-     * otherwise run into the same timeout.
+     * Begins the transaction for a group of writes. If the database's write lock cannot be acquired, all queued writes
+     * fail too. Otherwise each of them would wait for the same timeout.
      */
     private boolean begin(SqlSession session) {
         try {
@@ -312,8 +312,8 @@ public final class GroupCommitWriter implements AutoCloseable {
     }
 
     /**
-     * Fails all queued writes, so that they do not wait while the result of an earlier commit is unknown. None of them
-     * has been started.
+     * Fails all queued writes, none of which has started. Otherwise they would have to wait until the result of an
+     * earlier commit is known.
      */
     private void rejectQueued() {
         reject(new StoreUnavailableException("the database is not responding", null));

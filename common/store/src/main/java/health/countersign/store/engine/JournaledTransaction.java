@@ -6,11 +6,12 @@ import java.security.SecureRandom;
 import java.util.List;
 
 /**
- * The write transaction on a SQLite file. It stays open across many groups of writes, because each SQLite commit writes
- * every modified page. A journal file makes each group durable in the meantime. Readers see only committed data.
+ * A long-running SQLite write transaction that spans many groups of writes. It commits rarely, because each SQLite
+ * commit writes every modified page. Between commits, a journal file makes each group durable. Readers see only
+ * committed data.
  *
- * <p>A transaction is left unfinished if its process is killed or a group fails as a whole. The next transaction then
- * replays the journal first.
+ * <p>If the process is killed or a whole group fails, the transaction is never committed. The next transaction then
+ * starts by replaying the journal.
  */
 final class JournaledTransaction {
     private static final long MAX_MILLIS = 1_000;
@@ -21,8 +22,8 @@ final class JournaledTransaction {
     private static final long MAX_BYTES = 8_000_000;
     private static final String COMMITS = "commits";
     /**
-     * A statement that changes nothing but takes the write lock. Other writers of the read model wait until this
-     * transaction ends. They take this lock before they write to the audit log, so those writes wait too.
+     * An SQL statement that changes nothing but takes the read model's write lock. Other writers then wait until this
+     * transaction ends. Writes to the audit log wait too, because they take the same lock first.
      */
     private static final String ACQUIRE_LOCK = "DELETE FROM meta WHERE name IS NULL";
 
@@ -41,8 +42,8 @@ final class JournaledTransaction {
     }
 
     /**
-     * Begins a transaction unless one is already in progress. Returns true if it holds no journaled writes yet, so that
-     * a rollback would undo only the writes that follow.
+     * Begins a transaction unless one is already open. Returns true if the transaction contains no earlier writes from
+     * the journal. In that case, a rollback undoes only the writes made after this call.
      */
     boolean begin() {
         if (!open) {
@@ -82,8 +83,7 @@ final class JournaledTransaction {
             throw unavailable;
         } catch (StoreException e) {
             throw new StoreException(
-                    "cannot replay the write journal: an older release modified this read model after a"
-                            + " crash. Delete the read model; it will be rebuilt from Kafka and the ledger",
+                    "cannot recover the read model after a crash, because an older release has modified" + " it since. Delete the read model; it will be rebuilt from Kafka and the ledger",
                     e);
         }
         session.pendingWrites().clear();
@@ -126,7 +126,7 @@ final class JournaledTransaction {
         try {
             session.control("ROLLBACK");
         } catch (StoreException alreadyRolledBack) {
-            // A failure that aborted the transaction leaves nothing to roll back.
+            // Ignore the failed rollback: an earlier failure has already aborted the transaction.
         }
         end();
     }

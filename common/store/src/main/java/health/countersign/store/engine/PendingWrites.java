@@ -27,8 +27,8 @@ final class PendingWrites {
     }
 
     /**
-     * Records that a write was made that must not go into the journal file, so that only a database commit can make it
-     * durable.
+     * Marks the pending writes as requiring a database commit. Call this after a write that is not allowed in the
+     * journal file.
      */
     void requireCommit() {
         commitRequired = true;

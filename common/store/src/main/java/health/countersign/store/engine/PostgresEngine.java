@@ -21,14 +21,14 @@ public final class PostgresEngine implements DatabaseDialect {
     private static final long RETRY_NANOS = 200_000_000;
 
     /**
-     * Takes the write lock. The lock id is derived from a table in the connection's schema, so that stores in one
-     * database do not block each other.
+     * The SQL statement that takes the write lock. The lock id is derived from a table in the connection's schema, so
+     * that stores in one database do not block each other.
      */
     private static final String ACQUIRE_LOCK = "SELECT pg_advisory_xact_lock(CAST(CAST('meta' AS regclass) AS bigint))";
 
     /**
-     * Grant statements. The arguments are the read model's schema (1), the audit log's schema (2) and the service's
-     * role (3).
+     * The SQL statements that grant the service access to the read model. Their format arguments are the read model's
+     * schema (1), the audit log's schema (2) and the service's role (3).
      */
     private static final List<String> READ_MODEL_GRANTS = List.of(
             "GRANT USAGE ON SCHEMA %1$s TO %3$s",
@@ -121,8 +121,8 @@ public final class PostgresEngine implements DatabaseDialect {
 
     @Override
     public void scrub() {
-        // Nothing to do: the data files belong to the PostgreSQL server, and only the schema's owner can have them
-        // rewritten.
+        // Deleted rows cannot be purged from disk here. The data files belong to the PostgreSQL server, and only the
+        // schema's owner can have them rewritten.
     }
 
     @Override
@@ -137,7 +137,7 @@ public final class PostgresEngine implements DatabaseDialect {
             mark.remove(session);
             release(session);
         } catch (StoreException unavailable) {
-            LOG.atInfo().log("failed to remove the commit marker while closing the store: the database is unavailable");
+            LOG.atInfo().log("failed to delete a bookkeeping row (the commit marker) while closing the store:" + " the database is unavailable");
         }
         writer.close();
         readers.close();
@@ -154,12 +154,12 @@ public final class PostgresEngine implements DatabaseDialect {
                 LockSupport.parkNanos(RETRY_NANOS);
             }
         }
-        throw new StoreException("the store was closed before the outcome of its last commit was known", null);
+        throw new StoreException("cannot tell whether the last database commit succeeded:" + " the store was closed before the database responded", null);
     }
 
     /**
      * Returns whether the previous transaction was committed, by reading the marker row that it wrote. Takes the write
-     * lock first, which guarantees that this transaction has ended.
+     * lock first, to be sure that the previous transaction has ended.
      */
     private boolean checkCommitMark() {
         SqlSession session = writer();

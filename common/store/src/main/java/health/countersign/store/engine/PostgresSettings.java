@@ -87,7 +87,7 @@ public record PostgresSettings(
         public Timeouts {
             for (Duration each : new Duration[] {connection, statement, lock, idleInTransaction, socket, start}) {
                 if (each.compareTo(MIN_TIMEOUT) < 0) {
-                    throw new IllegalArgumentException("every timeout must be at least 1s");
+                    throw new IllegalArgumentException("every database timeout must be at least 1s");
                 }
             }
             if (socket.compareTo(statement) <= 0 || socket.compareTo(lock) <= 0) {

@@ -168,8 +168,8 @@ public final class SqlSession implements AutoCloseable {
     }
 
     /**
-     * Executes a batch of statements against the access audit log. These writes bypass the write journal, so they force
-     * a database commit.
+     * Executes a batch of statements against the access audit log. These writes are not recorded in the journal file,
+     * so the database must commit to make them durable.
      */
     public void updateAuditLog(String sql, List<Object[]> rows) {
         executeEach(sql, rows);

@@ -206,9 +206,9 @@ public final class SqliteEngine implements DatabaseDialect {
     }
 
     /**
-     * Opens the write connection to the audit log file, with the read model file attached. SQLite commits the audit log
-     * first. If the read model's commit then fails, the write is reported as failed and the read model is unchanged. At
-     * worst, the audit log records a read that did not happen.
+     * Opens one write connection for both SQLite files: the audit log, and the read model as an attached database.
+     * SQLite commits the audit log first. If the read model's commit then fails, the write is reported as failed and
+     * the read model is unchanged. At worst, the audit log records a read that did not happen.
      */
     private static Connection writer(SQLiteDataSource auditLog, StoreSettings.File settings) throws SQLException {
         return connection(

@@ -6,8 +6,8 @@ import org.sqlite.SQLiteErrorCode;
 import org.sqlite.SQLiteException;
 
 /**
- * Thrown if a store operation failed and had no effect. There is one exception: if the store was closed while checking
- * whether its last commit succeeded, the effect is unknown.
+ * Thrown if a store operation failed. The operation normally had no effect. The effect is unknown only if the store was
+ * closed while it was checking whether its last commit succeeded.
  */
 public class StoreException extends RuntimeException {
     public StoreException(String message, Throwable cause) {

@@ -14,8 +14,8 @@ import java.util.Optional;
 /**
  * The location of an organization's read model: a SQLite file or a PostgreSQL database.
  *
- * @param newRecord the day, such as {@code 2031-05-04}, on which a new access audit log may be started although one
- *     existed before
+ * @param newRecord a date, such as {@code 2031-05-04}, on which the service is allowed to replace a lost access audit
+ *     log with an empty one
  * @param attachments the location of attachment files; with SQLite, the default is a directory next to the audit log
  */
 public record StoreSettings(
@@ -41,10 +41,10 @@ public record StoreSettings(
         private static final String VIEW = "view";
 
         /**
-         * Returns the path of the access audit log, which must outlive the read model. By default, it is next to the
-         * read model's file. If that file is in a directory named {@code view}, the log is placed one level up, because
-         * operators delete that directory as a whole. If {@code view} is a separate volume, the log stays inside it,
-         * because the parent directory is not persistent.
+         * Returns the path of the access audit log, which must outlive the read model. By default, the log is next to
+         * the read model's file. A directory named {@code view} is an exception: operators delete it as a whole, so the
+         * log goes into its parent directory. However, if {@code view} is a separate volume, its parent is not
+         * persistent and the log stays inside {@code view}.
          */
         public Path auditLogFile() {
             Path directory = file.toAbsolutePath().getParent();
@@ -84,8 +84,9 @@ public record StoreSettings(
     }
 
     /**
-     * Returns whether the setting {@code new-record} permits starting a new audit log. The setting is a date and
-     * applies only within a day of it, because an operator may forget to remove it and lose the log much later.
+     * Returns whether the service is allowed to replace a lost audit log with an empty one. This requires the date in
+     * the setting {@code new-record} to be within one day of today. The date limit keeps a forgotten setting from
+     * hiding a later loss of the log.
      */
     public boolean allowsNewAuditLog() {
         LocalDate today = WallClock.system().instant().atOffset(ZoneOffset.UTC).toLocalDate();

@@ -89,7 +89,8 @@ final class WriteJournal implements AutoCloseable {
     }
 
     /**
-     * Truncates the file after the statements of the current transaction, to remove data left by earlier transactions.
+     * Removes data that earlier transactions left in the journal file. The file is truncated after the last statement
+     * of the current transaction.
      */
     void truncateStale() throws IOException {
         file.truncate(end);

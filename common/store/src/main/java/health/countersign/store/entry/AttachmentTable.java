@@ -21,11 +21,11 @@ public record AttachmentTable(SqlSession session) {
     private static final String WHERE_ROW =
             " WHERE ord = (SELECT ord FROM proposals WHERE change_id = ?)" + " AND place = ? AND attachment = ?";
 
-    /** The local state of a file, ordered from worst to best. */
+    /** The state of this organization's copy of an attachment file. The constants are ordered from worst to best. */
     public enum State {
         /** The file has the expected digest, but does not decrypt to the size and hash that its entry states. */
         UNREADABLE,
-        /** This organization has no file storage. */
+        /** The file is not stored, because this organization has no storage for attachments. */
         UNKEPT,
         WANTED,
         HELD;
@@ -119,8 +119,8 @@ public record AttachmentTable(SqlSession session) {
     }
 
     /**
-     * Schedules another check of the committed files that are marked unreadable. Release 9781805c wrongly marked an
-     * intact file as unreadable if reading it was cut short, and never served it afterwards.
+     * Schedules another check of all committed attachment files that are marked unreadable. This repairs a bug in
+     * release 9781805c: after an interrupted read, it marked an intact file as unreadable and never served it again.
      */
     public void recheckUnreadable() {
         session.update("UPDATE attachments SET state = 'wanted' WHERE state = 'unreadable' AND EXISTS (SELECT 1 FROM"

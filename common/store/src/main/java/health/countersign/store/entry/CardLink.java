@@ -18,13 +18,16 @@ public record CardLink(CardId card, CardId other, State state, Set<OrganizationI
         /** The two cards are shown as one patient record. */
         EFFECTIVE,
         /**
-         * The two cards are shown as one patient record although their Patients conflict, because the link was created
-         * before links were reviewed.
+         * The two cards are shown as one patient record although their demographics conflict. This applies only to
+         * links from before link review was introduced.
          */
         CONTRADICTORY,
         /** The two cards are shown separately until a user at another party confirms the link. */
         UNCONFIRMED,
-        /** The two cards are shown separately until the Patient entries of both have arrived and can be compared. */
+        /**
+         * The two cards are shown separately for now. Their Patient entries cannot be compared until this organization
+         * has received all of them.
+         */
         INCOMPLETE
     }
 

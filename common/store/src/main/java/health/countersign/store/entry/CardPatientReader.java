@@ -27,8 +27,8 @@ public final class CardPatientReader {
     private static final List<String> DEMOGRAPHICS = List.of("name", "birthDate", "gender", "multipleBirthInteger");
 
     /**
-     * The origin of a link or of a same-patient decision that is still on the card: the organization and the change
-     * that first wrote it.
+     * The organization and the change that first wrote a link to another card, or a decision on whether that card
+     * belongs to the same patient. It describes only links and decisions that are still on the card.
      */
     record Statement(OrganizationId author, ChangeId change) {}
 
@@ -84,7 +84,10 @@ public final class CardPatientReader {
         return statements(CardPatientReader::linkReferences, other);
     }
 
-    /** Returns who first wrote each decision that the given card belongs to the same patient, and in which change. */
+    /**
+     * Returns the origin of each decision that the given card belongs to the same patient. An origin is the
+     * organization and the change that first wrote the decision.
+     */
     List<Statement> confirmations(CardId other) {
         return statements(SamePatientDecision.SAME::references, other);
     }
@@ -109,8 +112,9 @@ public final class CardPatientReader {
     }
 
     /**
-     * Returns the author and change that introduced each current link or decision about the given card. An organization
-     * that updates a Patient and leaves the link or decision in place does not become its author.
+     * Returns the author and the change that first wrote each current link to another card, or each current
+     * same-patient decision about that card. A later update of the Patient does not change the author of an existing
+     * link or decision.
      */
     private List<Statement> statements(Function<JsonNode, Stream<String>> references, CardId other) {
         Predicate<JsonNode> states = tree -> cards(references.apply(tree)).contains(other);
@@ -145,8 +149,8 @@ public final class CardPatientReader {
     }
 
     /**
-     * Returns the reference's id if it is the same at every organization. Only such an id can identify a Patient of
-     * another card.
+     * Returns the id in a FHIR reference, or empty if that id is not the same at every organization. Only an id that
+     * all organizations share can identify a Patient on another card.
      */
     private static Optional<String> sharedId(String text) {
         return Optional.of(FhirReference.of(text))

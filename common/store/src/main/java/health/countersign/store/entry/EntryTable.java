@@ -23,8 +23,8 @@ public record EntryTable(SqlSession session) {
     private static final String CURRENT = "SELECT " + COLUMNS + " FROM current_entries c JOIN entries e"
             + " ON e.ord = c.ord AND e.place = c.place JOIN proposals p ON p.ord = e.ord WHERE c.card = ?";
     /**
-     * The query for the entries of a card's undecided changes. It finds them through the table of pending touches,
-     * because a card may have too many entries to scan.
+     * The SQL query for the entries of a card's undecided changes. It starts from the table {@code pending_touches},
+     * because scanning all entries of a card could be too slow.
      */
     private static final String PROPOSED = SELECT + " WHERE e.ord IN (SELECT ord FROM pending_touches WHERE card = ?)"
             + " AND p.state IN (?, 'pending', 'endorsed') ORDER BY p.ord, e.place";
@@ -96,7 +96,10 @@ public record EntryTable(SqlSession session) {
         return session.list(CURRENT + " ORDER BY c.section, c.type, c.id", EntryTable::row, card.value());
     }
 
-    /** Returns the ordinal of the proposal that wrote each committed entry, by entry name. */
+    /**
+     * Returns a map from the name of each committed entry to the ordinal of the proposal that wrote it. Ordinals number
+     * the proposals in the order of their arrival at this store.
+     */
     public Map<String, Long> currentOrdinals(CardId card) {
         return session.map(
                 "SELECT type, id, ord FROM current_entries WHERE card = ?",
@@ -133,7 +136,10 @@ public record EntryTable(SqlSession session) {
         return session.list(PROPOSED, EntryTable::row, card.value(), first.wire());
     }
 
-    /** Returns the latest version of an entry that the author wrote and that is neither rejected nor committed. */
+    /**
+     * Returns the given author's latest uncommitted version of an entry. Versions in expired changes are included;
+     * versions in rejected changes are not.
+     */
     public Optional<EntryVersion> undecided(CardId card, String type, String id, OrganizationId author) {
         return session.one(
                 SELECT + " WHERE e.card = ? AND e.id = ? AND e.type = ? AND p.author = ?"

@@ -27,8 +27,9 @@ import java.util.stream.Stream;
 
 /**
  * Decides which same-patient links take effect among the cards that are reachable from one card. Each link is checked
- * against all cards that it would merge, so that a card without demographics cannot connect two different people.
- * Trusted links are applied first. The others follow in ledger order, so a new link never displaces an older one.
+ * against all cards that it would merge, so that a card without demographics cannot connect two different people. Links
+ * that a user has confirmed are applied first, then links from before link review was introduced. The others follow in
+ * ledger order, so a new link never displaces an older one.
  */
 final class LinkGraph {
     private static final String DECIDED =
@@ -72,7 +73,7 @@ final class LinkGraph {
         return identities.computeIfAbsent(card, id -> new CardPatientReader(resources, id));
     }
 
-    /** Returns whether committed Patient entries of a card may not have reached this organization yet. */
+    /** Returns whether this organization may still be missing some committed Patient entries of a card. */
     boolean isIncomplete(CardId card) {
         return new MissingContentTable(resources.session())
                 .of(card).stream()
@@ -80,7 +81,10 @@ final class LinkGraph {
                                 missing.section() == Section.IDENTITY && missing.reason() != ContentState.DAMAGED);
     }
 
-    /** Returns whether a user has decided that a card of one set and a card of the other belong to different people. */
+    /**
+     * Returns whether the two sets of cards are known to belong to different people. This is true if a user has
+     * declared any card of the first set different from any card of the second.
+     */
     boolean areDifferent(Set<CardId> one, Set<CardId> other) {
         return excludes(one, other) || excludes(other, one);
     }
@@ -175,8 +179,8 @@ final class LinkGraph {
     }
 
     /**
-     * Determines the state of a link between cards that other links have already merged. Unless a user confirmed it, it
-     * inherits the conflicts of those links.
+     * Determines the state of a redundant link, whose two cards are already connected through other links. The
+     * redundant link inherits the demographic conflicts of the other links, unless a user has confirmed it.
      */
     private CardLink reviewRedundant(Edge edge) {
         Set<CardId> merged = person(edge.card());

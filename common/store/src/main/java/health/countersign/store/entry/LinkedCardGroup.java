@@ -33,8 +33,8 @@ public final class LinkedCardGroup {
 
     /**
      * Returns the linked cards to which a consent, a change of parties or an erasure also applies. These are the {@link
-     * #cards}, except those reachable only through a link whose Patients conflict. An earlier release allowed such
-     * links; they still merge cards for reading, but have no other effect.
+     * #cards}, except those connected only by a link with conflicting demographics. An earlier release allowed such
+     * links. They still merge cards for reading, but have no other effect.
      */
     public SortedSet<CardId> undisputed() {
         SortedSet<CardId> reached = new TreeSet<>(Set.of(start));
@@ -70,8 +70,8 @@ public final class LinkedCardGroup {
     }
 
     /**
-     * Returns whether this organization no longer receives a card's changes. Its copy of that card may then lack the
-     * reverse link to this patient's cards.
+     * Returns whether this organization no longer receives a card's changes. The local copy of that card may then be
+     * missing a newer link back to this patient's cards.
      */
     private boolean isOutdated(CardId card) {
         return new PartialCardTable(resources.session())

@@ -19,8 +19,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Finds similar Patients by their {@link PatientBlockingKeyBuilder}, and keeps {@link DuplicateCandidateTable} current.
- * A lookup compares a bounded number of Patients, regardless of how many are stored.
+ * An index for finding Patients with similar demographics, based on the lookup keys from {@link
+ * PatientBlockingKeyBuilder}. It also updates the possible duplicates in {@link DuplicateCandidateTable}. A lookup
+ * compares a bounded number of Patients, regardless of how many are stored.
  */
 public record MatchIndex(SqlSession session) {
     /**
@@ -48,7 +49,10 @@ public record MatchIndex(SqlSession session) {
                 .toList();
     }
 
-    /** Returns the Patients that a lookup compares. The rarest keys are the most selective, so they are used first. */
+    /**
+     * Returns the stored Patients that are worth comparing with the given demographics. They are found through shared
+     * lookup keys. The rarest keys are used first, because they are the most selective.
+     */
     Set<Version> candidates(NormalizedPatientProfile wanted) {
         Set<Version> candidates = new LinkedHashSet<>();
         digests(wanted).stream()
@@ -106,9 +110,9 @@ public record MatchIndex(SqlSession session) {
     }
 
     /**
-     * Indexes a batch of the Patients that an earlier release stored. The last batch also removes the lookup keys and
-     * possible duplicates of Patients that no longer exist. A replica of the earlier release may have replaced or
-     * erased those during a rolling upgrade.
+     * Indexes a batch of the Patients that an earlier release stored. The last batch also removes the index data of
+     * Patients that no longer exist. Such data remains if an old replica replaced or erased a Patient during a rolling
+     * upgrade.
      *
      * @return whether there may be more Patients to index
      */

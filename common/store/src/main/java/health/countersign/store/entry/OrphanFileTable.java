@@ -8,14 +8,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Tracks attachment files that possibly no entry references. Only files listed here are ever deleted. Deleting all
- * unreferenced files would be unsafe, because a read model that is being rebuilt lacks most references.
+ * Tracks attachment files that are candidates for deletion, because they may be unreferenced. Only files listed here
+ * are ever deleted. Deleting every unreferenced file would be unsafe: most references are missing while the read model
+ * is being rebuilt.
  */
 public record OrphanFileTable(SqlSession session) {
     private static final String DUE = " ON CONFLICT (file) DO UPDATE SET keep_until = 0, attachment = NULL,"
             + " content_type = NULL, sender = NULL";
 
-    /** An uploaded Binary that its sender is about to reference in an entry. */
+    /** An uploaded FHIR Binary that no entry references yet. The uploader is expected to add the reference soon. */
     public record Upload(Attachment attachment, String contentType, String sender) {}
 
     /**
@@ -34,7 +35,7 @@ public record OrphanFileTable(SqlSession session) {
                 keepUntil.toEpochMilli());
     }
 
-    /** Stores the upload metadata of an orphan file. */
+    /** Stores the metadata of an uploaded file that no entry references yet. */
     public void setUpload(Upload upload) {
         session.update(
                 "UPDATE loose_files SET attachment = ?, content_type = ?, sender = ? WHERE file = ?",
@@ -52,8 +53,8 @@ public record OrphanFileTable(SqlSession session) {
     }
 
     /**
-     * Returns the files whose retention time has passed. Files that an entry references are no longer orphans and are
-     * removed from this table instead.
+     * Returns the unreferenced files that are due for deletion. If an entry now references a listed file, that file is
+     * removed from this table and is not returned.
      */
     public List<Digest> due(Instant now) {
         session.update(

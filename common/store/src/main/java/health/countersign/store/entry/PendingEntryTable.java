@@ -12,7 +12,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 
-/** Queries the entries of uncommitted changes in the form that searches use. */
+/** Reads the entries of uncommitted changes for use in searches. */
 public record PendingEntryTable(SqlSession session) {
     private static final String COLUMNS = "SELECT p.change_id, p.card, p.ord, e.place, e.type, e.id, e.body";
     private static final String SELECT = COLUMNS + " FROM proposals p LEFT JOIN entries e ON e.ord = p.ord"
@@ -49,7 +49,10 @@ public record PendingEntryTable(SqlSession session) {
                     Optional.of(new StoredResource(version, type, id, card, id, 0, values)));
         }
 
-        /** Returns whether the entry has the given type. An unknown entry may have any type. */
+        /**
+         * Returns whether the entry could be of the given type. Always true if this organization cannot read the entry
+         * or has not stored it.
+         */
         public boolean mayHaveType(String type) {
             return entry.map(StoredResource::type).map(type::equals).orElse(true);
         }

@@ -22,12 +22,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Indexes the committed entries for FHIR clients and assigns each its FHIR id. An entry keeps its own id if that is a
- * UUID or was assigned by this organization. Other ids may collide, because every organization numbers its entries from
- * 1.
+ * Indexes the committed entries for FHIR clients and assigns each its FHIR id. An entry keeps its original id if that
+ * id is a UUID or was assigned by this organization. Other ids may collide, because every organization numbers its
+ * entries from 1.
  *
- * <p>If two entries claim one id, the first on the ledger keeps it. Every other entry gets an id derived from its card,
- * type and own id, so that the id is the same after the read model is rebuilt.
+ * <p>If two entries claim the same id, the first on the ledger keeps it. An entry that cannot keep its id gets one
+ * derived from its card, type and original id. The derived id stays the same when the read model is rebuilt.
  */
 public record ResourceIndex(SqlSession session, OrganizationId self) {
     private static final int ID_LENGTH = 32;
@@ -102,8 +102,8 @@ public record ResourceIndex(SqlSession session, OrganizationId self) {
     }
 
     /**
-     * Returns the preferred FHIR id of a new entry: its own id, or a derived one if other organizations may use the
-     * same id.
+     * Returns the FHIR id that a new entry should get if the id is free. This is normally the entry's original id. If
+     * other organizations could use the same id, a derived id is returned instead.
      */
     private NameOwner preferredName(CardId card, EntryVersion entry) {
         return session.one(
@@ -150,8 +150,8 @@ public record ResourceIndex(SqlSession session, OrganizationId self) {
     }
 
     /**
-     * Returns an entry's global id: an id that is the same at every organization, and that each server accepts in
-     * addition to its local FHIR id. Entries of other cards use it to refer to the entry.
+     * Returns an entry's global id, which is the same at every organization. Each FHIR server accepts it in addition to
+     * its local FHIR id. Entries on other cards use it in their references.
      *
      * @param id the entry's id on its card
      */

@@ -62,8 +62,8 @@ public record ResourceRepository(SqlSession session) {
     }
 
     /**
-     * Returns the amendment (the signed update of the consortium document) that introduced the latest version. Returns
-     * empty for the first version.
+     * Returns the signed amendment that created the latest version of the consortium document. Returns empty if the
+     * document has never been amended.
      */
     public Optional<Amendment> latestAmendment() {
         EpochTable epochs = new EpochTable(session);
@@ -106,7 +106,8 @@ public record ResourceRepository(SqlSession session) {
     }
 
     /**
-     * Returns the Consents that have not been checked yet for whether they must be copied to the patient's other cards.
+     * Returns the Consents that still have to be checked against the patient's other cards. The check determines
+     * whether a Consent must be copied to those cards.
      */
     public List<StoredResource> consentsNotCompared(int limit) {
         return session.list(
@@ -115,7 +116,10 @@ public record ResourceRepository(SqlSession session) {
                 limit);
     }
 
-    /** Marks Patients as checked for duplicates, or Consents as checked for copies on the patient's other cards. */
+    /**
+     * Marks resources as checked against other cards. A Patient is checked for duplicates. A Consent is checked for
+     * whether it must be copied to the patient's other cards.
+     */
     public void markCompared(List<StoredResource> resources) {
         session.updateEach(
                 "UPDATE resources SET compared = 1 WHERE ord = ? AND place = ?",
@@ -178,17 +182,18 @@ public record ResourceRepository(SqlSession session) {
                 limit);
     }
 
-    /** Returns whether all entries of a type on a card are indexed under the card's search keys. */
+    /** Returns whether the per-card search index covers all of a card's entries of the given type. */
     public boolean hasKeys(CardId card, String type) {
         return !session.exists(
                 "SELECT 1 FROM resources WHERE card = ? AND type = ? AND on_card = 0 LIMIT 1", card.value(), type);
     }
 
     /**
-     * Returns the entries whose index keys are in a range, ordered by key (ascending or descending) and then by
-     * version.
+     * Returns a page of the entries whose search index keys are in a range. They are sorted by key, ascending or
+     * descending, and then by version.
      *
-     * @param startKey the key at which to start; at this key, only versions later than {@code after} are returned
+     * @param startKey the key at which the page starts; entries with exactly this key are returned only if their
+     *     version is later than {@code after}
      */
     public List<StoredResource> sorted(
             GlobalIndexKeyBuilder.Range range, boolean descending, String startKey, Version after, int limit) {
@@ -295,8 +300,8 @@ public record ResourceRepository(SqlSession session) {
     }
 
     /**
-     * Returns when a change arrived at this organization, in epoch milliseconds. If all its entries have been replaced
-     * since, returns when it was appended to Kafka.
+     * Returns when a change arrived at this organization, in epoch milliseconds. That time is lost once all entries of
+     * the change have newer versions. The time at which the change was appended to Kafka is then returned instead.
      */
     public long arrivalTime(ChangeId change) {
         return session.one(
@@ -308,8 +313,8 @@ public record ResourceRepository(SqlSession session) {
     }
 
     /**
-     * Returns every committed version of an entry, newest first. The time of an older version is when it was appended
-     * to the event log.
+     * Returns every committed version of an entry, newest first. For all but the current version, the timestamp is the
+     * time at which the version was appended to Kafka.
      */
     public List<Content> versions(StoredResource resource) {
         return session.list(

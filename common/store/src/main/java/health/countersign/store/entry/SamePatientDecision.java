@@ -38,7 +38,10 @@ public enum SamePatientDecision {
         return url;
     }
 
-    /** Returns the references of a Patient's extensions that record this decision. */
+    /**
+     * Returns references to the Patients on other cards about which this decision was made. They are read from the
+     * extensions of the given Patient.
+     */
     Stream<String> references(JsonNode patient) {
         return patient.path("extension")
                 .valueStream()

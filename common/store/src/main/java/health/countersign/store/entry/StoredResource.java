@@ -19,7 +19,10 @@ public record StoredResource(
         Version version, String type, String name, CardId card, String id, long changed, IndexedSearchValues search) {
     static final String COLUMNS = "r.ord, r.place, r.type, r.name, r.card, r.id, r.changed, r.search";
 
-    /** Identifies a version by the ordinal of its proposal in this store and the entry's index in that proposal. */
+    /**
+     * Identifies a version of an entry. {@code ord} numbers its proposal in the order of arrival at this store. {@code
+     * place} is the entry's index in that proposal.
+     */
     public record Version(long ord, int place) implements Comparable<Version> {
         /** Returns a string that sorts in the same order as the version. */
         public String text() {

@@ -17,8 +17,8 @@ import java.util.stream.Stream;
  */
 public final class ErasedDataRegistry {
     /**
-     * The resource types that are not remembered as erased, because they describe no patient. New entries may refer to
-     * the same practitioners, places and drugs as erased ones.
+     * The resource types for which no hashes are stored after an erasure. They describe no patient, and new entries are
+     * allowed to reuse the same practitioners, places and drugs.
      */
     private static final Set<String> SHARED_TYPES = Set.of(
             "Practitioner",
@@ -49,8 +49,8 @@ public final class ErasedDataRegistry {
     }
 
     /**
-     * Stores hashes that identify the card's patient, so that the erased entries are also recognized on another card of
-     * that patient.
+     * Stores hashes that identify the patient of an erased card. With them, erased entries are recognized even if they
+     * are submitted to another card of that patient.
      */
     public void addPatient(CardId card, JsonNode patient) {
         NormalizedPatientDemographics traits = new NormalizedPatientDemographics(patient);
@@ -58,7 +58,9 @@ public final class ErasedDataRegistry {
         table.add(card, ErasedResourceFingerprints.ofPerson(traits).stored());
     }
 
-    /** Remembers an erased entry other than a Patient. */
+    /**
+     * Stores the hashes of an erased entry, so that it is recognized if it is submitted again. Not for Patient entries.
+     */
     public void addEntry(CardId card, JsonNode resource) {
         if (describesPatient(resource)) {
             table.add(
@@ -82,7 +84,10 @@ public final class ErasedDataRegistry {
                 .probes());
     }
 
-    /** Returns the cards that belong to the person described by this Patient and from which data was erased. */
+    /**
+     * Returns this patient's cards from which data has been erased. The cards are matched by the demographics of the
+     * given Patient.
+     */
     public Set<CardId> cardsOfPerson(JsonNode patient) {
         Set<CardId> byTraits =
                 table.cardsWith(ErasedResourceFingerprints.ofPerson(new NormalizedPatientDemographics(patient))

@@ -17,9 +17,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Removes an erased patient's data from the search queries in audit log entries. In entries of the erased card, all
- * query values are redacted. In other entries, they are redacted only if the query identifies the patient. Parameter
- * names are preserved.
+ * Removes an erased patient's data from the search queries in the audit log. If an audit entry is about the erased
+ * card, all its query values are redacted. The query values of any other audit entry are redacted only if the query
+ * identifies the patient. Parameter names are preserved.
  */
 public final class ErasedPatientQueryRedactor {
     private static final String MARK = AuditLogRedactor.MARK;

@@ -40,8 +40,8 @@ record ErasedResourceFingerprints(List<String> stored, List<String> probes) {
     }
 
     /**
-     * Returns the fingerprints that recognize this exact Patient resource. A local id such as {@code 1} matches only
-     * with the same demographics.
+     * Returns the fingerprints that recognize an erased Patient resource by its id. A non-unique id such as {@code 1}
+     * matches only if the demographics are also equal.
      */
     static ErasedResourceFingerprints ofPatientId(NormalizedPatientDemographics patient) {
         ErasedResourceFingerprints result = new ErasedResourceFingerprints();
@@ -54,10 +54,13 @@ record ErasedResourceFingerprints(List<String> stored, List<String> probes) {
     }
 
     /**
-     * Returns the fingerprints that recognize an erased patient by demographics. An equal identifier is a match, unless
-     * both name and birth date differ: placeholder and family identifiers are shared between people. Name and birth
-     * date alone match only if one of the two Patients has no identifier and both have a UUID as id. Such ids may be
-     * regenerated for each import.
+     * Returns the fingerprints that recognize an erased patient by demographics.
+     *
+     * <p>Two Patients match if they share an identifier. However, placeholders and family identifiers are shared
+     * between people, so there is no match if both name and birth date differ.
+     *
+     * <p>Two Patients also match by name and birth date alone, under two conditions. One of them must have no
+     * identifier. Both must have a UUID as id, because such ids may be regenerated for each import.
      */
     static ErasedResourceFingerprints ofPerson(NormalizedPatientDemographics patient) {
         ErasedResourceFingerprints result = new ErasedResourceFingerprints();
@@ -80,9 +83,9 @@ record ErasedResourceFingerprints(List<String> stored, List<String> probes) {
     }
 
     /**
-     * Returns the fingerprints that recognize an erased entry by its id, a business identifier or its content. An id
-     * that is not a UUID matches only together with the same code and day, because separate exports reuse such ids.
-     * Equal content matches only if at least one of the two entries has a UUID.
+     * Returns the fingerprints that recognize an erased entry by its id, a business identifier or its content. Separate
+     * exports reuse ids that are not UUIDs, so such an id matches only if the entry's code and date are also equal.
+     * Equal content matches only if the erased or the incoming entry has a UUID as id.
      */
     static ErasedResourceFingerprints ofEntry(JsonNode resource) {
         String type = resource.path("resourceType").asText();
@@ -101,8 +104,8 @@ record ErasedResourceFingerprints(List<String> stored, List<String> probes) {
         if (!unique) {
             result.add(join(type, "id", id, code, day));
         } else if (type.equals("Observation") && UUID.fromString(id).version() == NAME_BASED_UUID) {
-            // Include the time. The HL7 gateway derives the id from the lab order and test, so a repeated test has the
-            // same id as the erased one.
+            // Add the Observation's time to the fingerprint. The HL7 gateway derives the id from the lab order and
+            // test, so the id alone would also match a repeat of the erased test.
             result.add(join(
                     type,
                     "id",
@@ -133,8 +136,8 @@ record ErasedResourceFingerprints(List<String> stored, List<String> probes) {
     }
 
     /**
-     * Adds a fingerprint that matches only if {@code condition} was true for the erased resource, or is true for the
-     * incoming resource.
+     * Adds a conditional fingerprint. It matches only if {@code condition} is true for at least one of the two
+     * resources compared: the erased one or the incoming one.
      */
     private void addIfEither(String fingerprint, boolean condition) {
         stored.add(fingerprint);

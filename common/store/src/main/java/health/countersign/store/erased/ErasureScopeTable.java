@@ -6,13 +6,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Stores which cards were linked when one of them was erased, because the erasure deletes the links themselves. */
+/**
+ * Stores the group of linked cards to which an erased card belonged. The group must be saved, because the erasure
+ * deletes the links between the cards.
+ */
 public record ErasureScopeTable(SqlSession session) {
 
     /**
      * The linked cards of one patient, all of which an erasure must cover.
      *
-     * @param warnings the codes of warnings that the patient may have further cards, such as a possible duplicate
+     * @param warnings warning codes; each gives a reason why the patient may have more cards, such as a possible
+     *     duplicate
      */
     public record Scope(List<CardId> cards, List<String> warnings) {}
 

@@ -62,8 +62,8 @@ public record CommittedChangeTable(SqlSession session) {
     }
 
     /**
-     * Returns the per-card sequence number that the card's next change gets. Only changes in the lane's transactions up
-     * to {@code seq} are counted.
+     * Returns the sequence number for the card's next change. Changes are numbered per card. Ledger transactions after
+     * position {@code seq} in the lane are ignored.
      */
     public CardSequenceNumber nextSequenceNumber(CardId card, long seq) {
         return session.one(
@@ -85,7 +85,10 @@ public record CommittedChangeTable(SqlSession session) {
     /** A change and the transaction that contains it. */
     public record TransactionRef(ChangeId change, String transaction) {}
 
-    /** Returns the next changes of a card after the given one, each with its transaction, in lane order. */
+    /**
+     * Returns a page of a card's committed changes in ledger order, starting after the given change. Each is paired
+     * with the id of its ledger transaction.
+     */
     public List<TransactionRef> transactionRefs(CardId card, Optional<CommittedChange> after, int limit) {
         return session.list(
                 "SELECT change_id, transaction_id FROM changes WHERE card = ? AND (seq, place) > (?, ?)"

@@ -33,8 +33,8 @@ public record EpochTable(SqlSession session) {
     }
 
     /**
-     * Returns the amendments (signed updates of the consortium document) that lane 0 applied after the given version,
-     * in order.
+     * Returns the signed amendments to the consortium document that are newer than the given version, in order. Only
+     * amendments that have taken effect on lane 0 are included.
      */
     public List<Amendment> amendmentsAfter(long version) {
         return session.list(

@@ -34,14 +34,17 @@ public record HistoryGrantTable(SqlSession session) {
     }
 
     /**
-     * Returns whether a card's new party may read the section's earlier content even if the card's history is not
-     * shared with it.
+     * Returns whether a new party of a card always gets the section's earlier content. This is true for the identity
+     * and consent sections, even if the rest of the card's history is not shared.
      */
     public static boolean isAlwaysShared(Section section) {
         return section == Section.IDENTITY || section == Section.CONSENT;
     }
 
-    /** Returns the organizations that were granted access to a committed change, by that change or by a later one. */
+    /**
+     * Returns the organizations that were granted access to a committed change. The grant can be in that change itself
+     * or in a later change of the card.
+     */
     public Set<OrganizationId> of(CommittedChange change) {
         Header header = change.evidence().header();
         return Set.copyOf(session.list(
@@ -53,7 +56,10 @@ public record HistoryGrantTable(SqlSession session) {
                 change.place()));
     }
 
-    /** Returns all organizations that were ever granted access to a card by a handover or consent. */
+    /**
+     * Returns all organizations that were ever granted access to a card, either by a change of its parties or by the
+     * patient's consent.
+     */
     public Set<OrganizationId> of(CardId card) {
         return Set.copyOf(session.list(
                 "SELECT organization FROM card_readers WHERE card = ?",

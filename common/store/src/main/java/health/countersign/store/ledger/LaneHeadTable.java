@@ -44,7 +44,10 @@ public record LaneHeadTable(SqlSession session) {
                 genesis.height());
     }
 
-    /** Returns the applied state of a lane. It is valid only while the session sees the same snapshot. */
+    /**
+     * Returns the state of a lane after the transactions that this organization has applied. The result is valid only
+     * while the session stays on the same database snapshot.
+     */
     public LaneState state(int lane) {
         return new AppliedLaneState(session, lane, head(lane).orElseThrow());
     }

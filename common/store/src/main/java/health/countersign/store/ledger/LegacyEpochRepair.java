@@ -6,20 +6,23 @@ import health.countersign.store.engine.StoreMetadata;
 import java.util.List;
 
 /**
- * Repairs a read model written by a release that predates epochs. Such a release marks an epoch transaction, and
- * everything after it, as invalid. None of these transactions changed a card, so validating them again repairs the read
- * model.
+ * Repairs a read model that was written by a release without support for epochs. Such a release wrongly marks the
+ * transaction that starts a new epoch as invalid, and also all later transactions. It applies none of them to any card,
+ * so validating them again is enough to repair the read model.
  */
 public record LegacyEpochRepair(SqlSession session) {
 
-    /** Records that the current release also found a whole transaction invalid, so that it is not validated again. */
+    /**
+     * Records that a ledger transaction really is invalid, because the current release rejected it too. The repair then
+     * does not validate it again.
+     */
     public void confirm(LedgerPosition fault) {
         new StoreMetadata(session).put(metadataKey(fault.lane()), fault.seq());
     }
 
     /**
-     * Rewinds a lane's head if the lane ends with transactions that an earlier release marked as invalid, so that they
-     * are validated again.
+     * Moves this organization's position in a lane back, so that the lane's last transactions are validated again. Does
+     * so only if an earlier release marked those transactions as invalid.
      */
     public void rewind(int lane, String genesis) {
         long confirmed = new StoreMetadata(session).number(metadataKey(lane));

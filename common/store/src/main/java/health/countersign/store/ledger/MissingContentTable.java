@@ -56,7 +56,10 @@ public record MissingContentTable(SqlSession session) {
         return session.list(SELECT + "WHERE m.card = ? ORDER BY m.change_id", MissingContent::row, card.value());
     }
 
-    /** Returns the missing contents of all cards after the given change id. */
+    /**
+     * Returns a page of the changes whose content is missing, across all cards. The page starts after the given change
+     * id.
+     */
     public List<MissingContent> after(Optional<ChangeId> last, int limit) {
         return session.list(
                 SELECT + "WHERE m.change_id > ? ORDER BY m.change_id LIMIT ?",
@@ -65,7 +68,10 @@ public record MissingContentTable(SqlSession session) {
                 limit);
     }
 
-    /** Returns whether any content of a card is missing and can still arrive. Damaged content cannot. */
+    /**
+     * Returns whether a card has missing content that can still arrive. Damaged content does not count, because it will
+     * never become readable.
+     */
     public boolean isAwaited(CardId card) {
         return session.exists(AWAITED + " LIMIT 1", card.value());
     }
@@ -99,7 +105,8 @@ public record MissingContentTable(SqlSession session) {
 
     /**
      * Runs one batch of the one-time scan for committed changes whose content is missing. The scan finds changes that
-     * an earlier release did not track, and changes that this organization was not allowed to read before.
+     * an earlier release did not track. It also finds changes that this organization has only recently become entitled
+     * to read.
      *
      * @param after the result of the previous call
      * @param reads tests whether this organization is entitled to read a change

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Tracks cards of which this organization has only a part. Every response reports this, so that data that is not shown
- * is not mistaken for data that does not exist.
+ * Tracks the cards for which this organization has incomplete data. Every response about such a card says that it is
+ * incomplete, so that users do not assume that the missing data does not exist.
  */
 public record PartialCardTable(SqlSession session) {
     /** The reason why this organization has only a part of a card. */

@@ -18,7 +18,7 @@ public record SectionKeyTable(SqlSession session) {
     /** A section's keys and the change that introduced them. */
     public record SectionKeyRow(ChangeId change, SectionKeys keys) {}
 
-    /** Returns the keys that include the section key with the given id. */
+    /** Returns the section's set of keys whose encryption key has the given id. */
     public Optional<SectionKeyRow> find(CardId card, Section section, KeyId key) {
         return session.oneCached(
                 SELECT + "WHERE card = ? AND section = ? AND key_id = ?",
@@ -52,8 +52,8 @@ public record SectionKeyTable(SqlSession session) {
     }
 
     /**
-     * Stores a section's index key (from which touch keys are derived). A new party receives it with the change that
-     * adds it to the card.
+     * Stores a section's index key, the secret from which touch keys are derived. An organization receives this key in
+     * the change that makes it a party of the card.
      */
     public void addIndex(CardId card, Section section, ChangeId handover, Bytes index) {
         session.update(
@@ -66,8 +66,9 @@ public record SectionKeyTable(SqlSession session) {
     }
 
     /**
-     * Returns a section's index key, from which touch keys are derived. It comes from the latest committed change that
-     * delivered section keys, or else from a change that gave the card new parties.
+     * Returns a section's index key, the secret from which touch keys are derived. The key is taken from the latest
+     * committed change that delivered the section's keys. If there is no such change, it is taken from a change that
+     * added parties to the card.
      */
     public Optional<Bytes> index(CardId card, Section section) {
         return committedIndex("section_keys", card, section).or(() -> committedIndex("index_keys", card, section));

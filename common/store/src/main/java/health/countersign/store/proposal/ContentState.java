@@ -6,13 +6,13 @@ import java.util.Locale;
 public enum ContentState {
     /** The content is decrypted and matches the content hash in the change's header. */
     OPEN,
-    /** This organization is not a reader of the section. */
+    /** This organization is not allowed to read the change's section. */
     CLOSED,
-    /** This organization is a reader, but its key has not arrived yet. */
+    /** This organization is allowed to read the content, but the decryption key has not arrived yet. */
     WAITING,
     /**
-     * The ciphertext and key are present, but do not yield content that matches the content hash in the change's
-     * header.
+     * The content is corrupt. The ciphertext and key are present, but decryption fails or its result does not match the
+     * hash in the change's header.
      */
     DAMAGED,
     /** The content has not appeared in the event log. */

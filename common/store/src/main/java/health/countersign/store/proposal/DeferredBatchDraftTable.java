@@ -7,8 +7,8 @@ import health.countersign.store.engine.SqlSession;
 import java.util.List;
 
 /**
- * Stores batch drafts (unsigned ledger transactions) that arrive before this organization has applied the preceding
- * transactions. Only a few drafts are stored per lane.
+ * Stores unsigned ledger transactions (batch drafts) that this organization cannot validate yet. It must first apply
+ * the lane's preceding transactions. Only a few drafts are stored per lane.
  */
 public record DeferredBatchDraftTable(SqlSession session) {
     private static final int MAX_PER_LANE = 8;

@@ -20,7 +20,7 @@ public record IdempotencyKeyTable(SqlSession session) {
     /**
      * The result of a request.
      *
-     * @param digest the digest of the request, if the key does not already determine it
+     * @param digest a hash of the request; needed only if the idempotency key is not derived from the request
      * @param response the response, in a format of the caller's choice
      */
     public record StoredResult(String digest, ChangeId change, Bytes response) {}
@@ -55,9 +55,10 @@ public record IdempotencyKeyTable(SqlSession session) {
     }
 
     /**
-     * Stores the result of a request under its key.
+     * Stores the result of a request under its idempotency key.
      *
-     * @param stillValid tests whether an earlier result is still valid, so that the request must not be repeated
+     * @param stillValid tests whether a result that is already stored under the key is still valid; if so, the new
+     *     request is a duplicate
      * @param now epoch milliseconds
      * @throws DuplicateRequestException if a valid earlier result exists
      */

@@ -36,7 +36,8 @@ public record LastSeenTable(SqlSession session) {
     }
 
     /**
-     * Returns the first proposals after the given ordinal that were appended to the event log between the two times.
+     * Returns up to {@code limit} proposals that were appended to Kafka between the two times, in arrival order. The
+     * list starts after the proposal with the ordinal {@code ord}.
      */
     public List<ChangeId> after(long ord, Instant from, Instant until, int limit) {
         return session.list(

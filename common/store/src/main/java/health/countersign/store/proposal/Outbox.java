@@ -7,7 +7,10 @@ import health.countersign.store.engine.SqlSession;
 import java.time.Instant;
 import java.util.Optional;
 
-/** Stores signed proposals in their wire format, until some time after they are committed, rejected or expired. */
+/**
+ * Stores this organization's signed proposals in their wire format, so that they can be resent to Kafka. A proposal is
+ * kept until some time after it is committed, rejected or expired.
+ */
 public record Outbox(SqlSession session) {
     private static final String FAILED =
             "SELECT 1 FROM proposals p WHERE p.change_id = outbox.change_id AND p.state IN ('rejected', 'expired')";

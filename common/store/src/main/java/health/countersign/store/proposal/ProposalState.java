@@ -31,8 +31,8 @@ public enum ProposalState {
     }
 
     /**
-     * Returns whether other changes may build on the proposal: it is in the event log or on the ledger, and has not
-     * been rejected or expired.
+     * Returns whether other changes are allowed to build on the proposal. This is true if it is pending, endorsed or
+     * committed.
      */
     public boolean isKnown() {
         return this == PENDING || this == ENDORSED || this == COMMITTED;

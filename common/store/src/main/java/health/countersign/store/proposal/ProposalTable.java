@@ -104,8 +104,9 @@ public record ProposalTable(SqlSession session) {
     }
 
     /**
-     * Returns whether the proposal was signed by a service that used this database. If the database was rebuilt, the
-     * proposal is known only from Kafka and may already have been resubmitted.
+     * Returns whether this database recorded the signing of the proposal. Returns false after a rebuild of the
+     * database, even for this organization's own proposals. Those are then known only from Kafka, and may already have
+     * been resubmitted.
      */
     public boolean isSignedLocally(ChangeId change) {
         return session.exists("SELECT 1 FROM proposals WHERE change_id = ? AND made_here = 1", change.hex());
@@ -148,8 +149,9 @@ public record ProposalTable(SqlSession session) {
     }
 
     /**
-     * Records that a stored proposal appeared in Kafka, possibly for a second time after Kafka lost it. If it was
-     * marked as expired without an event from the validator and has not been resubmitted, it becomes pending again.
+     * Records that a stored proposal has appeared in Kafka. This can happen a second time if Kafka lost the first
+     * record. An expired proposal becomes pending again, unless the validator reported the expiry or the proposal has
+     * been resubmitted.
      */
     public void markLogged(Proposal proposal, Instant appended) {
         String change = proposal.id().hex();
@@ -176,8 +178,8 @@ public record ProposalTable(SqlSession session) {
     }
 
     /**
-     * Records the validator's event that a proposal will never be committed. A commit on the ledger takes precedence.
-     * If the proposal has not appeared in the event log yet, the event is stored for later.
+     * Records the validator's rejection or expiry event for a proposal. A commit on the ledger takes precedence over
+     * the event. If the proposal has not appeared in Kafka yet, the event is stored for later.
      *
      * @return the id of the proposal
      */
@@ -202,8 +204,8 @@ public record ProposalTable(SqlSession session) {
                 change.hex());
         if (ended == 1) {
             new TouchVersionTable(session).removePending(change);
-            // Remove a withdrawn proposal from the outbox at once: if it were resent, others could approve it. Other
-            // failed proposals stay there for a while.
+            // Delete the signed copy of a withdrawn proposal at once. If it were resent, other organizations could
+            // still approve it. The signed copies of other failed proposals are kept for a while.
             if (new ReviewResponseTable(session).own(change).isPresent()) {
                 new Outbox(session).remove(change);
             }
@@ -212,8 +214,8 @@ public record ProposalTable(SqlSession session) {
     }
 
     /**
-     * Marks a proposal as expired. Use this if it will never be committed, but Kafka no longer retains the validator's
-     * rejection or expiry event.
+     * Marks a proposal as expired although no rejection or expiry event was received for it. Use this if the proposal
+     * will never be committed and Kafka has already deleted the validator's event.
      */
     public void expireWithoutOutcome(ChangeId change) {
         session.update(

@@ -56,8 +56,8 @@ public record ResubmissionTable(SqlSession session) {
     }
 
     /**
-     * Transfers the registration of a rejected or expired proposal to the proposal that resubmits it. Does nothing if
-     * the failed proposal is not registered.
+     * Moves the registration for automatic resubmission from a rejected or expired proposal to its replacement. Does
+     * nothing if the failed proposal is not registered.
      */
     public void replace(ChangeId ended, ChangeId replacement) {
         session.update(

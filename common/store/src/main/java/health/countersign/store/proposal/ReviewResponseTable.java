@@ -14,9 +14,10 @@ import java.util.Optional;
 public record ReviewResponseTable(SqlSession session) {
 
     /**
-     * Stores a response from the event log, if it is its organization's first response to the change.
+     * Stores an approval or refusal that was read from Kafka. Only each organization's first response to a change is
+     * stored.
      *
-     * @param appended when it was appended to the event log
+     * @param appended when the response was appended to Kafka
      */
     public void add(ReviewResponse response, Instant appended) {
         session.update(
@@ -28,7 +29,10 @@ public record ReviewResponseTable(SqlSession session) {
                 appended.toEpochMilli());
     }
 
-    /** Returns when each organization's response was appended to the event log, if known. */
+    /**
+     * Returns a map from organization id to the time at which its response to the change was appended to Kafka.
+     * Responses without a known time are omitted.
+     */
     public Map<String, Instant> appendTimes(ChangeId change) {
         return session.map(
                 "SELECT organization, appended FROM answers WHERE change_id = ? AND appended > 0",

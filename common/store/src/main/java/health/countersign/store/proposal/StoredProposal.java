@@ -59,8 +59,8 @@ public record StoredProposal(
     }
 
     /**
-     * Returns the other change whose rejection caused this proposal's rejection: a change that it requires, or one that
-     * must be committed together with it.
+     * Returns the change whose rejection caused this proposal to be rejected too. It is either a dependency of this
+     * proposal or a member of the same atomic group.
      */
     public Optional<ChangeId> rejectedRequirement() {
         return rejection()

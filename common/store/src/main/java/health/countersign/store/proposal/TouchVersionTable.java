@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Tracks, for each touch key, the change that created its current version and the undecided proposals that would create
- * the next one.
+ * Tracks the versions of each touch key. It stores the change that created the current version, and the undecided
+ * proposals that would create the next version.
  */
 public record TouchVersionTable(SqlSession session) {
     private record Pending(ChangeId change, String base) {}
@@ -35,15 +35,17 @@ public record TouchVersionTable(SqlSession session) {
     }
 
     /**
-     * Returns the version of a touch key that a new change should build on. Starts at the committed version and follows
-     * the chain of undecided proposals that build on it. If several build on the same version, the earliest is
-     * followed.
+     * Returns the version of a touch key that a new change should build on. This is the end of the chain of undecided
+     * proposals that starts at the committed version. Where the chain forks, the earliest proposal is followed.
      */
     public Optional<ChangeId> latest(CardId card, TouchKey key) {
         return latest(card, key, any -> true);
     }
 
-    /** Returns the version that a new change should build on, following only the proposals that match the predicate. */
+    /**
+     * Returns the version of a touch key that a new change should build on. Undecided proposals are considered only if
+     * they match the predicate.
+     */
     public Optional<ChangeId> latest(CardId card, TouchKey key, Predicate<ChangeId> filter) {
         Optional<ChangeId> latest = current(card, key);
         List<Pending> pending = session

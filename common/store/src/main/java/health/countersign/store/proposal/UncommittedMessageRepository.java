@@ -36,8 +36,8 @@ public record UncommittedMessageRepository(SqlSession session) {
     public record SignedMessage(Topic topic, int lane, Optional<CardId> card, String id, boolean settled) {}
 
     /**
-     * Stores this organization's seal or objection (a signed statement that the batch is invalid) for a lane's next
-     * batch, replacing the previous one.
+     * Stores this organization's response to a lane's next batch, replacing the previous response. The response is
+     * either a seal or an objection, which is a signed statement that the batch is invalid.
      */
     public void putBatchEvent(Event event) {
         var batch = event instanceof BatchSealed sealed
@@ -52,7 +52,9 @@ public record UncommittedMessageRepository(SqlSession session) {
                 JsonColumnCodec.bytes(EventSerializer.of(event)));
     }
 
-    /** Returns all messages, ordered so that each comes before those that build on it. */
+    /**
+     * Returns all signed messages that may have to be resent. A message always precedes the messages that depend on it.
+     */
     public List<SignedMessage> all(ToIntFunction<CardId> lane) {
         List<SignedMessage> messages = new ArrayList<>(session.list(
                 "SELECT o.lane, o.card, o.change_id, p.state FROM outbox o LEFT JOIN proposals p ON p.change_id ="

@@ -25,7 +25,8 @@ public record BrokerDiskSnapshot(Path data, Path copy) {
     /** Copies a broker's data. The broker should be paused, so that all files are from the same moment. */
     public static BrokerDiskSnapshot of(Path data) {
         Path copy = data.resolveSibling(data.getFileName() + "-before");
-        // Copy Kafka's transaction state last, because it must not be older than the transactions' records.
+        // Copy the files in reverse order, so that Kafka's transaction state comes last. The copied state must not be
+        // older than the copied records of those transactions.
         for (Path each : listInReverse(data)) {
             Path to = copy.resolve(data.relativize(each));
             try {
@@ -37,7 +38,7 @@ public record BrokerDiskSnapshot(Path data, Path copy) {
                     Files.copy(each, to);
                 }
             } catch (NoSuchFileException deletedMeanwhile) {
-                // Kafka deleted the file because it no longer needs it, so nothing is lost.
+                // Skip a file that Kafka deleted during the copy. Kafka no longer needs it, so nothing is lost.
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }

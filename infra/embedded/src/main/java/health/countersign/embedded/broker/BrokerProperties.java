@@ -65,8 +65,9 @@ final class BrokerProperties {
                 .set("group.min.session.timeout.ms", 1_000)
                 .set("group.consumer.min.session.timeout.ms", 1_000)
                 .set("group.consumer.min.heartbeat.interval.ms", 250)
-                // After the broker is killed, the controller waits for this timeout before the broker can register
-                // again. It is short for quick restarts, but long enough that a busy machine is not considered dead.
+                // The session timeout: how long a killed broker must wait before it can register with the controller
+                // again. It is short to allow quick restarts, but long enough that a slow broker on a busy machine is
+                // not considered dead.
                 .set("broker.session.timeout.ms", 6_000)
                 .set("broker.heartbeat.interval.ms", 500)
                 .set("metadata.max.idle.interval.ms", 5_000)
@@ -87,8 +88,8 @@ final class BrokerProperties {
     }
 
     /**
-     * Keeps records indefinitely, unless a topic sets its own retention, and offsets for ten years. A laptop may be
-     * switched off for a month.
+     * Configures long retention, because a laptop may be switched off for a month. Records are kept indefinitely,
+     * unless a topic sets its own retention. Consumer offsets are kept for ten years.
      */
     private BrokerProperties unlimitedRetention() {
         return set("log.retention.ms", -1)

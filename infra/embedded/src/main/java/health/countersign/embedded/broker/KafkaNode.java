@@ -97,8 +97,8 @@ final class KafkaNode implements AutoCloseable {
     }
 
     /**
-     * Waits until the broker has no active registration. This is the case if it never ran, was stopped gracefully, or
-     * its session expired.
+     * Waits until the controller has no active registration for the broker. A broker has none if it never ran, if it
+     * stopped gracefully, or if its session has expired.
      */
     private static final class FencingWatcher implements MetadataPublisher {
         private final CompletableFuture<Void> fenced = new CompletableFuture<>();

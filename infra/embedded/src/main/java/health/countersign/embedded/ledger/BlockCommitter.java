@@ -20,8 +20,8 @@ import org.slf4j.LoggerFactory;
 final class BlockCommitter implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(BlockCommitter.class);
     /**
-     * A verifier that accepts every signature, for transactions that were verified when they were queued. The outputs
-     * that they spend are immutable, so verifying once is enough.
+     * A signature verifier that accepts every signature. It is used for transactions that were already verified when
+     * they were queued. A second check is unnecessary, because the outputs that a transaction spends never change.
      */
     private static final SignatureVerifier VERIFIED_BEFORE = (key, message, signature) -> true;
 
@@ -80,8 +80,8 @@ final class BlockCommitter implements AutoCloseable {
             throw e;
         }
         mempool.release(work);
-        // Notify subscribers before responding to the posting clients. A client that subscribes after its response then
-        // never receives this block.
+        // Notify subscribers of the block before responding to the clients that posted its transactions. This way, a
+        // client that subscribes after receiving its response never gets an event for this block.
         if (!transactions.isEmpty()) {
             onCommitted.accept(new Block(height, transactions));
         }

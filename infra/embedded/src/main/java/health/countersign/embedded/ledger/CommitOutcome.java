@@ -7,6 +7,8 @@ sealed interface CommitOutcome {
     /** The transaction is durably stored in the block at the given height. */
     record Committed(long height) implements CommitOutcome {}
 
-    /** At commit time, the transaction was invalid given the transactions committed before it. */
+    /**
+     * The transaction was not committed. It failed validation against the transactions that were committed before it.
+     */
     record Refused(InvalidTransactionException exception) implements CommitOutcome {}
 }

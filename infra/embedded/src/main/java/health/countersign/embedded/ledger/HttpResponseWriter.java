@@ -71,9 +71,9 @@ final class HttpResponseWriter {
     }
 
     /**
-     * Returns the error message for malformed JSON. A number that is not a 64-bit integer is reported as an invalid
-     * hash. Such a number either has no canonical form (a fraction), or would halt a real BigchainDB network (too
-     * large).
+     * Returns the error message for malformed JSON. Any number other than a 64-bit integer is reported as an invalid
+     * hash. Fractions are rejected because they have no canonical form. Larger integers are rejected because they would
+     * halt a real BigchainDB network.
      */
     private static String malformed(MalformedJsonException malformed) {
         return malformed.reason() == MalformedJsonException.Reason.NOT_AN_INT64

@@ -68,7 +68,7 @@ final class Mempool {
         return taken;
     }
 
-    /** Removes and returns all queued candidates without blocking. */
+    /** Removes and returns all queued transactions without blocking. */
     synchronized List<BlockCandidate> takeAll() {
         List<BlockCandidate> taken = List.copyOf(waiting);
         waiting.clear();
@@ -77,14 +77,14 @@ final class Mempool {
     }
 
     /**
-     * Removes the given transactions from the queue's duplicate check, so that they can be offered again. The store now
-     * rejects duplicates of those that were committed.
+     * Forgets the ids of transactions that were committed or refused, so that the queue no longer treats them as
+     * duplicates. If a committed transaction is submitted again, the ledger store rejects it.
      */
     synchronized void release(List<BlockCandidate> decided) {
         decided.forEach(candidate -> candidate.parts().forEach(part -> ids.remove(id(part))));
     }
 
-    /** Rejects further offers. Queued candidates can still be taken. */
+    /** Stops accepting new transactions. Transactions that are already queued can still be taken. */
     synchronized void close() {
         closed = true;
         notifyAll();

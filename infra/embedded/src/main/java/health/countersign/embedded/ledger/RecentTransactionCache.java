@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * An LRU cache of committed transactions, bounded by total size. A new transaction usually spends an output of a recent
- * one, which must be looked up.
+ * An LRU cache of committed transactions, bounded by total size. It speeds up validation, which must look up the
+ * transactions whose outputs are spent. Those are usually recent.
  */
 final class RecentTransactionCache {
     private static final long MAX_BYTES = 8L << 20;

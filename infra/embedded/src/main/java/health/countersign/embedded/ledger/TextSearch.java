@@ -27,8 +27,8 @@ final class TextSearch {
 
     private final LedgerStore store;
     /**
-     * A permit that allows only one search at a time. A search scans the whole ledger, and the worker threads are also
-     * needed for transactions.
+     * A semaphore that allows only one search at a time. Each search scans the whole ledger on a worker thread, and
+     * those threads are also needed to process transactions.
      */
     private final Semaphore permit = new Semaphore(1);
 

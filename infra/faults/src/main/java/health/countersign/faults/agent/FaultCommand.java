@@ -3,10 +3,10 @@ package health.countersign.faults.agent;
 import java.util.Optional;
 
 /**
- * The fault that the test harness currently requests from a program: a crash or a clock shift.
+ * A command that tells a program under test to crash or to shift its clock.
  *
- * @param point the kill point (a place in the code) at which to crash
- * @param pass crash on the nth pass through the kill point, counting from 1
+ * @param point the place in the code at which to crash
+ * @param pass crash when the program reaches that place for the nth time, counting from 1
  * @param clockMillis how far the program's clock is ahead of the system clock; negative if it is behind
  */
 public record FaultCommand(Optional<KillPoint> point, int pass, long clockMillis) {
@@ -16,7 +16,7 @@ public record FaultCommand(Optional<KillPoint> point, int pass, long clockMillis
     public FaultCommand {
         if (pass < 1) {
             throw new IllegalArgumentException(
-                    "'pass' (the pass through the crash location on which to halt) must be at least 1");
+                    "'pass' must be at least 1: it counts how often the program reaches the crash point" + " until it halts");
         }
     }
 

@@ -6,7 +6,8 @@ import java.nio.file.StandardCopyOption;
 import org.apache.commons.io.function.Uncheck;
 
 /**
- * Passes commands to a program through a file. A second file next to it holds the command that the program has applied.
+ * Sends fault commands (crash or shift the clock) to a program under test through a file. The program acknowledges a
+ * command by copying it to a second file in the same directory.
  */
 public final class FaultCommandFile {
     private final Path file;
@@ -21,7 +22,10 @@ public final class FaultCommandFile {
         return file;
     }
 
-    /** Sends a command, which the program applies after a short delay. A timestamp makes each line unique. */
+    /**
+     * Writes a command to the file, and the program applies it after a short delay. A timestamp is added, so that a
+     * repeated command differs from the previous one.
+     */
     public void send(FaultCommand command) {
         replace(file, "%s %d".formatted(command.text(), System.nanoTime()));
     }

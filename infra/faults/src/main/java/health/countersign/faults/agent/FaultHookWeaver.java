@@ -25,9 +25,9 @@ import net.bytebuddy.implementation.Implementation;
 import net.bytebuddy.pool.TypePool;
 
 /**
- * Inserts calls to {@link FaultHooks} into the bytecode of the clock, and of each class with a {@link KillPoint} (a
- * place where a test can crash the process). The modified classes go into a JAR that comes first on the class path. A
- * Java agent is not used, because it took half of each program's startup time.
+ * Inserts calls to {@link FaultHooks} into bytecode, so that a test can crash a program or shift its clock. It modifies
+ * the clock class and each class that contains a {@link KillPoint}. The modified classes go into a JAR that comes first
+ * on the class path. A Java agent is not used, because it took half of each program's startup time.
  */
 public final class FaultHookWeaver {
     private static final String CLOCK = "health.countersign.platform.operations.WallClock";

@@ -34,8 +34,8 @@ public final class FaultHooks {
     }
 
     /**
-     * Counts a pass through a kill point (a place where a test can crash the process), and halts the JVM if the current
-     * fault command requests it.
+     * Counts that the program has reached the named crash point. Halts the JVM if the current fault command requests a
+     * crash at this point and count.
      */
     public static void pass(String point) {
         ArmedFault current = armed;

@@ -46,8 +46,8 @@ public enum KillPoint {
     /** The crash point at which the database has committed a write that the write-ahead journal still contains. */
     AFTER_VIEW_COMMIT(Moment.AFTER, "health.countersign.store.engine.JournaledTransaction", "commit"),
     /**
-     * The crash point at which an event was sent to a subscriber, but the cursor (resume position) after that event was
-     * not.
+     * The crash point between sending an event to a subscriber and sending the cursor that follows it. The cursor is
+     * the position from which the subscriber would resume.
      */
     AFTER_SEND(Moment.AFTER, "health.countersign.notification.WebSocketSink", "deliver");
 

@@ -36,16 +36,18 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * Writes the evidence of a run to a folder, as files with one JSON object per line.
+ * Saves the data of a fault injection run to a folder, so that the invariants can be checked. The files have one JSON
+ * object per line.
  *
- * <p>{@code submissions.jsonl} has the changes that were sent, and {@code streams/N.jsonl} the events of each
+ * <p>{@code submissions.jsonl} has the changes that were sent. {@code streams/N.jsonl} has the events of each
  * subscriber. {@code lanes/N.jsonl} has the transactions as the ledger returns them. {@code outcomes/N.jsonl} has the
- * values of the outcomes topic, as does {@code outcomes/N-before-loss.jsonl} if Kafka was lost. {@code losses.jsonl}
- * lists the losses so far. {@code histories/ORGANIZATION-COPY.jsonl} has the card histories of each replica. {@code
- * written.jsonl} has the marker strings of the privacy workload, and {@code sights.jsonl} everything that each replica
- * shows of their cards.
+ * values of the outcomes topic. If the test deleted Kafka's data, {@code outcomes/N-before-loss.jsonl} has the earlier
+ * values. {@code losses.jsonl} lists the data losses injected so far. {@code histories/ORGANIZATION-COPY.jsonl} has the
+ * card histories of each replica. {@code written.jsonl} has the unique strings that the privacy tests wrote to cards.
+ * {@code sights.jsonl} has everything that each replica shows of those cards.
  *
- * <p>The folder also gets {@code consortium.json}, and {@code pack.zip} if the ledger's chain can be proven.
+ * <p>The folder also gets {@code consortium.json}. It gets {@code pack.zip} only if the ledger can supply commit
+ * proofs.
  */
 public final class EvidenceCollector {
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -58,8 +60,8 @@ public final class EvidenceCollector {
     private final Path folder;
 
     /**
-     * The HTTP client. It uses HTTP/1.1 only, because a long response that arrived during an HTTP/2 upgrade was once
-     * misread as frames.
+     * The HTTP client. It is limited to HTTP/1.1, because an upgrade to HTTP/2 once caused a long response to be
+     * misread as HTTP/2 frames.
      */
     private final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
@@ -217,8 +219,8 @@ public final class EvidenceCollector {
     }
 
     /**
-     * Saves the committed marker strings, and each service replica's view of the cards that contain them. Replicas of
-     * non-parties are queried too.
+     * Saves the data for the privacy checks: the unique strings that the test wrote to cards, and what each service
+     * replica shows of those cards. Organizations that are not parties of a card are queried too.
      */
     public void collectViews(ReplicaFailoverClient replicas, List<CommittedMarker> markers) throws IOException {
         write("written", markers.stream().<ObjectNode>map(JSON::valueToTree).toList());

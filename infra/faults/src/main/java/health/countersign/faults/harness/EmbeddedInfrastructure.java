@@ -83,7 +83,8 @@ final class EmbeddedInfrastructure {
     }
 
     private Infrastructure start() throws IOException {
-        // Write the settings with the direct addresses first, then point the organizations' settings at the proxies.
+        // Write all settings files with the direct addresses of the broker and the ledger. Then overwrite the
+        // organizations' files with the addresses of the fault-injecting proxies.
         InfrastructureEndpoints direct = endpoints(ports.get(0), ports.get(1), ports.get(2));
         folder.write(direct, programPorts);
         InfrastructureEndpoints proxied = endpoints(ports.get(3), ports.get(4), ports.get(5));

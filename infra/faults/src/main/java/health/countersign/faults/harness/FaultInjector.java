@@ -24,8 +24,9 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /**
- * Injects the planned faults one after another on its own thread, and repairs each one. The next fault may begin while
- * programs are still restarting. A broker or ledger node is taken down only when all others are back.
+ * Injects the planned faults one after another on its own thread, and repairs each one. The next fault is allowed to
+ * begin while programs are still restarting. A broker or ledger node is taken down only when all other brokers or nodes
+ * are running.
  */
 public final class FaultInjector implements AutoCloseable {
     private static final long SLOW_LOG_MILLIS = 150;
@@ -118,8 +119,8 @@ public final class FaultInjector implements AutoCloseable {
     }
 
     /**
-     * Picks a broker or ledger node once all are ready. Only one may be down at a time, because the rest need a
-     * majority.
+     * Picks the broker or ledger node to take down, after waiting until all of them are ready. Only one is allowed to
+     * be down at a time, so that the rest still form a majority.
      */
     private static FaultTarget pickShared(List<FaultTarget> all, PlannedFault fault) {
         FaultTarget.all(all, FaultTarget::awaitReady);
@@ -164,8 +165,8 @@ public final class FaultInjector implements AutoCloseable {
     }
 
     /**
-     * Tells two programs to crash at a kill point (a named place in the code), and waits for one of them to do so. Two
-     * are chosen because one alone may never reach that place. The command is withdrawn afterward, also on timeout.
+     * Crashes a program at a named place in its code. Two programs receive the crash command, because one alone might
+     * never reach that place. The command is withdrawn as soon as one of them crashes, or after a timeout.
      */
     private void killAtPoint(PlannedFault fault) {
         KillPoint[] points = KillPoint.values();

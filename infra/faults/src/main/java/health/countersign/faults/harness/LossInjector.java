@@ -29,14 +29,14 @@ public record LossInjector(SystemUnderTest system, BlockingChangeSender traffic,
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(40);
 
     /**
-     * The simulated downtime of a validator. It is longer than Kafka retains the tombstones in the validators'
+     * The simulated downtime of a validator. It is long enough for Kafka to drop the tombstones in the validators'
      * changelog topics.
      */
     private static final Duration ABSENCE = Duration.ofDays(8);
 
     /**
-     * The suffix of the file in which a validator records which Kafka Streams changelog its local state came from, and
-     * when that state was last current.
+     * The file name suffix of a validator's state marker. That file identifies the Kafka Streams changelog from which
+     * the local state was built. It also records when the state was last up to date.
      */
     private static final String MARKER_SUFFIX = ".changelog";
 
@@ -61,9 +61,9 @@ public record LossInjector(SystemUnderTest system, BlockingChangeSender traffic,
     }
 
     /**
-     * Simulates a long outage of one validator. The validator stops while changes are waiting for approvals. Before it
-     * restarts, these changes are committed and their deadline passes. Kafka also drops the changelog tombstones that
-     * marked them as finished.
+     * Simulates a long outage of one validator. The validator stops while changes are waiting for approvals. During the
+     * outage, those changes are committed and their deadline passes. Kafka also drops the changelog tombstones that
+     * marked the changes as finished. The validator then restarts.
      */
     private void simulateLongAbsence(int target) {
         List<RunningProcess> validators = system.programs().of(ProgramKind.VALIDATOR);

@@ -10,8 +10,9 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
 /**
- * Restarts programs that have exited, as Kubernetes would. An exit is tolerated in two cases: during startup, when a
- * dependency may be unavailable, and when the program's disk is full. Not thread-safe.
+ * Restarts programs that have exited, as Kubernetes would. An exit counts as an error, with two exceptions. A program
+ * is allowed to exit during startup, because a dependency may be unavailable. It is also allowed to exit when its disk
+ * is full. Not thread-safe.
  */
 final class ProcessSupervisor {
     private static final long TIMEOUT_NANOS = Duration.ofMinutes(5).toNanos();

@@ -22,13 +22,17 @@ import java.util.stream.Stream;
 public final class ProgramClassPathBuilder {
     private static final String CLASS_PATH = "java.class.path";
 
-    /** The arguments of a short load run in one JVM, which loads the same classes as all the separate programs. */
+    /**
+     * Arguments for a short load test that records classes for the class data sharing archive. The test runs all
+     * programs in one JVM.
+     */
     private static final List<String> TRAINING_RUN =
             List.of("load", "--warm-up", "100", "--changes", "100", "--cards", "10", "--rate", "50");
 
     /**
-     * Patterns of the class list lines to exclude from the class data sharing archive. The archive cannot hold classes
-     * generated at runtime. The JVM also crashes on some lambdas and on PostgreSQL's classes for newer Java versions.
+     * Patterns for the classes to leave out of the JVM's class data sharing archive. They are matched against the lines
+     * of the JVM's class list. Classes generated at runtime cannot be archived. Some lambdas, and the PostgreSQL
+     * driver's classes for newer Java versions, would crash the JVM.
      */
     private static final List<String> NOT_ARCHIVED = List.of("#", "@", "source:", "org/postgresql/");
 

@@ -25,8 +25,8 @@ import org.apache.kafka.common.config.ConfigResource;
 /** The changelog topics in which Kafka Streams stores the validators' state. The methods block. */
 final class StreamsChangelogTopics {
     /**
-     * Topic settings for immediate compaction. The cleaner drops a tombstone on its second pass, and each pass needs a
-     * closed segment.
+     * Kafka topic settings that make log compaction run immediately. Segments are rolled quickly, because the log
+     * cleaner needs two passes to drop a tombstone and works only on closed segments.
      */
     private static final Map<String, String> FAST_COMPACTION = Map.of(
             "segment.ms", "100",
@@ -119,8 +119,8 @@ final class StreamsChangelogTopics {
     }
 
     /**
-     * Returns the operations that restore the settings. A setting that the topic did not override is deleted, so that
-     * it is inherited again.
+     * Returns the Kafka admin operations that restore a topic's previous configuration. A setting that had no
+     * topic-level value is deleted, so that the broker's default applies again.
      */
     private static List<AlterConfigOp> restoreOperations(Config before, Set<String> names) {
         return names.stream()

@@ -14,14 +14,14 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Checks the invariants against the files that a fault injection run saved: the acknowledged changes, the ledger, the
- * outcome events, the card histories and the event streams.
+ * Checks the invariants after a fault injection run. It reads the files that the run saved: the acknowledged changes,
+ * the ledger, the outcome events, the card histories and the event streams.
  */
 public final class InvariantChecker {
     private final Path folder;
     private final List<Violation> violations = new ArrayList<>();
 
-    /** The card of each change that is committed on the ledger, keyed by change id. */
+    /** The changes on the ledger. The key is a change id. The value is the id of that change's card. */
     private final Map<String, String> committed = new HashMap<>();
 
     private final List<LedgerLane.Change> changes = new ArrayList<>();
@@ -29,10 +29,16 @@ public final class InvariantChecker {
     private final Map<String, Set<String>> outcomes = new HashMap<>();
     private final Map<String, String> acknowledged = new HashMap<>();
 
-    /** Maps each change that was rejected because of a version conflict to the conflicting change that won. */
+    /**
+     * The version conflicts. The key is the id of a change that lost a conflict and was rejected. The value is the id
+     * of the change that won.
+     */
     private final Map<String, String> winners = new HashMap<>();
 
-    /** Maps each change that was rejected because of a change it depends on to that dependency. */
+    /**
+     * The changes that were rejected because of a dependency. The key is the id of the rejected change. The value is
+     * the id of the dependency that caused the rejection.
+     */
     private final Map<String, String> requirements = new HashMap<>();
 
     private InvariantChecker(Path folder) {
@@ -86,9 +92,9 @@ public final class InvariantChecker {
             }
         }
         outcomes.forEach((change, types) -> {
-            // Tolerate a change that is reported as both expired and rejected after the validators lost their state.
-            // When they replay Kafka, they have ledger data that they lacked the first time. Either way, the change is
-            // not committed.
+            // Allow a change to be reported as both expired and rejected if the validators lost their state. They then
+            // replay Kafka with newer ledger data and can reach a different outcome. Both outcomes mean that the change
+            // is not committed.
             boolean equivalent = replayed && !types.contains("change-committed");
             if (types.size() > 1 && !equivalent) {
                 addViolation("I5", "change %s has conflicting outcomes: %s".formatted(change, types));
@@ -128,8 +134,8 @@ public final class InvariantChecker {
     }
 
     /**
-     * Returns whether the change was committed, or failed only because a conflicting change was committed. The conflict
-     * may be with the change itself or with a change that it depends on.
+     * Returns whether the change was committed, or lost a conflict to a committed change. A change also counts as
+     * having lost if one of its dependencies lost.
      */
     private boolean madeProgress(String change) {
         String root = change;

@@ -47,8 +47,8 @@ final class JsonLines {
     }
 
     /**
-     * Returns canonical JSON as specified in docs/reference/protocol.md. It is correct only for property names without
-     * characters above U+FFFF, as in headers.
+     * Returns the value as canonical JSON, as specified in docs/reference/protocol.md. The result is correct only if no
+     * property name has a character above U+FFFF. The headers of changes meet this condition.
      */
     static byte[] canonical(JsonNode value) {
         return Uncheck.get(() -> JSON.writer()

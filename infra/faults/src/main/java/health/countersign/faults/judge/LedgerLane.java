@@ -31,8 +31,8 @@ record LedgerLane(List<Change> changes, List<Violation> violations) {
         }
 
         /**
-         * Returns whether the change names the organization as a party or reader. Such an organization may also read
-         * the card's earlier changes.
+         * Returns whether the change names the organization as a party or reader. Such an organization is also allowed
+         * to read the card's earlier changes.
          */
         boolean isFor(String organization) {
             return hasParty(organization)
@@ -40,7 +40,7 @@ record LedgerLane(List<Change> changes, List<Violation> violations) {
                     || lists("/handover/parties", organization);
         }
 
-        /** Returns whether the organization may be notified of the change. */
+        /** Returns whether the organization is allowed to receive notifications about the change. */
         boolean concerns(String organization) {
             return isFor(organization) || lists("/erasure/others", organization);
         }
@@ -81,7 +81,7 @@ record LedgerLane(List<Change> changes, List<Violation> violations) {
             }
             String spent = transaction.at("/inputs/0/fulfills/transaction_id").asText();
             if (spending.put(spent, transaction) != null) {
-                violations.add(new Violation("I3", "lane %d: transaction %s was spent twice".formatted(number, spent)));
+                violations.add(new Violation("I3", "lane %d has forked: two transactions spend the output of transaction %s".formatted(number, spent)));
             }
         }
         List<Change> changes = new ArrayList<>();
@@ -108,8 +108,8 @@ record LedgerLane(List<Change> changes, List<Violation> violations) {
     }
 
     /**
-     * Computes the change id: the SHA-256 of the prefix for {@code change} statements, followed by the change's header
-     * in canonical JSON. See docs/reference/protocol.md, Statements.
+     * Computes the change id, a SHA-256 hash. The input is the protocol's fixed prefix for {@code change}, followed by
+     * the change's header in canonical JSON. See docs/reference/protocol.md, Statements.
      */
     private static String changeId(JsonNode header) {
         return Hashing.sha256()

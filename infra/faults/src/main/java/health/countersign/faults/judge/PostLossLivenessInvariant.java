@@ -9,9 +9,9 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * Checks invariant I11 for one card: it still accepts changes after a data loss. Each change sent after the loss must
- * be committed, or lose a conflict to a committed change. No other outcome is valid, because each correction was based
- * on the current version, and only the services' own resubmissions were also in flight.
+ * Checks that a card still accepts changes after a data loss (invariant I11). Each change sent after the loss must be
+ * committed, or lose a conflict to a committed change. Any other outcome is a violation, because the test bases every
+ * update on the current version. The only competing changes are those that the services resubmit automatically.
  */
 record PostLossLivenessInvariant(String loss, String card) {
     /**
@@ -41,7 +41,7 @@ record PostLossLivenessInvariant(String loss, String card) {
             if (!missing.isEmpty()) {
                 violations.add(new Violation(
                         "I11",
-                        "card %s is stalled after the data loss %s: %d of %d changes were not committed: %s"
+                        ("card %s stopped accepting changes after the injected data loss %s:" + " %d of %d changes were not committed: %s")
                                 .formatted(key.card(), key.loss(), missing.size(), lines.size(), missing)));
             }
         });

@@ -67,14 +67,17 @@ final class PrivacyInvariantChecker {
         }
     }
 
-    /** Checks invariant I12: an organization receives events only for changes that name it. */
+    /**
+     * Checks invariant I12: an organization receives events only for changes whose header lists that organization, for
+     * example as a party or reader.
+     */
     private void checkEvent(JsonNode event) {
         Change change = changes.get(event.path("change").asText());
         String organization = event.path("organization").asText();
         if (change != null && !change.concerns(organization)) {
             addViolation(
                     "I12",
-                    "%s received an event for change %s, which does not name that organization"
+                    ("organization %s received an event for change %s, although the change does not list" + " it as a party, reader or holder of erased data")
                             .formatted(organization, change.id()));
         }
     }
@@ -144,8 +147,8 @@ final class PrivacyInvariantChecker {
     }
 
     /**
-     * Checks invariant I14: an organization that held erased data has an erasure confirmation from every organization
-     * that held it.
+     * Checks invariant I14: every organization that held erased data has confirmed the erasure. The given organization,
+     * which also held the data, must have received all these confirmations.
      */
     private void checkReceipts(String organization, Change erasure, List<JsonNode> history) {
         List<String> missing = new ArrayList<>(erasure.signers());
@@ -156,7 +159,7 @@ final class PrivacyInvariantChecker {
         if (!missing.isEmpty()) {
             addViolation(
                     "I14",
-                    "%s is missing confirmations from %s that they carried out erasure %s"
+                    "organization %s has not received confirmation from %s that they carried out erasure %s"
                             .formatted(organization, missing, erasure.id()));
         }
     }

@@ -15,9 +15,10 @@ import javax.tools.ToolProvider;
 import org.apache.commons.io.IOUtils;
 
 /**
- * Checks invariant I1: everything on the ledger has the required signatures. It runs {@code infra/verify/Verify.java}
- * on the run's pack in a separate process. If there is no pack, it builds one from the lanes, without contents, as
- * specified in docs/reference/pack-format.md.
+ * Checks invariant I1: everything on the ledger has the required signatures. It runs the standalone verifier {@code
+ * infra/verify/Verify.java} in a separate process, on the pack that the test exported. If the test exported none, this
+ * class builds a pack from the saved ledger transactions, without the contents of the changes. See
+ * docs/reference/pack-format.md.
  */
 public final class SignatureInvariantChecker {
     /**

@@ -50,8 +50,8 @@ public final class AmendmentWorkload implements AutoCloseable {
     private static final Ed25519 ED25519 = Ed25519.preferred();
 
     /**
-     * Two equivalent spellings of one approval policy. Switching between them makes every pending change of the section
-     * refer to an outdated policy.
+     * Two ways to write the same approval policy. The test switches from one to the other, so that pending changes
+     * refer to an outdated policy while the required approvals stay the same.
      */
     private static final List<String> POLICIES = List.of("any(role:medical)", "1 of (role:medical)");
 
@@ -95,8 +95,9 @@ public final class AmendmentWorkload implements AutoCloseable {
     }
 
     /**
-     * Starts the steps that are due once this fraction of all changes has been sent. The future completes when the last
-     * of them has started.
+     * Starts the workload's steps that are now due. The future completes when the last of them has started.
+     *
+     * @param fraction the fraction of the test's changes that has been sent so far
      */
     public synchronized Future<Void> advanceTo(double fraction) {
         while (completions.size() < steps.size() && fraction * (steps.size() + 1) >= completions.size() + 1) {
@@ -153,8 +154,8 @@ public final class AmendmentWorkload implements AutoCloseable {
     }
 
     /**
-     * Makes the newly admitted laboratory a party of some cards. A service that has not yet seen the laboratory join
-     * rejects the request, which is then retried.
+     * Makes the newly admitted laboratory a party of some cards. A service rejects this request until it has learned
+     * that the laboratory is a member, so the request is retried.
      */
     private void handOver() {
         Buffer body = new JsonObject()
@@ -177,8 +178,8 @@ public final class AmendmentWorkload implements AutoCloseable {
     }
 
     /**
-     * Returns whether all founding members are parties of the card. Cards with fewer parties must keep them, because
-     * {@link PrivacyWorkload} depends on that.
+     * Returns whether all founding members are parties of the card. The parties of other cards must not be changed,
+     * because {@link PrivacyWorkload} relies on them.
      */
     private boolean hasAllFounders(Object card) {
         JsonObject json =
@@ -199,8 +200,8 @@ public final class AmendmentWorkload implements AutoCloseable {
     }
 
     /**
-     * Puts a new version of the consortium document in force. Returns as soon as one service has seen it take effect on
-     * lane 0, so that the next version is proposed while other lanes are still switching.
+     * Puts a new version of the consortium document in force. Returns as soon as one service reports the version on
+     * lane 0. This is deliberately early, so that the next version is proposed while other lanes are still switching.
      */
     private void amend(
             String description, Map<OrganizationId, Organization> members, Map<Section, SectionAccessRules> sections)

@@ -29,8 +29,8 @@ public final class ChangeWorkload {
     private static final int CONCURRENCY = 12;
 
     /**
-     * The percentage of changes that correct an existing entry. The following constants give the other percentages, and
-     * the remainder add new entries.
+     * The percentage of changes that correct an existing entry. The constants below give the percentages for other
+     * kinds of change. All remaining changes add new entries.
      */
     private static final int CORRECTIONS = 25;
 

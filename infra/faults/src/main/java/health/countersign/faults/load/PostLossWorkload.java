@@ -24,8 +24,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Sends changes to existing cards to check that they still work around a data loss. Nothing else is in flight, so every
- * new entry and every correction of a current version must be committed. The methods block.
+ * Checks that existing cards still accept changes during and after an injected data loss. No other workload runs at the
+ * same time, so every new entry and every correction of a current version must be committed. The methods block.
  */
 public final class PostLossWorkload implements BlockingChangeSender {
     private static final String NEW = "new";

@@ -21,10 +21,10 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Runs three patient scenarios concurrently while changes are sent and faults are injected. One patient grants and then
- * revokes a consent. Another grants a consent and has her entries erased. Each of these two has a card with two
- * parties. The records of the third patient arrive as a FHIR transaction. Requests are retried if they fail because of
- * a fault or an update of the consortium document.
+ * Runs three privacy scenarios concurrently during a fault injection test. In the first, a patient grants and then
+ * revokes a consent. In the second, a patient grants a consent and then has her entries erased. Both use a card with
+ * two parties. In the third, a patient's records are sent as a FHIR transaction. Requests are retried if they fail
+ * because of a fault or an update of the consortium document.
  */
 public final class PrivacyWorkload implements AutoCloseable {
     private static final Duration RECEIPTS_TIMEOUT = Duration.ofMinutes(2);
@@ -155,9 +155,10 @@ public final class PrivacyWorkload implements AutoCloseable {
     }
 
     /**
-     * Adds an entry, a Consent and a second entry to the card, then waits until the permitted organization can read the
-     * second entry. That organization requests the first entry automatically, and may receive it after the consent has
-     * ended or the section is erased. The Consent's id is the patient's id.
+     * Gives a non-party organization access to the card through a Consent. The method adds one entry before the Consent
+     * and one after it, and waits until the organization can read the later entry. It does not wait for the earlier
+     * entry. The organization requests that entry automatically, and might receive it only after a revocation or
+     * erasure. The Consent has the same id as the Patient.
      */
     private void grantConsent(Card card) {
         addNote(card);
@@ -186,8 +187,9 @@ public final class PrivacyWorkload implements AutoCloseable {
     }
 
     /**
-     * Submits the change until the card has an entry with the text, and returns that entry's version. It checks the
-     * card before each attempt, because the service may have resubmitted the change automatically.
+     * Submits the change repeatedly until the card has an entry that contains the given text. Returns that entry's
+     * version. The card is checked before each attempt, because the service may have resubmitted the change
+     * automatically.
      */
     private String write(Card card, Change change, String text) {
         return author.until(
@@ -211,8 +213,8 @@ public final class PrivacyWorkload implements AutoCloseable {
     }
 
     /**
-     * Waits, up to a timeout, until each organization that held erased data has the erasure confirmations of all the
-     * others. The invariant checks report any that are still missing.
+     * Waits until the organizations that held erased data have received each other's erasure confirmations. On timeout
+     * it just returns, and the invariant checks report the missing confirmations.
      */
     public void awaitReceipts() {
         List<RetryingClient> holders = List.of(reader, author, party);

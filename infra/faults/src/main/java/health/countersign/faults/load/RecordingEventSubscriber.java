@@ -15,7 +15,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/** Records all events that an organization may see. After a disconnect it resumes at another notification service. */
+/**
+ * Subscribes to the event stream and records every event that one organization is allowed to see. If the connection is
+ * lost, it resumes at another replica of the notification service.
+ */
 public final class RecordingEventSubscriber implements AutoCloseable, EventStream.Listener {
     private final OrganizationId organization;
     private final List<Observation> observations = new ArrayList<>();
@@ -27,14 +30,14 @@ public final class RecordingEventSubscriber implements AutoCloseable, EventStrea
     }
 
     /**
-     * An event, or a problem with the event stream, that the subscriber recorded.
+     * One recorded item: either an event or a problem with the event stream.
      *
-     * @param type the event's stage, such as {@code committed}; or {@code gap}, {@code broken} or {@code turned-away}
-     *     for a stream problem
+     * @param type for an event, the step that the change has reached, such as {@code committed}; for a stream problem,
+     *     {@code gap}, {@code broken} or {@code turned-away}
      */
     public record Observation(String type, String change, String card) {}
 
-    /** Subscribes to the events from now on. */
+    /** Starts a subscriber that records the organization's future events. Earlier events are not replayed. */
     public static RecordingEventSubscriber follow(
             Vertx vertx, OrganizationId organization, List<URI> notifications, Supplier<String> token) {
         RecordingEventSubscriber subscriber = new RecordingEventSubscriber(organization);

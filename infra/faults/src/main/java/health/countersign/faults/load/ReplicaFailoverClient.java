@@ -83,8 +83,8 @@ public final class ReplicaFailoverClient implements AutoCloseable {
     }
 
     /**
-     * Returns whether to retry a failed request. This includes 404 and 401, because a replica may not know the card
-     * yet, or its shifted clock may reject the token.
+     * Returns whether to retry a failed request. Status 404 is retried, because a replica may not have received the
+     * card yet. Status 401 is retried, because an injected clock shift can make a replica reject a valid token.
      */
     private static boolean isRetryable(Response reply) {
         return reply.problem().retryable()

@@ -47,7 +47,10 @@ record RetryingClient(Vertx vertx, ReplicaFailoverClient replicas, OrganizationI
                 .json();
     }
 
-    /** Waits for the final report of a change, or of the change that replaced it. */
+    /**
+     * Waits for the outcome of a change and returns its status report. If the change was resubmitted under a new id,
+     * waits for the new change instead.
+     */
     JsonObject awaitOutcome(String change) {
         JsonObject report = until(
                 "the outcome of change " + change,

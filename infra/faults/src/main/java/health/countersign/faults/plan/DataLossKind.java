@@ -1,11 +1,14 @@
 package health.countersign.faults.plan;
 
 /**
- * The kinds of permanent data loss. Several losses in one run are injected in declaration order, because rebuilding an
- * organization's database needs Kafka's data.
+ * The kinds of permanent data loss that a fault test can inject. They are injected in the order declared here. Kafka's
+ * data is lost last, because it is needed to rebuild an organization's database.
  */
 public enum DataLossKind {
-    /** A validator was down for so long that Kafka has dropped changelog tombstones that the validator never read. */
+    /**
+     * A validator stays down for a long time. Meanwhile, Kafka deletes tombstones from the changelog before the
+     * validator has read them.
+     */
     LONG_ABSENCE,
     /** The state of all validators is lost, both on their disks and in Kafka. */
     LOSE_VALIDATOR_STATE,

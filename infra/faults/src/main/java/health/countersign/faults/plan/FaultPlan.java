@@ -8,21 +8,25 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * The faults of a run in chronological order. The same seed gives the same plan.
+ * The faults that one test run injects, in chronological order. The same seed gives the same plan.
  *
- * @param losses the permanent data losses, which are injected one by one after all changes have an outcome
+ * @param losses the permanent data losses to inject. They are injected one at a time, after every change has an
+ *     outcome.
  */
 public record FaultPlan(long seed, List<PlannedFault> faults, List<DataLossKind> losses) {
     private static final int MIN_FAULTS = 8;
     private static final int EXTRA_FAULTS_BOUND = 6;
 
     /**
-     * The odds (one in this many) that a random fault is a crash at a chosen place in the code. Such crashes are
-     * favored because there are many places to cover.
+     * One in this many random faults is forced to be a crash at a chosen place in the code. These crashes get extra
+     * weight because there are many such places to test.
      */
     private static final int KILL_POINT_ODDS = 4;
 
-    /** The number of faults per run that are chosen round-robin, so that a few consecutive seeds cover every kind. */
+    /**
+     * The number of faults in each run whose kind is chosen round-robin instead of at random. Runs with a few
+     * consecutive seeds therefore cover every kind of fault.
+     */
     private static final int ROUND_ROBIN = 3;
 
     /**
@@ -33,7 +37,7 @@ public record FaultPlan(long seed, List<PlannedFault> faults, List<DataLossKind>
     private static final int MIN_MILLIS = 300;
     private static final int MAX_MILLIS = 3_000;
 
-    /** The odds (one in this many) that a ledger outage lasts one to two minutes. */
+    /** One in this many ledger outages is a long one, which lasts one to two minutes. */
     private static final int LONG_OUTAGE_ODDS = 10;
 
     private static final int LONG_OUTAGE_MILLIS = 60_000;
@@ -81,8 +85,9 @@ public record FaultPlan(long seed, List<PlannedFault> faults, List<DataLossKind>
     }
 
     /**
-     * Picks a random kind of fault. It avoids the fault that kills all programs, which takes as long as all other
-     * faults of a run. That fault is still chosen round-robin.
+     * Picks a random kind of fault. If the pick is {@code KILL_EVERYBODY}, it is replaced with {@code KILL_AT_POINT}
+     * where supported. Killing all programs takes as long as all other faults of a run together, so it is left to the
+     * round-robin selection.
      */
     private static FaultKind randomKind(Random random, List<FaultKind> kinds) {
         FaultKind kind = kinds.get(random.nextInt(kinds.size()));

@@ -101,7 +101,10 @@ public final class TcpProxy {
             caller.resume();
         }
 
-        /** Forwards data in order, with the delay that applies when it arrives. */
+        /**
+         * Forwards data to the given socket, preserving its order. The data is first held back for the currently
+         * configured delay.
+         */
         private Future<Void> forward(Future<Void> previous, NetSocket to, Buffer data) {
             long delay = delayMillis;
             if (delay == 0 && previous.isComplete()) {

@@ -5,15 +5,15 @@ import health.countersign.ledger.UnsignedTransaction;
 import java.util.Optional;
 
 /**
- * A simulated attack that signs a batch with change approvals, and then with approval keys, instead of seals. The
- * ledger must reject both transactions.
+ * A simulated attack that tries to pass off approvals of changes as seals (batch signatures). The first attempt
+ * attaches existing approvals to a batch. The second signs the batch with the keys meant for approvals. The ledger must
+ * reject both transactions.
  */
 final class ApprovalAsSealAttack extends Attack {
     ApprovalAsSealAttack() {
         super(
                 "an approval used as a batch signature",
-                "a batch is sent to the ledger twice: first with approvals as its signatures, then"
-                        + " signed with approval keys",
+                "a batch is sent to the ledger twice: once with approvals of changes in place of batch" + " signatures, and once signed with the keys meant for approvals",
                 "the ledger rejects both transactions");
     }
 

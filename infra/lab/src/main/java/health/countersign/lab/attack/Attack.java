@@ -28,8 +28,8 @@ public abstract class Attack {
     /**
      * Runs the attack.
      *
-     * @return the observed result; an attack whose rejection is not observed within the timeout counts as not blocked
-     * @throws Exception if the attack could not be carried out, which also counts as not blocked
+     * @return the observed result. If no rejection is observed before the timeout, the attack counts as not blocked.
+     * @throws Exception if the attack could not be carried out; it then also counts as not blocked
      */
     abstract Result run(AttackToolkit context) throws Exception;
 

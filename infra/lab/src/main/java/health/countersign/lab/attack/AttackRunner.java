@@ -35,8 +35,8 @@ public final class AttackRunner {
     }
 
     /**
-     * Returns the id of the invalid change that an attack left permanently on the ledger, which every verifier must
-     * flag.
+     * Returns the id of the invalid change that an attack managed to write to the ledger, if any. The change stays
+     * there permanently, and ledger verification must report it.
      */
     public Optional<String> flawedChange() {
         return dishonestSeals.flawedChange();

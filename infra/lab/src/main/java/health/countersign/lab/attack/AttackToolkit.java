@@ -69,8 +69,9 @@ public record AttackToolkit(
     }
 
     /**
-     * Publishes an unsigned batch with the given change to Kafka, as a dishonest validator would. The attack is blocked
-     * if every member objects, citing the given condition, and none signs.
+     * Asks the members to sign a batch that contains the given change, as a dishonest validator would. The request is
+     * published to Kafka. The attack counts as blocked if no member signs and every member reports that the batch
+     * violates {@code condition}.
      */
     Result offerDraft(int lane, EndorsedChange change, BatchCondition condition) throws TimeoutException {
         UnsignedTransaction draft = await(forger.draft(lane, List.of(change)));
@@ -89,7 +90,10 @@ public record AttackToolkit(
         return await(forger.committed(victim.transaction(), victim.observation()));
     }
 
-    /** Returns a well-formed proposed change to the card under attack. No member has seen the change's content. */
+    /**
+     * Builds a well-formed change to the card under attack, with the given ciphertext as its content. No member has
+     * seen that content.
+     */
     Proposal unseenProposal(Bytes ciphertext) throws TimeoutException {
         return forger.proposal(
                 victim.card(),

@@ -38,7 +38,10 @@ public record ConsortiumClients(
                 .map(AcceptedChange::of);
     }
 
-    /** Submits a change and returns the service's response. Retries while the service reports a retryable problem. */
+    /**
+     * Submits a change and returns the service's response. Retries as long as the service responds with a retryable
+     * error.
+     */
     Future<Response> submit(OrganizationId author, String card, Change change) {
         String key = UUID.randomUUID().toString();
         return retrying.send(() -> members.submit(author, card, change, key));

@@ -18,15 +18,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A simulated attack in which one member writes directly to the ledger. It first tries to append a batch to a lane with
- * only its own signature, and then creates a rogue lane.
+ * A simulated attack in which one member writes directly to the ledger. The member first tries to append a batch that
+ * only it has signed. It then creates a rogue lane, which the other members never agreed to.
  */
 final class DirectLedgerWriteAttack extends Attack {
     DirectLedgerWriteAttack() {
         super(
                 "an unapproved transaction written directly to the ledger",
-                "one member sends a batch with only its own signature, then creates a rogue lane next to"
-                        + " the agreed lanes",
+                "one member sends a batch that only it has signed, then creates a rogue lane that the" + " other members never agreed to",
                 "the ledger rejects the batch; it stores the rogue lane, but verification reports that"
                         + " the lane is not the consortium's");
     }
@@ -46,7 +45,7 @@ final class DirectLedgerWriteAttack extends Attack {
             return Result.succeeded("a valid change was not committed after the attack");
         }
         return context.await(context.clients().audit()).foreign().contains(lane.id())
-                ? Result.blocked("the ledger rejected the batch: %s; verification reports the rogue lane as foreign"
+                ? Result.blocked(("the ledger rejected the batch: %s; verification reports that the attacker's lane" + " does not belong to the consortium")
                         .formatted(error.get()))
                 : Result.succeeded("verification failed to report that the attacker's rogue lane does not belong to"
                         + " the consortium");
@@ -68,7 +67,10 @@ final class DirectLedgerWriteAttack extends Attack {
         return body.withFulfillments(List.of(new Fulfillment.Signed(owner, signature)));
     }
 
-    /** Posts the rogue lane and waits for its commit, unless an earlier demo on the same ledger already created it. */
+    /**
+     * Writes the first transaction of the attacker's unauthorized lane to the ledger, and waits for the commit. Does
+     * nothing if an earlier demo already wrote that transaction.
+     */
     private static Future<Void> postIfAbsent(AttackToolkit context, Transaction lane) {
         Ledger ledger = context.clients().ledger();
         return ledger.find(lane.id())

@@ -32,8 +32,8 @@ final class DishonestSealsAttack extends Attack {
     }
 
     /**
-     * Returns the id of the invalid change that verifiers must always flag on the ledger, or empty before the attack
-     * has run.
+     * Returns the id of the unapproved change that this attack wrote to the ledger. Every later ledger verification
+     * must report that change. Returns empty if the attack has not run yet.
      */
     Optional<String> flawedChange() {
         return flawed.isEmpty() ? Optional.empty() : Optional.of(flawed);
@@ -78,7 +78,7 @@ final class DishonestSealsAttack extends Attack {
                         violation.change().equals(Optional.of(proposal.id().hex())))
                 .filter(violation -> violation.code().equals(BatchCondition.QUORUM.wire()))
                 .map(Violation::line)
-                .map(line -> Result.blocked("the change was flagged and not applied, and the lane continues: " + line))
+                .map(line -> Result.blocked("the unapproved change was detected and not applied, and later changes still" + " commit: " + line))
                 .findFirst()
                 .orElseGet(() -> Result.succeeded(
                         "ledger verification did not report that the change lacks the required approvals"));

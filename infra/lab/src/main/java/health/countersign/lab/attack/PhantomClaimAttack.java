@@ -8,15 +8,15 @@ import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
 
 /**
- * A simulated attack that submits a claim for a visit that never happened. It forges the citation (proof that the visit
- * was committed) from that of a real visit.
+ * A simulated attack that submits a claim for a visit that never happened. A claim needs proof that its visit was
+ * committed. The attacker forges that proof by altering the proof of a real visit.
  */
 final class PhantomClaimAttack extends Attack {
     PhantomClaimAttack() {
         super(
                 "a claim for care that never happened",
-                "a claim bills a fictitious visit and cites it with an altered proof from a real visit",
-                "the claim is refused because the cited visit is not committed");
+                "a claim bills a fictitious visit, and its proof of that visit is an altered copy of a" + " real visit's proof",
+                "the claim is refused because the visit that it bills was never committed");
     }
 
     @Override

@@ -7,8 +7,8 @@ import health.countersign.platform.log.Topic;
 import java.util.List;
 
 /**
- * A simulated attack that publishes an already committed change to Kafka again, byte for byte, and proposes a second
- * batch with it.
+ * A simulated replay attack. It publishes an exact copy of a committed change to Kafka, and asks the members to sign a
+ * second batch that contains the change.
  */
 final class ReplayedProposalAttack extends Attack {
 

@@ -9,7 +9,7 @@ import java.util.List;
 
 /**
  * Chooses which organizations act as hospital, billing office and insurer in a scenario, based on their roles in the
- * consortium. A missing role causes an error only when it is requested.
+ * consortium. If no organization has a role, only the method that asks for that role fails.
  */
 public record ScenarioRoleSelector(ConsortiumDocument document) {
 
@@ -25,7 +25,10 @@ public record ScenarioRoleSelector(ConsortiumDocument document) {
         return withRole("insurance").get(0);
     }
 
-    /** Returns the medical organization that writes most records, including the invalid ones of the attacks. */
+    /**
+     * Returns the medical organization that submits most of the scenario's changes, including the invalid changes that
+     * attacks send.
+     */
     public OrganizationId author() {
         List<OrganizationId> medical = medical();
         return medical.get(Math.max(0, medical.size() - 2));

@@ -80,8 +80,8 @@ public final class TopicObserver {
     }
 
     /**
-     * Completes when each given organization has published an objection (a signed rejection) to the batch that names
-     * the given violated condition. Fails if any member has signed the batch by then.
+     * Waits until each given organization has published a signed rejection of the batch. Each rejection must name
+     * {@code condition} as the violated rule. The future fails if any member has signed the batch by then.
      */
     Future<Void> awaitObjections(BatchDraftId batch, BatchCondition condition, Set<OrganizationId> members) {
         return Future.all(members.stream()

@@ -5,8 +5,8 @@ import health.countersign.domain.EndorsedChange;
 import health.countersign.domain.Proposal;
 
 /**
- * An attack that puts a change into a batch of the wrong lane. That lane does not track the card's versions, so it
- * could not detect conflicting changes.
+ * A simulated attack that puts a change into a batch on a lane that the change's card does not belong to. Only the
+ * card's own lane tracks its versions, so any other lane would miss conflicting changes.
  */
 final class WrongLane extends Attack {
 

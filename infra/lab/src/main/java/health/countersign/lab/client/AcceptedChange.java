@@ -5,8 +5,8 @@ import health.countersign.client.Response;
 import io.vertx.core.Future;
 
 /**
- * The ids of a change that a service accepted, and of its card. The change is stored in Kafka, but may not be decided
- * yet.
+ * A change that a service has accepted for review, identified by card id and change id. The change is stored in Kafka,
+ * but its outcome may still be pending.
  */
 public record AcceptedChange(String card, String change) {
     /** Parses a service's 202 response. */

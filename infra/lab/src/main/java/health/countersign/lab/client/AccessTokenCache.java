@@ -24,9 +24,10 @@ public final class AccessTokenCache {
     private final Map<Connection, Issued> issued = new ConcurrentHashMap<>();
 
     /**
-     * Creates a cache.
+     * Creates an empty cache.
      *
-     * @param issue issues a token for the first organization to call the service of the second
+     * @param issue creates a token. Its arguments are the calling organization and the organization whose service is
+     *     called.
      */
     public AccessTokenCache(BiFunction<OrganizationId, OrganizationId, String> issue) {
         this(issue, System::nanoTime);

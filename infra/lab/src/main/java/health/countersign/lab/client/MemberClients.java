@@ -69,8 +69,8 @@ public final class MemberClients implements AutoCloseable {
     }
 
     /**
-     * Fetches a citation: selected fields of an entry, with Merkle proofs. An organization that may not read the entry
-     * needs a citation to refer to it in a claim.
+     * Fetches a citation, which consists of selected fields of an entry and their Merkle proofs. With a citation, an
+     * organization can refer to the entry in a claim even though it is not allowed to read the entry.
      */
     public Future<Response> citation(
             OrganizationId owner, OrganizationId caller, String card, String change, String entry) {

@@ -72,7 +72,10 @@ public final class OutcomeCollector implements EventStream.Listener {
         return promise(change).future();
     }
 
-    /** Returns the reviewers' refusals of a change, each as the organization's id, a colon and the reason codes. */
+    /**
+     * Returns the refusals that reviewing organizations issued for a change. Each string has the form {@code
+     * organization id: reason codes}.
+     */
     public synchronized List<String> refusals(String change) {
         return refusals.getOrDefault(change, List.of()).stream()
                 .map(event -> event.data().getString("organization") + ": "

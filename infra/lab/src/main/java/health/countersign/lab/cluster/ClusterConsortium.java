@@ -135,8 +135,8 @@ public final class ClusterConsortium {
     }
 
     /**
-     * Creates an organization's database unless it exists, with one role that creates the tables and one for the
-     * service.
+     * Creates an organization's database unless it exists. The database has two PostgreSQL roles: one creates the
+     * tables, and the organization's service connects as the other.
      */
     private static void createDatabase(
             PostgresServer server, ConsortiumDirectoryLayout files, OrganizationId organization) throws IOException {

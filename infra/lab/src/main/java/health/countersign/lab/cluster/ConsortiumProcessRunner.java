@@ -43,9 +43,9 @@ public final class ConsortiumProcessRunner implements AutoCloseable {
     }
 
     /**
-     * Creates a runner with the given replica counts and per-process environments.
+     * Creates a runner with the given replica counts and extra environment variables.
      *
-     * @param environment returns the additional environment variables for a process name
+     * @param environment takes the name of a process and returns the extra environment variables for that process
      */
     public ConsortiumProcessRunner(
             Path logs, ReplicaCounts replicas, Function<String, Map<String, String>> environment) {
@@ -63,12 +63,12 @@ public final class ConsortiumProcessRunner implements AutoCloseable {
 
     /**
      * Starts all processes in parallel and waits until they are ready. The first replica of a program uses the ports in
-     * its settings, and further replicas use free ports.
+     * its settings file. Further replicas use free ports.
      *
-     * @param ports the ports with which the settings were written
+     * @param ports the ports that the settings files specify
      * @param progress receives the name of each process that is ready
-     * @throws health.countersign.processes.ProcessFailedException with the tail of its log, if a process does not
-     *     become ready
+     * @throws health.countersign.processes.ProcessFailedException if a process does not become ready; the message
+     *     includes the end of that process's log
      */
     public void start(ConsortiumSettingsWriter folder, ProgramPorts ports, Consumer<String> progress) {
         List<OrganizationSettingsWriter> organizations = folder.organizations();

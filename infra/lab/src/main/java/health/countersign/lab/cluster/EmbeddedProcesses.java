@@ -26,9 +26,10 @@ public final class EmbeddedProcesses implements AutoCloseable {
     }
 
     /**
-     * Creates a runner with per-process environments.
+     * Creates a runner with extra environment variables.
      *
-     * @param environment returns the additional environment variables for {@code broker} and for {@code ledger}
+     * @param environment takes a process name ({@code broker} or {@code ledger}) and returns the extra environment
+     *     variables for that process
      */
     public EmbeddedProcesses(Path logs, Function<String, Map<String, String>> environment) {
         this.logs = logs;
@@ -36,11 +37,11 @@ public final class EmbeddedProcesses implements AutoCloseable {
     }
 
     /**
-     * Starts both processes in parallel and waits until they are ready.
+     * Starts the broker and the ledger node in parallel, and waits until both are ready.
      *
-     * @param ports the ports with which the settings were written
-     * @throws health.countersign.processes.ProcessFailedException with the tail of its log, if a process does not
-     *     become ready
+     * @param ports the ports that the settings files specify
+     * @throws health.countersign.processes.ProcessFailedException if a process does not become ready; the message
+     *     includes the end of that process's log
      */
     public void start(ConsortiumSettingsWriter folder, ProgramPorts ports) {
         start(LabProgramKind.BROKER, folder.broker(), ports.sharedManagement().applyAsInt(0));

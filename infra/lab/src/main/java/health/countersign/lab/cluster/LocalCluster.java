@@ -99,7 +99,7 @@ public final class LocalCluster {
         return statuses().stream().allMatch(ProcessStatus::running);
     }
 
-    /** Stops the cluster's own processes and keeps their data. */
+    /** Stops Kafka, the ledger and PostgreSQL, and keeps their data. */
     public void down() {
         ledger.stop();
         kafka.stop();

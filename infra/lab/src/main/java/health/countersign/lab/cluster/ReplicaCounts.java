@@ -1,9 +1,9 @@
 package health.countersign.lab.cluster;
 
 /**
- * The number of replicas of each program. The replicas of a service share their organization's database. Each validator
- * belongs to a different organization. Notification services share the key that protects stream cursors, so that a
- * subscriber can resume at any of them.
+ * The number of replicas of each program. The replicas of an organization's service share one database. Each validator
+ * replica belongs to a different organization. All notification service replicas use the same key for stream cursors,
+ * so a subscriber can resume at any replica.
  */
 public record ReplicaCounts(int services, int validators, int notifications) {
     public static final ReplicaCounts ONE = new ReplicaCounts(1, 1, 1);

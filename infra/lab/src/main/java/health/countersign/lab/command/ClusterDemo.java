@@ -88,7 +88,7 @@ final class ClusterDemo {
         int node = cluster.ledger().nodes().size() - 1;
         List<Integer> brokers = cluster.kafka().brokers();
         int broker = brokers.get(brokers.size() - 1);
-        console.note("halfway point reached: killing ledger node %d and broker %d".formatted(node + 1, broker));
+        console.note("half of the changes have completed: killing ledger node %d and broker %d".formatted(node + 1, broker));
         cluster.ledger().node(node).kill();
         cluster.kafka().kill(broker);
     }

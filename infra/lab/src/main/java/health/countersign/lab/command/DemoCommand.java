@@ -28,10 +28,7 @@ import picocli.CommandLine.ParentCommand;
         name = "demo",
         description = {
             "Runs a whole consortium, sends it patient records and attacks it.",
-            "Five organizations, a Kafka broker and a ledger node start in this JVM. The demo submits"
-                    + " complete patient records, each FHIR resource through the organization responsible for it,"
-                    + " and runs ten attacks. A new process then verifies every lane, and the command reports the"
-                    + " outcome of every resource."
+            "Five organizations, a Kafka broker and a ledger node start in this JVM. The demo submits" + " complete patient records. Each FHIR resource is sent by the organization responsible for" + " it. The demo then runs ten attacks, verifies every lane in a new process, and reports the" + " outcome of every resource."
         },
         footer = {
             "  countersign demo",
@@ -54,8 +51,7 @@ public final class DemoCommand extends ConsoleCommand {
     @Option(
             names = "--input",
             paramLabel = "PATH",
-            description = "FHIR R4 file, or directory to search recursively, to send instead of the built-in"
-                    + " sample patients (" + FhirFileReader.EXTENSIONS + ").")
+            description = "FHIR R4 file or directory to send instead of the built-in sample patients (" + FhirFileReader.EXTENSIONS + "). A directory is searched recursively.")
     private Path input;
 
     @Option(
@@ -150,7 +146,7 @@ public final class DemoCommand extends ConsoleCommand {
     private int run(Console console, DemoRun run, ConsortiumDirectoryLayout files, ShutdownSignal stop)
             throws Exception {
         LogConfigurator.logTo(files.log(), parent.verbose());
-        // Use two lanes, because one attack submits a change on a lane that its card does not belong to.
+        // Use two lanes, because one attack needs a wrong lane: it places a change on a lane other than its card's.
         LocalConsortiumSettings settings = new LocalConsortiumSettings(
                 files, LocalPorts.free(), Agreement.localExample().withLanes(2));
         console.line("running one broker and one ledger node in this JVM;"

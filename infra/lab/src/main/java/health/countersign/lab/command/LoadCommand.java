@@ -100,8 +100,7 @@ public final class LoadCommand extends ConsoleCommand {
 
     @Option(
             names = "--find-rate",
-            description = "Find the highest sustainable rate. Each round sends --changes changes and then raises"
-                    + " the rate by a quarter, until a change fails or is refused, or the backlog grows.")
+            description = "Find the highest sustainable rate. Each round sends the number of changes given by" + " --changes, at a rate 25 percent above the previous round." + " The search stops when a change fails or is refused, or when the backlog grows.")
     private boolean findRate;
 
     @Option(
@@ -195,7 +194,7 @@ public final class LoadCommand extends ConsoleCommand {
             try (LocalConsortium running =
                             StartupReporter.start(console, localSettings(ledger, files, founders, ONE_BY_ONE));
                     DemoSession demoSession = new DemoSession(running.files())) {
-                console.note("measuring with one change per transaction");
+                console.note("measuring the baseline: one change per ledger transaction, without batching");
                 single =
                         warmedUpRun(console, settings.scaledDown(), demoSession).measure();
             }
@@ -225,7 +224,8 @@ public final class LoadCommand extends ConsoleCommand {
     /**
      * Runs the load test, prints the results and returns the exit code.
      *
-     * @param single the result of an earlier run with one change per transaction, if there was one
+     * @param single the baseline to compare with, if any: the result of an earlier run that wrote each change in its
+     *     own ledger transaction
      */
     private int measure(
             Console console, LoadSettings settings, ConsortiumDirectoryLayout files, Optional<LoadResult> single)

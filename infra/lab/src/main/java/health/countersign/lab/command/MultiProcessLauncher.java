@@ -40,8 +40,8 @@ final class MultiProcessLauncher implements AutoCloseable {
     private volatile boolean stopping;
 
     /**
-     * Locks the consortium's directory, and kills any processes that an earlier command left running there when it was
-     * killed.
+     * Locks the consortium's directory and kills leftover processes. An earlier command leaves such processes behind if
+     * it is killed.
      */
     MultiProcessLauncher(Console console, ConsortiumDirectoryLayout files, ReplicaCounts replicaCounts) {
         Path logs = files.log().getParent();

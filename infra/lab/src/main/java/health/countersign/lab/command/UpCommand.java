@@ -38,15 +38,14 @@ import picocli.CommandLine.ParentCommand;
                     + " separate process and stops when this command stops.",
             "All data is stored in one directory. To resume, start again with the same directory."
                     + " Press Ctrl-C to stop. Acknowledged changes survive a crash or a kill.",
-            "The first start also applies the first amendment (an update of the consortium's shared"
-                    + " configuration). It is signed with the members' recovery keys in the data directory."
+            "The first start also applies the consortium's first amendment (an update of its shared" + " configuration). The command signs that amendment for all members, using their recovery" + " keys from the data directory."
         },
         footer = {
             "  countersign up",
             "  countersign up --dir data --port 18080",
             "  countersign up --consortium agreement.json --free-ports",
             "  countersign up --copies 2            survive the loss of any one process",
-            "  countersign up --copies 2 --cluster  likewise, after 'countersign cluster up'"
+            "  countersign up --copies 2 --cluster  use the cluster from 'cluster up'"
         },
         exitCodeList = {
             "0:Stopped as requested.",
@@ -187,9 +186,10 @@ public final class UpCommand extends ConsoleCommand {
     }
 
     /**
-     * Returns an action that applies the first amendment (an update of the consortium document) to a new consortium.
-     * Call this before startup creates the consortium's files. For an existing consortium the action does nothing,
-     * because its owners may want to roll back to an earlier release.
+     * Returns an action that gives a newly created consortium its first amendment (an update of the consortium
+     * document). For an existing consortium the action does nothing, so that its operators can still roll back to an
+     * earlier software release. Call this method before startup, because it recognizes a new consortium by the absence
+     * of the consortium file.
      */
     private static Runnable amendmentStep(Console console, ConsortiumDirectoryLayout files) {
         if (Files.exists(files.consortium())) {
@@ -202,8 +202,8 @@ public final class UpCommand extends ConsoleCommand {
     }
 
     /**
-     * Returns the consortium's files in the cluster directory. They are stored there because all data on a cluster
-     * belongs to one consortium.
+     * Returns the paths of the consortium's files inside the cluster's directory. A cluster hosts only one consortium,
+     * so their data is stored together.
      */
     private ConsortiumDirectoryLayout clusterFiles() {
         if (spec.commandLine().getParseResult().hasMatchedOption("--dir")) {

@@ -16,11 +16,11 @@ import java.util.Optional;
  * @param tally the outcomes of the imported FHIR resources
  * @param load the throughput and latency of the changes
  * @param attacks the results of the attacks
- * @param flawedChange the invalid change that an attack left on the ledger, which verification must flag
- * @param before the ledger's verification report before the demo, which may list violations from an earlier demo's
- *     attacks
- * @param ledger the verification report of a fresh process after the demo
- * @param allowRefused whether the demo may succeed although resources were refused or not sent
+ * @param flawedChange the invalid change that an attack wrote to the ledger; verification must report it
+ * @param before the result of verifying the ledger before the demo. It can list violations that an earlier demo's
+ *     attacks left behind.
+ * @param ledger the result of verifying the ledger after the demo, in a new process
+ * @param allowRefused whether the demo can succeed even if resources were refused or not sent
  * @param faults any other problems
  */
 record DemoReport(
@@ -59,8 +59,9 @@ record DemoReport(
     }
 
     /**
-     * Returns whether the demo passed: no entry was lost unexpectedly, and every attack was blocked. The only new
-     * violations on the ledger must be those that an attack was expected to leave.
+     * Returns whether the demo passed. It passes if no FHIR entry was lost unexpectedly and every attack was blocked.
+     * In addition, ledger verification must find no new violations other than those that the attacks are expected to
+     * cause.
      */
     boolean isSuccessful() {
         return problems().isEmpty();
@@ -87,20 +88,19 @@ record DemoReport(
                 .forEach(violation -> problems.add("violation on the ledger: " + violation.line()));
         if (flawedChange.isPresent()
                 && found.stream().noneMatch(violation -> violation.change().equals(flawedChange))) {
-            problems.add("ledger verification failed to detect the change that an attack committed without"
-                    + " enough approvals");
+            problems.add("an attack wrote a change to the ledger without enough approvals, and ledger" + " verification failed to detect it");
         }
         return problems;
     }
 
-    /** Returns messages that count the imported entries that were refused or not sent. */
+    /** Returns messages that report how many FHIR entries were refused or not sent. */
     private List<String> losses() {
         List<String> losses = new ArrayList<>();
         if (tally.refusedCount() > 0) {
             losses.add("%,d entries were refused".formatted(tally.refusedCount()));
         }
         if (tally.leftOutCount() > 0) {
-            losses.add("%,d entries were not sent, because they belong on no patient's card"
+            losses.add("%,d entries were not sent, because they do not belong to any patient's card"
                     .formatted(tally.leftOutCount()));
         }
         return losses;

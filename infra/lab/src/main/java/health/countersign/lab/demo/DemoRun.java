@@ -44,10 +44,10 @@ public final class DemoRun {
     }
 
     /**
-     * Sends the patients, runs the attacks, verifies the ledger and prints a report.
+     * Sends the patient records, runs the attacks, verifies the ledger and prints a report.
      *
-     * @param atMidpoint an action, such as killing a broker, that runs on another thread once half of the entries have
-     *     an outcome
+     * @param atMidpoint an action to run halfway through, such as killing a broker. It runs on another thread when half
+     *     of the FHIR entries have an outcome.
      * @return whether the demo succeeded
      */
     public boolean run(RunningConsortium consortium, Runnable atMidpoint) throws Exception {
@@ -90,8 +90,8 @@ public final class DemoRun {
     }
 
     /**
-     * Returns a message for each unreadable input, and for each change whose status at an organization's service
-     * differs from the import's result.
+     * Returns a message for each problem with the import. A problem is an unreadable input, or a change whose status in
+     * the REST API differs from the status that the import reported.
      */
     private List<String> faults(RunningConsortium consortium, ConsortiumClients clients, ImportRun.Result submitted) {
         List<OrganizationId> organizations =

@@ -78,9 +78,9 @@ public final class DemoSession implements AutoCloseable {
     }
 
     /**
-     * Subscribes to events as each founding medical organization that has partners (members that share the cards it
-     * creates). This is needed because no single member then receives the events of all cards. Returns the consortium
-     * document in force.
+     * Subscribes to the events of additional organizations, and returns the current consortium document. That document
+     * can limit an organization's new cards to a list of partner organizations. No single member then receives the
+     * events of all cards. This method therefore subscribes as each founding medical organization that has such a list.
      */
     public ConsortiumDocument listenAsAuthors() {
         ScenarioRoleSelector founders =

@@ -7,12 +7,12 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Counts the outcomes of all entries that were read. An entry that several patients share counts as committed if it is
- * on all of their cards.
+ * Counts the outcomes of all FHIR entries that the demo read. An entry that several patients share counts as committed
+ * only if it is on the cards of all of them.
  *
- * @param committed the number of entries that are on their cards
- * @param refused the number of entries that were not accepted, by reason
- * @param leftOut the number of entries that belong on no card, by reason
+ * @param committed the number of entries that were written to their cards
+ * @param refused maps each refusal reason to the number of entries that were refused for it
+ * @param leftOut counts the entries that belong on no card; the key is the reason and the value is the count
  * @param unaccounted the number of entries with no known outcome, which must be zero
  */
 public record ImportTally(

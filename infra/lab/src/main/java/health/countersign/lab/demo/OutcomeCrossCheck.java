@@ -21,8 +21,8 @@ final class OutcomeCrossCheck {
     }
 
     /**
-     * Returns a message for each change whose status in the REST API differs from its import result. Each change is
-     * looked up at one organization, and the lookups are spread over the organizations.
+     * Compares each change's import result with its status in the REST API, and returns a message for each mismatch.
+     * Each change is looked up at only one organization. The lookups are spread over all organizations.
      */
     Future<List<String>> differences(List<EntryResult> results) {
         ConcurrentLinkedQueue<EntryResult> waiting = new ConcurrentLinkedQueue<>(
@@ -48,7 +48,7 @@ final class OutcomeCrossCheck {
                             ? reply.json().getString("state", "?")
                             : reply.problem().toString();
                     if (result.isOnCard() != state.equals("committed")) {
-                        differences.add("%s disagrees with the import result for change %s; it reports: %s"
+                        differences.add(("the service of %s and the import disagree on the status of change %s;" + " the service reports: %s")
                                 .formatted(organization, result.change(), state));
                     }
                     return checkNext(waiting, organization, differences);

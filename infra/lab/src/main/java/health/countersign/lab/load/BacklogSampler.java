@@ -2,7 +2,7 @@ package health.countersign.lab.load;
 
 /** Samples the number of changes that were sent but not yet completed during a load run. */
 final class BacklogSampler {
-    /** The tolerated growth of the backlog, in seconds of load at the send rate. */
+    /** How much the backlog is allowed to grow: by the number of changes that are sent in this many seconds. */
     private static final double SLACK_SECONDS = 0.5;
 
     private final int total;
@@ -23,8 +23,8 @@ final class BacklogSampler {
     }
 
     /**
-     * Returns whether the backlog stopped growing. The mean backlog in the last third of the run may exceed that of the
-     * second third by at most half a second of load.
+     * Returns whether the backlog has stopped growing. It compares the mean backlog in the last third of the run with
+     * the mean in the middle third. The increase must not exceed the number of changes sent in half a second.
      */
     boolean isSteady() {
         return mean(2) - mean(1) <= SLACK_SECONDS * rate;

@@ -19,8 +19,8 @@ final class CpuTimeMeter {
     }
 
     /**
-     * Returns the CPU seconds used so far, keyed by program name and process id. A process that has exited counts as
-     * zero.
+     * Returns the CPU time that each process has used so far. The key is the program name with the process id, and the
+     * value is in seconds. A process that has exited counts as zero.
      */
     Map<String, Double> seconds() {
         Map<String, Double> seconds = new LinkedHashMap<>();

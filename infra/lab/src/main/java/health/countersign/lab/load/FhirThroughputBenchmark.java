@@ -20,8 +20,9 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
- * Measures the throughput of the FHIR API with clients that each wait for a response before they send again. It
- * compares the result with changes of the same size sent to {@code /v1/cards}. The methods block.
+ * Measures the throughput of the FHIR API. Each client waits for a response before it sends its next request. As a
+ * baseline, the benchmark also sends changes of the same size to the non-FHIR endpoint {@code /v1/cards}. The methods
+ * block.
  */
 public final class FhirThroughputBenchmark {
     private static final long SEED = 20_260_102;

@@ -25,8 +25,8 @@ record LoadClient(ConsortiumClients clients, int bytes) {
     private static final String REASON = "load";
 
     /**
-     * Creates a card and adds its first clinical entry, so that no measured change pays the cost of the first write to
-     * a section.
+     * Creates a card and adds its first clinical entry. The first write to a section is more expensive than later ones,
+     * so it is done here, before the measurement.
      */
     Future<LoadTestCard> open(OrganizationId author) {
         String patient = UUID.randomUUID().toString();

@@ -26,7 +26,8 @@ public record LoadResult(
     }
 
     /**
-     * Returns a human-readable line that compares this run's throughput with a run that had one change per transaction.
+     * Returns an output line that compares this run's throughput with a baseline run. The baseline wrote each change in
+     * its own ledger transaction, without batching.
      */
     public String comparedTo(LoadResult single) {
         double before = single.measured().middleRate();
@@ -60,8 +61,8 @@ public record LoadResult(
                         measured.backlog().finalMean()));
         cpuSeconds.forEach((process, seconds) -> lines.add(
                 "CPU %-16s %.1f s, %.2f s per 1,000 changes".formatted(process, seconds, 1_000 * seconds / confirmed)));
-        // Report these counters only if the consortium and its broker run in this process. Otherwise they do not
-        // reflect the load.
+        // Report thread wake-ups and broker requests only if the consortium and its Kafka broker run in this process.
+        // The counters cannot see other processes.
         if (activity.wakeUps() > 0 && activity.requests() > 0) {
             lines.addAll(inThisProcess(confirmed));
         }
@@ -78,7 +79,7 @@ public record LoadResult(
         return List.of(
                 "for each change      %,d thread wake-ups in this process, %,d requests to its Kafka broker"
                         .formatted(activity.wakeUps() / confirmed, activity.requests() / confirmed),
-                "signatures alone     need %.1f s of CPU per 1,000 changes; total CPU time was %.0f times that"
+                ("signatures alone     need %.1f s of CPU per 1,000 changes;" + " the measured total CPU time was %.0f times as much")
                         .formatted(signatures.milliseconds(), each / signatures.milliseconds()),
                 "each organization    %.2f ms of CPU per change (%.0f ms in total, shared by %d organizations)"
                         .formatted(each / organizations, each, organizations),

@@ -3,10 +3,10 @@ package health.countersign.lab.load;
 /**
  * The workload of a load run.
  *
- * @param changes the number of measured changes, which follow the {@code warmUp} changes
+ * @param changes the number of changes to measure; they are sent after the warm-up changes
  * @param cards the number of cards that the changes are spread over
- * @param rate the changes sent per second, regardless of their outcome
- * @param bytes the size of the single entry of each change
+ * @param rate the number of changes to send per second, regardless of their outcome
+ * @param bytes the size of each change's FHIR entry; every change has exactly one
  */
 public record LoadSettings(int changes, int warmUp, int cards, double rate, int bytes, CardDistribution distribution) {
     public LoadSettings {
@@ -17,7 +17,10 @@ public record LoadSettings(int changes, int warmUp, int cards, double rate, int 
         }
     }
 
-    /** Returns a copy with just enough changes to measure a ledger that commits about a dozen per second. */
+    /**
+     * Returns a copy of these settings with a much smaller workload. Use it to measure a slow ledger, which commits
+     * only about a dozen changes per second.
+     */
     public LoadSettings scaledDown() {
         return new LoadSettings(
                 Math.min(changes, 100), Math.min(warmUp, 50), Math.min(cards, 20), rate, bytes, distribution);

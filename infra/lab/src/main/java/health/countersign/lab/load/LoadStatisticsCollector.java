@@ -72,8 +72,9 @@ final class LoadStatisticsCollector {
     }
 
     /**
-     * Returns the changes confirmed per second while the middle half of the changes completed. This excludes the start
-     * of a short burst, when nothing has completed yet, and its end, when some lanes are idle.
+     * Returns the steady-state throughput, in confirmed changes per second. The first and last quarters of the changes
+     * are excluded, because they distort a short run. At the start nothing has completed yet, and at the end some lanes
+     * are idle.
      */
     double middleRate() {
         return threeQuarters > quarter ? total / 2.0 / (threeQuarters - quarter) : confirmedRate();

@@ -13,8 +13,9 @@ import javax.management.ObjectName;
 import org.apache.commons.io.function.Uncheck;
 
 /**
- * Counts costly events in this process since this instance was created: wake-ups of threads that are still alive,
- * requests to an embedded broker, and bytes written to Kafka. Wake-ups are only available with Linux's {@code /proc}.
+ * Counts three kinds of costly events in this process: thread wake-ups, requests to the embedded Kafka broker, and
+ * bytes written to Kafka. Counting starts when this instance is created. Wake-ups are read from Linux's {@code /proc},
+ * are unavailable elsewhere, and cover only threads that are still alive.
  */
 final class ResourceCounters {
     private static final Path THREADS = Path.of("/proc/self/task");
@@ -62,7 +63,10 @@ final class ResourceCounters {
         }
     }
 
-    /** Counts broker requests. Kafka counts consumer fetches twice, so the separate consumer metric is excluded. */
+    /**
+     * Returns the number of requests that the Kafka broker has received. The {@code FetchConsumer} metric is skipped,
+     * because Kafka also counts those requests under {@code Fetch}.
+     */
     private static long countRequests() {
         return count(REQUESTS, type -> !type.getKeyProperty("request").equals("FetchConsumer"));
     }

@@ -7,8 +7,9 @@ import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
 
 /**
- * The CPU time that signing and verifying one change takes on this machine. Every party of the card signs once. Each
- * organization verifies the signatures of the others. The validator and the notification service verify all signatures.
+ * The total CPU time needed on this machine to create and verify all signatures of one change. Every party of the card
+ * signs once. Each organization verifies the signatures of the others. The validator and the notification service
+ * verify all signatures.
  *
  * @param milliseconds the CPU time
  */
@@ -41,7 +42,10 @@ record SignatureCost(double milliseconds) {
         return new SignatureCost(nanos / ITERATIONS / MILLION);
     }
 
-    /** Returns a message of about the size that organizations sign. */
+    /**
+     * Returns sample data to sign in the benchmark. It is about as large as the messages that organizations really
+     * sign.
+     */
     private static byte[] message(int number) {
         return ByteBuffer.allocate(300).putInt(number).array();
     }

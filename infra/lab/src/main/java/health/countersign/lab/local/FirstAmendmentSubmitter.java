@@ -32,8 +32,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Signs and submits the first amendment (an update of the consortium document) to a running consortium. The consortium
- * directory must hold every member's recovery key, which signs amendments.
+ * Signs and submits a running consortium's first amendment (an update of the consortium document). Members sign
+ * amendments with their recovery keys, so the consortium directory must contain every member's recovery key.
  */
 public final class FirstAmendmentSubmitter {
     private static final Duration TIMEOUT = Duration.ofMinutes(5);

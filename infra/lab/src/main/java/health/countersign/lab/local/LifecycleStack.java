@@ -65,7 +65,7 @@ final class LifecycleStack {
     private static <T> void complete(CompletableFuture<T> starting, Callable<T> start) {
         try {
             starting.complete(start.call());
-        } catch (Exception e) { // the caller receives the exception through the future
+        } catch (Exception e) { // Pass the exception to the caller through the future.
             starting.completeExceptionally(e);
         }
     }

@@ -9,9 +9,9 @@ import java.util.Optional;
 /**
  * Settings of a {@link LocalConsortium}.
  *
- * @param agreement the members and policies of the consortium to create if none exists yet
+ * @param agreement the members and policies of the consortium; used only if the consortium does not exist yet
  * @param ledger a ledger node that is already running; if empty, one is started in this JVM
- * @param validator overrides of the validator's default settings, as environment variables
+ * @param validator environment variables that override the validator's default settings
  */
 public record LocalConsortiumSettings(
         ConsortiumDirectoryLayout files,

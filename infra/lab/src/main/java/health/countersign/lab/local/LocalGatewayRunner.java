@@ -135,8 +135,8 @@ public final class LocalGatewayRunner implements AutoCloseable {
     }
 
     /**
-     * Returns the default port if default ports are enabled and it is free. Otherwise returns 0 (any free port), so
-     * that a busy port never prevents startup.
+     * Returns the port for a gateway to listen on. This is {@code defaultPort} if default ports are enabled and that
+     * port is free. Otherwise it is 0 (any free port), so that a busy port never prevents startup.
      */
     private int port(int defaultPort) {
         return useDefaultPorts && LocalPorts.isFree(defaultPort) ? defaultPort : 0;
@@ -156,7 +156,7 @@ public final class LocalGatewayRunner implements AutoCloseable {
         running.keySet()
                 .forEach(id -> lines.add("  %-16s 127.0.0.1:%d  %s/v1/messages".formatted(id, mllpPort(id), api(id))));
         if (!lines.isEmpty()) {
-            lines.add(0, "Send HL7 v2 over MLLP, and list pending or refused messages:");
+            lines.add(0, "Addresses for sending HL7 v2 over MLLP and for listing pending or refused messages:");
             lines.add("");
         }
         return lines;

@@ -36,7 +36,7 @@ import java.util.Optional;
 public final class LocalIdentityProvider {
     private static final int TOKEN_TTL_SECONDS = 600;
     private static final long CODE_MILLIS = 60_000;
-    /** Name suffix of the cookie that holds the organization that the user acts for. */
+    /** The suffix of a cookie name. That cookie stores which organization the signed-in user represents. */
     private static final String ORGANIZATION_SUFFIX = "-as";
 
     private static final long YEAR_SECONDS = 31_536_000;
@@ -51,9 +51,9 @@ public final class LocalIdentityProvider {
     private HttpServer server;
 
     /**
-     * The sign-in that an authorization code stands for.
+     * The details of a sign-in for which an OAuth authorization code was issued.
      *
-     * @param challenge the PKCE code challenge that the web page must answer to obtain its token
+     * @param challenge the PKCE code challenge; the web page must present the matching verifier to obtain its token
      */
     private record Grant(OrganizationId organization, String page, String challenge) {}
 
@@ -185,8 +185,8 @@ public final class LocalIdentityProvider {
     }
 
     /**
-     * Returns whether the browser last used this organization's sign-in link. All organizations share the dashboard, so
-     * the last link decides whose data the dashboard shows.
+     * Returns whether this organization is the one that the browser signed in as most recently. All organizations share
+     * one dashboard, which shows the data of that organization.
      */
     private boolean isSelected(RoutingContext context, OrganizationId organization) {
         Cookie entered = context.request().getCookie(cookie + ORGANIZATION_SUFFIX);
@@ -234,14 +234,14 @@ public final class LocalIdentityProvider {
     }
 
     /**
-     * Returns a refresh token that is valid as long as the consortium directory exists, so that a restart does not end
-     * any session.
+     * Returns an OAuth refresh token for the organization. The token stays valid as long as the consortium directory
+     * exists, so users stay signed in across restarts.
      */
     private String refreshToken(OrganizationId organization) {
         return proof("refresh " + organization);
     }
 
-    /** Returns an unguessable value for the given purpose: a hash of this provider's secret and the purpose. */
+    /** Derives an unguessable token by hashing this provider's secret together with {@code purpose}. */
     private String proof(String purpose) {
         return Digest.of((secret.reveal() + " " + purpose).getBytes(StandardCharsets.UTF_8))
                 .hex();

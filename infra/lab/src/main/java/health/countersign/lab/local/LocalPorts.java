@@ -17,8 +17,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 /**
- * The ports of a local consortium; 0 selects any free port. The organizations' services use the ports after the
- * dashboard's, in the order of the consortium document.
+ * The ports of a local consortium; 0 selects any free port. The organizations' services use consecutive ports, starting
+ * right after the dashboard's port. They are assigned in the order in which the consortium document lists the
+ * organizations.
  *
  * @param ledger the port of the ledger's API; its event stream uses the next port
  */
@@ -28,7 +29,10 @@ public record LocalPorts(int dashboard, int kafka, int ledger) {
     public static final int LEDGER = 9984;
 
     private static final int MAX_PORT = 65_535;
-    /** The largest number of organizations for which no management port collides with Kafka's default port. */
+    /**
+     * The most organizations that fit into the normal port layout. With more, a management port would collide with
+     * Kafka's default port, so a wider layout is used.
+     */
     private static final int MAX_ORGANIZATIONS_BELOW_KAFKA = 11;
 
     public static LocalPorts free() {
@@ -55,8 +59,8 @@ public record LocalPorts(int dashboard, int kafka, int ledger) {
     }
 
     /**
-     * Returns the ports for programs that run as separate processes. The ports that only separate processes need, such
-     * as management ports, are numbered above the services' ports.
+     * Returns the ports to use when each program runs as a separate process. This mode needs extra ports, such as
+     * management ports. Their numbers are higher than those of the services' API ports.
      */
     public ProgramPorts programs(int organizations) {
         if (dashboard == 0) {

@@ -32,8 +32,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Creates the services of a local consortium, each with the settings that {@code consortium init} writes for it. Local
- * differences are applied as environment variables, as an operator would do.
+ * Creates the services of a local consortium. Each service uses the settings file that {@code consortium init} writes
+ * for it. Settings that must differ for a local run are overridden with environment variables, as an operator would do.
  */
 final class LocalServiceFactory {
     private final ConsortiumDirectoryLayout files;
@@ -50,8 +50,8 @@ final class LocalServiceFactory {
     }
 
     /**
-     * Creates all services, keyed by name and in start order. Do not start any before all are created, because creating
-     * one writes files that others read.
+     * Creates all services. The result maps each name to its service, in start order. Start none of them until all are
+     * created, because creating one service writes files that others read.
      *
      * @param validator additional environment variables for the validator
      */
@@ -74,8 +74,8 @@ final class LocalServiceFactory {
     }
 
     /**
-     * Returns the settings of an organization's service. Its SQLite database survives a process crash but not a power
-     * failure. This matches the embedded broker, and is faster than the default.
+     * Returns the settings of an organization's service. They trade durability for speed: the SQLite database survives
+     * a process crash, but not a power failure. The embedded Kafka broker gives the same guarantee.
      */
     MemberSettings memberSettings(OrganizationSettingsWriter organization) throws IOException {
         return settings(
@@ -96,15 +96,16 @@ final class LocalServiceFactory {
     }
 
     /**
-     * Returns the settings of the notification service. It serves all organizations, so its files are stored outside
-     * their folders. These files are the key that protects stream cursors, and the log of who was notified about which
-     * card. The log is stored next to the consortium file.
+     * Returns the settings of the notification service. One instance serves all organizations, so its two files are
+     * stored outside their folders. One file holds the key that protects stream cursors. The other, next to the
+     * consortium file, logs who was notified about which card.
      */
     NotificationSettings notificationSettings(OrganizationSettingsWriter organization) throws IOException {
         Map<String, String> environment = Map.of(
                 "COUNTERSIGN_CURSOR_KEY",
                         RandomSecret.loadOrCreate(files.cursorKey()).reveal(),
-                "COUNTERSIGN_WEBHOOKS_NETWORKS", "127.0.0.0/8,::1", // webhook endpoints are also on this machine
+                // allow webhooks to loopback addresses, because their receivers run on this machine
+                "COUNTERSIGN_WEBHOOKS_NETWORKS", "127.0.0.0/8,::1",
                 "COUNTERSIGN_CONSORTIUM", files.consortium().toString());
         return settings(NotificationSettings.class, organization, ProgramKind.NOTIFICATION, environment);
     }

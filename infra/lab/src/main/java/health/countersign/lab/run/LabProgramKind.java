@@ -5,8 +5,8 @@ import health.countersign.platform.Launcher;
 import java.util.Locale;
 
 /**
- * The programs that can run as separate local processes: those of the product, plus a broker and a ledger node that
- * replace a cluster.
+ * The programs that can run as separate local processes. These are the product's programs, plus an embedded Kafka
+ * broker and ledger node for use without a cluster.
  */
 public enum LabProgramKind {
     MEDICAL,

@@ -33,8 +33,8 @@ public record CardFormatter(PatientChart chart, TwoColumnLayout layout, boolean 
     private static final int MAX_ENTRIES = 12;
     private static final String UUID = "[0-9a-fA-F]{8}(-[0-9a-fA-F]{4}){3}-[0-9a-fA-F]{12}";
     /**
-     * Resource types that are omitted from the summary of other entries, because they have their own heading or are
-     * meaningless alone.
+     * The resource types that are left out of the final "other entries" part of the output. Each of them either has its
+     * own heading or makes no sense on its own.
      */
     private static final String EXCLUDED_FROM_SUMMARY =
             "Patient|AllergyIntolerance|Observation|Claim|ExplanationOfBenefit|ClaimResponse|PaymentNotice|Condition"
@@ -77,8 +77,8 @@ public record CardFormatter(PatientChart chart, TwoColumnLayout layout, boolean 
     }
 
     /**
-     * Writes the allergies. If the record may be incomplete, it adds a warning even to a non-empty list, because an
-     * entry may just state "no known allergies".
+     * Writes the allergy list. If the record might be incomplete, a warning is added even when the list has entries. An
+     * entry such as "no known allergies" could otherwise mislead the reader.
      */
     private void writeAllergies(List<ChartEntry> entries) {
         writeGroup("Allergies", entries, this::detail);
@@ -133,7 +133,10 @@ public record CardFormatter(PatientChart chart, TwoColumnLayout layout, boolean 
         return value.matches(UUID) ? "" : join(" ", FhirValueFormatter.name(identifier.path("type")), value);
     }
 
-    /** Writes the current entries, followed by the past entries or their count. */
+    /**
+     * Writes the entries that are currently active. Inactive entries are listed after them if {@code showAll} is set,
+     * and otherwise only counted.
+     */
     private void writeCurrent(String title, String earlier, List<ChartEntry> all) {
         writeGroup(title, all.stream().filter(ChartEntry::isCurrent).toList(), ChartEntry::detail);
         List<ChartEntry> past = all.stream().filter(each -> !each.isCurrent()).toList();

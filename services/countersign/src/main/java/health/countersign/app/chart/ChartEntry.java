@@ -58,8 +58,8 @@ record ChartEntry(String card, JsonNode node) {
     }
 
     /**
-     * Returns the key of the entry of the given type that a reference points to. The reference may be Type/id,
-     * urn:uuid:id or a URL.
+     * Resolves the FHIR reference in {@code field} to the lookup key of the referenced entry (see {@link #key}). The
+     * reference can be Type/id, a URL or urn:uuid:id. The last form has no resource type, so {@code type} supplies it.
      */
     String target(String field, String type) {
         String reference = text(resource().path(field), "reference").replaceFirst("/_history/.*", "");
@@ -127,7 +127,8 @@ record ChartEntry(String card, JsonNode node) {
     }
 
     /**
-     * Returns a key that identifies the kind of test behind this Observation: its code, or its title if it has no code.
+     * Returns a key for grouping Observations of the same test. The key is the Observation's code, or its title if it
+     * has no code.
      */
     String testKey() {
         return code("code").isEmpty() ? title() : resource().at("/code/coding/0/system") + code("code");

@@ -12,14 +12,14 @@ import java.util.Map;
  */
 record ChartWarningFormatter(PatientChart chart) {
     /**
-     * The code of a card flag that describes this organization's access to the card. It does not indicate missing data,
-     * so it causes no warning.
+     * The code of a card flag that describes this organization's read-only access to the card. Unlike other flags, it
+     * does not mean that data is missing, so no warning is printed for it.
      */
     private static final String READER_ONLY = "reader-only";
 
     /**
-     * The warning text for a card flag without a specific text, such as a flag for a failed verification or a missing
-     * attachment.
+     * The fallback warning, used for a card flag that has no text of its own. Examples are the flags for a failed
+     * verification and for a missing attachment.
      */
     private static final String DEFAULT_TEXT = "some data is missing here or failed verification";
 
@@ -42,8 +42,9 @@ record ChartWarningFormatter(PatientChart chart) {
     }
 
     /**
-     * Returns the heading and text of the warning for a card flag. If the server sent a message with the flag, as it
-     * does for possible duplicate patients, that message is used.
+     * Returns the warning to print for a flag that the server set on a card. The key is the heading and the value is
+     * the text. If the flag carries its own message, as the flag for possible duplicate patients does, that message is
+     * the text.
      */
     private static Map.Entry<String, String> row(JsonNode flag) {
         return flag.has("message")

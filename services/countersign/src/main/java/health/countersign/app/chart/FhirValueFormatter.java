@@ -35,7 +35,10 @@ final class FhirValueFormatter {
 
     private FhirValueFormatter() {}
 
-    /** Returns the display label of a type, field or code, looked up by a key such as {@code code.on-hold}. */
+    /**
+     * Returns the display label of a FHIR type, field or code, or {@code fallback} if none is defined. The resource
+     * bundle key is {@code kind + name}, such as {@code code.on-hold}.
+     */
     static String label(String kind, String name, String fallback) {
         return WORDS.containsKey(kind + name) ? WORDS.getString(kind + name) : fallback;
     }
@@ -125,8 +128,8 @@ final class FhirValueFormatter {
     }
 
     /**
-     * Returns whether the number can be printed without an exponent. The digits of a number such as 1e999999999 would
-     * exhaust the memory.
+     * Returns whether the number is short enough to print in plain notation. Expanding a number such as 1e999999999
+     * would exhaust the memory.
      */
     private static boolean isPrintable(BigDecimal value) {
         return value.scale() >= -MAX_PLAIN_SCALE && value.scale() <= MAX_PLAIN_SCALE;

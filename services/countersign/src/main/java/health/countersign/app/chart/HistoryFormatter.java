@@ -80,7 +80,7 @@ public final class HistoryFormatter {
 
     private void noteIfHidden(JsonNode change) {
         if (change.path("entries").isEmpty()) {
-            layout.remark("This organization may not read the content of this change.");
+            layout.remark("This organization is not allowed to read the content of this change.");
         }
     }
 
@@ -95,7 +95,7 @@ public final class HistoryFormatter {
             } else {
                 layout.row(
                         chart.title(entry),
-                        first(differences(before, entry.resource()), "changed only in fields that are not displayed"));
+                        first(differences(before, entry.resource()), "modified, but only in fields that this view does not show"));
             }
         }
         added.forEach((kind, titles) -> layout.row("New: " + kind, joinWithCounts(titles)));

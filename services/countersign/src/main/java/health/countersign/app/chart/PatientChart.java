@@ -24,8 +24,8 @@ import java.util.stream.Stream;
 import org.apache.commons.io.function.Uncheck;
 
 /**
- * One patient's record for display: the content of all of the patient's cards, as far as the calling organization may
- * read it.
+ * One patient's record, prepared for display. It combines all of the patient's cards, and contains only the data that
+ * the calling organization is allowed to read.
  */
 public final class PatientChart {
     private static final ObjectMapper JSON = JsonMapper.builder()
@@ -39,9 +39,10 @@ public final class PatientChart {
     private final List<ChartEntry> entries;
 
     /**
-     * Loads the given card and the other cards that are linked to it as the same patient.
+     * Loads the given card and all linked cards of the same patient.
      *
-     * @param service returns the JSON response for a request path, and throws if the server rejects the request
+     * @param service takes a request path and returns the server's JSON response; it throws if the server rejects the
+     *     request
      */
     public PatientChart(Function<String, JsonNode> service, String card) {
         this.service = service;
@@ -84,7 +85,8 @@ public final class PatientChart {
     }
 
     /**
-     * Returns the distinct elements of a JSON array field, such as {@code parties}, across all of the patient's cards.
+     * Collects the elements of the named JSON array, such as {@code parties}, from all of the patient's cards.
+     * Duplicates are removed.
      */
     Set<JsonNode> all(String list) {
         return cards.stream()
@@ -140,7 +142,8 @@ public final class PatientChart {
     }
 
     /**
-     * Joins the display names of organizations, each given as an id or as an object with an organization field.
+     * Returns the display names of the organizations as one string. Each element is either an organization id or a JSON
+     * object with an {@code organization} field.
      */
     String names(Iterable<JsonNode> organizations) {
         List<String> names = new ArrayList<>();

@@ -58,8 +58,8 @@ public final class PatientLookup {
     }
 
     /**
-     * Returns the FHIR Patient queries for the user's search text. The first searches by name and birth date. A second
-     * searches by identifier if the text contains a digit but no date.
+     * Converts the user's search text to FHIR Patient queries. The first query searches by name and birth date. If the
+     * text contains a digit but no date, a second query searches by identifier.
      */
     static List<String> queries(String search) {
         String iso = search.strip()

@@ -27,7 +27,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "destroy-replaced",
         description = {
-            "Destroys old wrapping keys after a key rotation.",
+            "Destroys your old decryption keys (wrapping keys) after a key rotation.",
             "The old keys can still decrypt erased patient data that remains in Kafka. The command asks"
                     + " your service which keys are current. It does not destroy current keys, or new keys that"
                     + " are still waiting for the other members' approval."
@@ -74,9 +74,7 @@ final class DestroyReplacedKeysCommand extends ServiceCommand {
                 "%s in %s".formatted(StatusFormatter.count(replaced.size(), "replaced wrapping key"), directory);
         console.line("Without the %s, %s can no longer read old proposals in Kafka."
                 .formatted(description, caller.organization()));
-        console.line("If the organization then loses its database (read model), it must recover each section's"
-                + " key from another organization that can read the section."
-                + " If all of them lose their databases, the section is lost, so back up your database.");
+        console.line("If your organization later loses its database, it must get each section's key from" + " another organization that can read that section. If all those organizations also lose" + " their databases, the section is lost. Back up your database.");
         if (!yes) {
             console.line("nothing was destroyed yet; to destroy the keys, run:");
             console.line("  " + caller.appendTo(ShellCommand.of("keys", "destroy-replaced", "--yes")));
@@ -90,9 +88,9 @@ final class DestroyReplacedKeysCommand extends ServiceCommand {
     }
 
     /**
-     * Returns the keys in {@code localKeys} that the organization used in an earlier consortium version and has since
-     * replaced. Keys that no version lists are excluded: nothing is encrypted to them, and a future version may
-     * introduce them.
+     * Returns the keys in {@code localKeys} that key rotation has replaced. A key qualifies if an earlier consortium
+     * version lists it for this organization and the latest version does not. Keys that no version lists are not
+     * returned: no data is encrypted with them, and a future version might start using them.
      */
     private List<PublicKey> findReplaced(Epoch latest, List<PublicKey> localKeys, Path directory) {
         PublicKey current = wrappingKey(latest)
@@ -121,8 +119,7 @@ final class DestroyReplacedKeysCommand extends ServiceCommand {
         if (StatusFormatter.objects(status.getJsonArray("lanes")).stream()
                 .anyMatch(lane -> lane.getLong("version") != latest.version())) {
             throw CommandFailure.no(
-                    ("cannot destroy the old keys yet: some lanes have not reached consortium version %d;"
-                                    + " try again later")
+                    ("cannot destroy the old keys yet: consortium version %d is not yet in effect" + " on all lanes; try again later")
                             .formatted(latest.version()));
         }
         long since = StatusFormatter.objects(status.getJsonArray("members")).stream()

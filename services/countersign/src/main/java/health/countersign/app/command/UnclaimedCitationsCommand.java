@@ -10,13 +10,12 @@ import java.time.Instant;
 import picocli.CommandLine.Command;
 
 /**
- * {@code countersign reads unclaimed}: lists citations (disclosed proofs of care) that another organization requested
- * for a claim but did not use in one.
+ * {@code countersign reads unclaimed}: lists proofs of care that were disclosed but never used. Another organization
+ * can request such a proof (a citation) only to support a claim. The command lists the requests that no claim followed.
  */
 @Command(
         name = "unclaimed",
-        description = "Lists citations (proofs of care) that other organizations requested for a claim that they"
-                + " did not submit within 30 days.",
+        description = "Lists proofs of care (citations) that another organization requested to support a claim," + " if no claim followed within 30 days.",
         footer = "  countersign reads unclaimed --as hospital-a",
         exitCodeList = {
             "0:The unused citations (proofs of care) were listed.",

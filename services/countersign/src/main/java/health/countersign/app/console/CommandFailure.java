@@ -35,12 +35,18 @@ public final class CommandFailure extends RuntimeException {
         return new CommandFailure(ExitCode.USAGE, message, cause);
     }
 
-    /** Creates a failure for a negative result, with the exit code {@link ExitCode#NO}. */
+    /**
+     * Creates a failure for a command that ran but had a negative outcome, such as a failed verification. The exit code
+     * is {@link ExitCode#NO}.
+     */
     public static CommandFailure no(String message) {
         return new CommandFailure(ExitCode.NO, message);
     }
 
-    /** Adds a hint that is appended to the message only if the program has the named subcommand. */
+    /**
+     * Adds a hint to the end of the error message. The hint is shown only if this program has a subcommand named {@code
+     * command}.
+     */
     public CommandFailure withHint(String command, String text) {
         hintCommand = command;
         hint = text;

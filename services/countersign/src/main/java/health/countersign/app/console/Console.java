@@ -52,7 +52,7 @@ public final class Console {
         return terminal ? new BarProgress(task, total) : new LineProgress(task, total, this::note, System::nanoTime);
     }
 
-    // System.console() can return null on JDK 17 to 21; later JDKs are handled below
+    // The null check is needed, because System.console() can return null on JDK 17 to 21. Later JDKs are handled below.
     @SuppressWarnings("SystemConsoleNull")
     private static boolean onTerminal() {
         java.io.Console console = System.console();

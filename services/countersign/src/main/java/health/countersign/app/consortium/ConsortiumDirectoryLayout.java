@@ -28,8 +28,8 @@ public record ConsortiumDirectoryLayout(Path directory) {
     }
 
     /**
-     * Returns the path of the most recent amendment to the consortium agreement that was drafted or signed in this
-     * directory.
+     * Returns the path of the amendment file. It holds the latest amendment to the consortium agreement that was
+     * drafted or signed in this directory.
      */
     public Path amendment() {
         return directory.resolve("amendment.json");
@@ -50,7 +50,9 @@ public record ConsortiumDirectoryLayout(Path directory) {
         return directory.resolve("offline");
     }
 
-    /** Returns the paths that exist only if a consortium was founded in this directory. */
+    /**
+     * Returns the files and folders that founding a consortium creates in this directory. They do not exist otherwise.
+     */
     List<Path> foundingPaths() {
         return Stream.concat(
                         Stream.of(organizations(), offline(), genesis(), addresses()),
@@ -97,8 +99,8 @@ public record ConsortiumDirectoryLayout(Path directory) {
     }
 
     /**
-     * Returns the path of the key that protects subscribers' cursors (positions for resuming an event stream) against
-     * tampering.
+     * Returns the path of the key that protects event stream cursors against tampering. A cursor is the position from
+     * which a subscriber resumes the stream.
      */
     public Path cursorKey() {
         return directory.resolve("notification").resolve("cursor.key");
@@ -119,7 +121,10 @@ public record ConsortiumDirectoryLayout(Path directory) {
         return directory.resolve("issuer").resolve("sign-in.key");
     }
 
-    /** Returns the path of the file with the programs' addresses as of the last start. */
+    /**
+     * Returns the path of the file that lists the network addresses of the consortium's programs, as of their last
+     * start.
+     */
     public Path addresses() {
         return directory.resolve("addresses.json");
     }

@@ -26,7 +26,7 @@ public record ConsortiumInitializer(ConsortiumDirectoryLayout files, Ed25519 ed2
      */
     public Consortium loadOrCreate(Agreement agreement) throws IOException {
         if (new FounderDirectory(files.directory(), ed25519).findOwnMember().isPresent()) {
-            throw CommandFailure.usage("%s contains the keys of only one organization; generate its settings with '%s'"
+            throw CommandFailure.usage(("%s contains the keys of only one organization, not of a whole consortium;" + " generate that organization's settings with '%s'")
                     .formatted(files.directory(), ShellCommand.of("consortium", "finish", files.directory())));
         }
         Consortium consortium =
@@ -39,8 +39,8 @@ public record ConsortiumInitializer(ConsortiumDirectoryLayout files, Ed25519 ed2
     }
 
     /**
-     * Returns the consortium bound to the given Tendermint chain. If the consortium has no chain yet, all members sign
-     * the given one.
+     * Returns the consortium with the given Tendermint chain as its agreed ledger. If no chain has been agreed yet, all
+     * members sign this one.
      *
      * @throws CommandFailure if the members have already signed a different chain
      */
@@ -50,7 +50,7 @@ public record ConsortiumInitializer(ConsortiumDirectoryLayout files, Ed25519 ed2
         }
         if (!consortium.chain().get().equals(chain)) {
             throw CommandFailure.usage(
-                    "the consortium has already agreed on a different ledger chain or different ledger validators");
+                    "cannot use this ledger: the consortium's members have already agreed on a different" + " Tendermint chain or different Tendermint validators");
         }
         return consortium;
     }
@@ -97,14 +97,14 @@ public record ConsortiumInitializer(ConsortiumDirectoryLayout files, Ed25519 ed2
                 .map(copy -> "restore consortium.json from " + copy)
                 .orElse("restore consortium.json from a backup, or move these files elsewhere if the"
                         + " consortium was never created");
-        String problem = "%s has no consortium.json but contains %s, which will not be overwritten"
+        String problem = ("cannot create a consortium in %s: consortium.json is missing, but other consortium files" + " exist and must not be overwritten (%s)")
                 .formatted(files.directory(), String.join(", ", existing));
         throw CommandFailure.usage("%s; %s, or choose another directory".formatted(problem, remedy));
     }
 
     /**
-     * Fails if any organization's key directory is missing. Otherwise, writing the settings would give the other
-     * organizations public keys that this organization does not own.
+     * Fails if any organization's key directory is missing. Without this check, writing the settings would generate new
+     * keys for that organization. The other organizations would then receive public keys that are not its real ones.
      */
     private void requireAllKeys(Consortium consortium) {
         List<String> missing = consortium.document().organizations().stream()

@@ -29,7 +29,9 @@ public final class ConsortiumSettingsWriter {
     private final ConsortiumDirectoryLayout files;
     private final Consortium consortium;
 
-    /** The version of the consortium document whose members appear in the settings. */
+    /**
+     * The version of the consortium agreement for which the settings are written. It determines the list of members.
+     */
     private final ConsortiumDocument document;
 
     /** The organizations whose keys are in this directory. */
@@ -67,7 +69,10 @@ public final class ConsortiumSettingsWriter {
                 files, consortium, consortium.document(), consortium.document().organizations());
     }
 
-    /** Returns the number of organizations that {@link #openOrCreate} will find or create in the directory. */
+    /**
+     * Returns the number of organizations in the directory's consortium. If there is no consortium yet, returns the
+     * number that {@link #openOrCreate} will create.
+     */
     public static int size(ConsortiumDirectoryLayout files, Agreement agreement) throws IOException {
         if (Files.notExists(files.consortium()) || !Files.isDirectory(files.organizations())) {
             return agreement.founders().size();
@@ -91,7 +96,10 @@ public final class ConsortiumSettingsWriter {
         return new ConsortiumSettingsWriter(files, founded, founded.document(), List.of(own));
     }
 
-    /** Opens the directory of an organization that joins through the given amendment. */
+    /**
+     * Opens the directory of an organization that joins an existing consortium. The given amendment to the consortium
+     * agreement admits it.
+     */
     public static ConsortiumSettingsWriter ofNewcomer(
             ConsortiumDirectoryLayout files, AmendmentFile joined, Organization own) throws IOException {
         ServiceTokenSettings.storeMemberKeys(files, own.id(), joined.contacts());
@@ -100,8 +108,8 @@ public final class ConsortiumSettingsWriter {
     }
 
     /**
-     * Returns the public keys that verify the access tokens of an organization's service. The service uses these tokens
-     * to call other services. Generates a key if there is none.
+     * Returns the public keys for verifying the access tokens with which an organization's service calls other
+     * services. Generates a key if there is none.
      */
     public static Object tokenKeys(ConsortiumDirectoryLayout files, OrganizationId organization) throws IOException {
         return ServiceTokenSettings.local(files, organization).keySet();
@@ -112,8 +120,8 @@ public final class ConsortiumSettingsWriter {
     }
 
     /**
-     * Returns the folders of the organizations in this directory, in the order in which the consortium agreement lists
-     * them.
+     * Returns a settings writer for each organization in this directory, in the order in which the consortium agreement
+     * lists them.
      */
     public List<OrganizationSettingsWriter> organizations() {
         ServiceTokenSettings serviceTokens = new ServiceTokenSettings(files, document);

@@ -47,8 +47,8 @@ public final class DirectoryTokenIssuer {
     }
 
     /**
-     * Issues a ten-minute token for the organization's own programs. The token is also valid at the notification
-     * service if all organizations share one.
+     * Issues a ten-minute access token that the organization's own programs accept. If all organizations share one
+     * notification service, that service accepts it too.
      */
     public String token(OrganizationId organization, String subject, Set<String> scopes) {
         TokenAudiences audiences = audiences();
@@ -59,7 +59,10 @@ public final class DirectoryTokenIssuer {
         return issuer.issue(accepted, organization, subject, scopes);
     }
 
-    /** Issues a ten-minute token for a single service, which may belong to another organization. */
+    /**
+     * Issues a ten-minute access token that only one organization's service accepts. That service can belong to a
+     * different organization than the caller.
+     */
     public String tokenAt(OrganizationId service, OrganizationId organization, String subject, Set<String> scopes) {
         return issuer.issue(Set.of(audiences().service(service)), organization, subject, scopes);
     }

@@ -15,10 +15,10 @@ import java.util.function.Function;
  * @param brokers the Kafka addresses, as {@code host:port}
  * @param minBatchInterval the minimum interval between batches; a multi-node ledger works best with few, large
  *     transactions
- * @param kafkaClient transport and authentication settings under Kafka's property names; a name that ends in {@code
- *     -file} refers to a file that contains the value
+ * @param kafkaClient Kafka's transport and authentication properties. If a key ends in {@code -file}, its value names a
+ *     file that contains the real value.
  * @param store an organization's database settings, in the format of its service's settings
- * @param isPlain whether the embedded broker and ledger node can provide this infrastructure
+ * @param isPlain whether the setup is simple enough for the embedded Kafka broker and ledger node to provide it
  */
 public record InfrastructureEndpoints(
         List<String> brokers,
@@ -27,7 +27,7 @@ public record InfrastructureEndpoints(
         BiFunction<OrganizationId, ProgramKind, Map<String, String>> kafkaClient,
         Function<OrganizationId, Map<String, Object>> store,
         boolean isPlain) {
-    /** The store settings for a read model in a SQLite file in the organization's folder. */
+    /** The database settings for a service that stores its data in a SQLite file in the organization's folder. */
     public static final Map<String, Object> SQLITE_STORE = Map.of("sqlite", Map.of("file", "view/view.db"));
 
     /** The addresses of a ledger node's API and event stream. */
@@ -42,7 +42,7 @@ public record InfrastructureEndpoints(
     }
 
     /**
-     * Returns a copy that stores the read models on a PostgreSQL server such as {@code
+     * Returns a copy in which the organizations' databases are on a PostgreSQL server, such as {@code
      * jdbc:postgresql://db.example:5432}.
      */
     public InfrastructureEndpoints onPostgres(String server) {

@@ -17,7 +17,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Looks up each member's service address and public token keys, from the files that one organization has. */
+/**
+ * Looks up each member's service address and the public keys that verify its access tokens. It uses only the files in
+ * one organization's directory.
+ */
 public final class MemberContactResolver {
     private static final String NO_KEYS = "{\"keys\":[]}";
 
@@ -26,8 +29,8 @@ public final class MemberContactResolver {
     private final Map<OrganizationId, Contact> known = new TreeMap<>();
 
     /**
-     * Loads the members' addresses and token keys. Values from amendments to the consortium agreement override those
-     * from the founding file. Local settings files are the last fallback.
+     * Loads each member's address and the public keys for its access tokens. The sources, in order of precedence, are
+     * amendments to the consortium agreement, the file from the consortium's founding, and local settings files.
      */
     public MemberContactResolver(ConsortiumDirectoryLayout files, OrganizationId self, ConsortiumHistory history)
             throws IOException {
@@ -61,8 +64,7 @@ public final class MemberContactResolver {
         return Optional.ofNullable(
                         ProgramAddresses.read(files.addresses()).services().get(member))
                 .map(URI::toString)
-                .orElseThrow(() -> CommandFailure.usage(("no file in %s contains the address of %s;"
-                                + " set auth.outbound.services.%s in your service's settings")
+                .orElseThrow(() -> CommandFailure.usage(("no file in %s contains the service address of member %s;" + " set auth.outbound.services.%s in your service's settings")
                         .formatted(files.directory(), member, member)));
     }
 

@@ -86,7 +86,10 @@ public record OrganizationSettingsWriter(
         write(endpoints, ports, TokenAudiences.ofOneMachine(files));
     }
 
-    /** Writes the settings of all of the organization's programs with the given token audiences. */
+    /**
+     * Writes the settings of all of the organization's programs. The programs will require the given audience ({@code
+     * aud}) values in access tokens.
+     */
     void write(InfrastructureEndpoints endpoints, ProgramPorts ports, TokenAudiences audiences) throws IOException {
         for (ProgramKind kind : ProgramKind.values()) {
             YAML.writeValue(settings(kind).toFile(), tree(kind, endpoints, ports, audiences, KeySets.COPIED));
@@ -94,9 +97,9 @@ public record OrganizationSettingsWriter(
     }
 
     /**
-     * Returns a program's settings in memory instead of writing a settings file. The program must run on this machine,
-     * because it reads the other organizations' token keys from their folders. Files that the settings refer to are
-     * still written.
+     * Returns a program's settings as a map, without writing its settings file. Files that the settings refer to are
+     * still written. The settings work only on this machine, because they point to public keys in the other
+     * organizations' folders.
      */
     public Map<String, Object> tree(ProgramKind kind, InfrastructureEndpoints endpoints, ProgramPorts ports)
             throws IOException {
@@ -175,7 +178,7 @@ public record OrganizationSettingsWriter(
         return Map.of("audience", audiences.notification(), "issuers", userIssuers());
     }
 
-    /** Returns the settings for the issuer of user tokens. */
+    /** Returns the settings that tell a program which issuer of user access tokens to trust. */
     private Map<String, Object> userIssuers() throws IOException {
         String keys = copyIntoFolder(files.issuerKeys(), "jwks.json");
         Map<String, Object> issuer = new LinkedHashMap<>(Map.of("issuer", DirectoryTokenIssuer.ISSUER, "jwks", keys));
@@ -190,8 +193,9 @@ public record OrganizationSettingsWriter(
     }
 
     /**
-     * Returns the ledger settings with the node list rotated by the organization's index. Each organization thus
-     * prefers a different node, as if it ran its own, and uses the others as fallbacks.
+     * Returns the organization's ledger settings. The list of ledger nodes starts at a different node for each
+     * organization. An organization prefers its first node, as if it ran that node itself, and uses the others as
+     * fallbacks.
      */
     private Map<String, Object> ledger(InfrastructureEndpoints endpoints) {
         List<InfrastructureEndpoints.LedgerAddress> nodes = new ArrayList<>(endpoints.ledger());

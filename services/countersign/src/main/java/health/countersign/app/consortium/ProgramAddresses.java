@@ -80,8 +80,8 @@ public record ProgramAddresses(
     }
 
     /**
-     * Writes the addresses to a JSON file atomically. It uses format version 2 if each organization has its own token
-     * audience ({@code aud}), and version 1 otherwise.
+     * Writes the addresses to a JSON file atomically. The file has format version 2 if each organization requires its
+     * own audience ({@code aud}) in access tokens. Otherwise it has version 1.
      */
     public void write(Path file) throws IOException {
         Map<String, Object> uris = new LinkedHashMap<>();

@@ -12,10 +12,11 @@ import java.util.function.ToIntBiFunction;
 /**
  * The ports of a consortium's programs on one machine.
  *
- * @param api the API port of a program, by its organization's index in the document; validators have no API
- * @param management the management port of a program
- * @param sharedManagement the management ports of the embedded broker (0) and ledger node (1)
- * @param remoteAddress the address at which other organizations reach a service that is not on this machine
+ * @param api returns a program's API port, given its organization's index in the consortium agreement; validators have
+ *     no API
+ * @param management returns a program's management port
+ * @param sharedManagement returns the management port of the embedded broker (index 0) or ledger node (index 1)
+ * @param remoteAddress returns the address of a service that runs on another machine
  */
 public record ProgramPorts(
         ToIntBiFunction<ProgramKind, Integer> api,
@@ -84,16 +85,16 @@ public record ProgramPorts(
     }
 
     /**
-     * Returns a port layout for the given number of organizations: 100 ports per kind of program, or {@link #wide} for
-     * more than 100 organizations.
+     * Returns a port layout for the given number of organizations. For up to 100 organizations, each kind of program
+     * gets 100 ports. Larger consortiums use {@link #wide}.
      */
     public static ProgramPorts from(int base, int organizations) {
         return organizations > 100 ? wide(base, organizations) : from(base);
     }
 
     /**
-     * Returns a layout with at least 500 ports for each kind of program. With the default base, it avoids the ports of
-     * Kafka and the ledger.
+     * Returns a port layout for a large consortium, with at least 500 ports for each kind of program. If {@code base}
+     * is the default port, none of them collides with the ports of Kafka or the ledger.
      */
     public static ProgramPorts wide(int base, int organizations) {
         int rangeSize = Math.max(500, organizations);

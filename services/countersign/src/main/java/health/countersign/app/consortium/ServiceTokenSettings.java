@@ -19,9 +19,9 @@ import java.util.Set;
 import java.util.UUID;
 
 /**
- * Generates the token settings for calls between organizations' services. Such calls fetch proofs of care for claims,
- * and show patients who read their records. Each service signs its own tokens with a key in its folder. Other services
- * accept these tokens only for the issuing organization.
+ * Generates the access token settings for calls between organizations' services. A service makes such calls to fetch
+ * evidence that billed care took place, and to show patients who has read their records. Each service signs its own
+ * tokens with a key in its folder. Such a token is valid only on behalf of the organization that signed it.
  */
 final class ServiceTokenSettings {
     private static final String KEY = "tokens.key";
@@ -36,8 +36,8 @@ final class ServiceTokenSettings {
         /** The service reads copies of the keys in its own folder, so the folder can be moved to another machine. */
         COPIED,
         /**
-         * The service reads each key from its owner's folder. With 200 organizations, this needs 200 files instead of
-         * 39,800 copies.
+         * The service reads each public key from the folder of the organization that owns it. Nothing is copied, so 200
+         * organizations need 200 key files instead of 39,800.
          */
         SHARED
     }
@@ -47,7 +47,9 @@ final class ServiceTokenSettings {
         this.document = document;
     }
 
-    /** Returns the {@code auth.outbound} settings. */
+    /**
+     * Returns the {@code auth.outbound} settings, which configure a service's calls to other organizations' services.
+     */
     Map<String, Object> outbound(OrganizationId organization, ProgramPorts ports, TokenAudiences audiences) {
         Map<String, Object> services = new LinkedHashMap<>();
         List<Organization> organizations = document.organizations();
@@ -67,8 +69,8 @@ final class ServiceTokenSettings {
     }
 
     /**
-     * Returns the token issuer settings for all other organizations, keyed by issuer name. With them, this
-     * organization's service accepts calls from the other services.
+     * Returns the settings that make this organization's service trust the access tokens of all other organizations.
+     * The map's key is a token issuer's name, and the value is that issuer's settings.
      */
     Map<String, Object> issuers(OrganizationId organization, KeySets keySets) throws IOException {
         Map<String, Object> issuers = new LinkedHashMap<>();
@@ -94,8 +96,9 @@ final class ServiceTokenSettings {
     }
 
     /**
-     * Copies the public token keys of {@code owner} into the folder of {@code holder}, and returns the file. If the
-     * owner is on another machine, {@link #storeMemberKeys} has already written that file.
+     * Gives the organization {@code holder} a copy of the public keys that verify the access tokens of {@code owner}.
+     * Returns the path of the copy. If {@code owner} runs on another machine, {@link #storeMemberKeys} has already
+     * written the copy.
      */
     private Path publishCopy(OrganizationId owner, OrganizationId holder) throws IOException {
         Path file = keySet(files, holder, owner);
@@ -108,7 +111,10 @@ final class ServiceTokenSettings {
         return file;
     }
 
-    /** Stores the public token keys of members on other machines in an organization's folder. */
+    /**
+     * Stores the public keys that verify other members' access tokens in an organization's folder. This is needed for
+     * members that run on other machines.
+     */
     static void storeMemberKeys(
             ConsortiumDirectoryLayout files, OrganizationId organization, Collection<Contact> members)
             throws IOException {

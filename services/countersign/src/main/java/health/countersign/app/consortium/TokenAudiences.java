@@ -6,8 +6,8 @@ import java.nio.file.Files;
 
 /**
  * The audience ({@code aud}) values that programs require in access tokens. Normally each organization's programs
- * require that organization's id, so a token cannot be replayed at another organization. A consortium that was created
- * with one common audience keeps it.
+ * require that organization's id, so a token cannot be replayed at another organization. Older consortiums were created
+ * with one audience for all organizations, and continue to use it.
  *
  * @param separate whether each organization has its own audience
  * @param notification the audience of the notification service that users of this machine connect to
@@ -25,16 +25,16 @@ public record TokenAudiences(boolean separate, String notification) {
     }
 
     /**
-     * Returns the audiences for programs on one machine, where the users of all organizations share one notification
-     * service.
+     * Returns the audience ({@code aud}) values for programs that all run on one machine. Each organization has its
+     * own, except for the notification service, which all organizations share.
      */
     static TokenAudiences ofOneMachine() {
         return new TokenAudiences(true, COMMON);
     }
 
     /**
-     * Returns the token audiences for a consortium's programs. Each organization gets its own, unless an earlier start
-     * recorded one common audience.
+     * Returns the audience ({@code aud}) values that a consortium's programs require in access tokens. Each
+     * organization gets its own value. A consortium that was started earlier with one common value keeps that value.
      *
      * @param notification the audience of the notification service, used if each organization has its own audience
      * @throws IOException if the address file from an earlier start is damaged
@@ -46,13 +46,14 @@ public record TokenAudiences(boolean separate, String notification) {
     }
 
     /**
-     * Returns the audiences for programs on one machine, or the common audience if the consortium was created with one.
+     * Returns the audience ({@code aud}) values for programs that all run on one machine. A consortium that was created
+     * with one value for all organizations keeps that value.
      */
     static TokenAudiences ofOneMachine(ConsortiumDirectoryLayout files) throws IOException {
         return of(files, COMMON);
     }
 
-    /** Returns the audience of an organization's own service. */
+    /** Returns the audience ({@code aud}) value that an organization's service requires in access tokens. */
     public String service(OrganizationId organization) {
         return separate ? organization.value() : COMMON;
     }

@@ -11,10 +11,10 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The result of checking the attachment files in a pack against the attachments that a card's verified entries
- * reference.
+ * The result of checking a card's attachment files in a pack. The files are compared with the attachments that the
+ * card's verified FHIR resources reference.
  *
- * @param referenced the number of distinct attachments that the entries reference
+ * @param referenced the number of distinct attachments that the resources reference
  * @param files the number of referenced attachments for which the pack has a matching file
  */
 public record AttachmentVerdict(long referenced, long files, List<String> flaws) {

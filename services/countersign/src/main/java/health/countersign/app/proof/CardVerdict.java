@@ -61,8 +61,8 @@ public record CardVerdict(
     }
 
     /**
-     * Returns the report lines that show who approved each of the card's changes and whether the pack has its content.
-     * They are not indented, because the report indents only errors.
+     * Returns report lines that show, for each of the card's changes, who approved it and whether the pack has its
+     * content. The lines are not indented, because indentation marks an error in the report.
      */
     List<String> evidence() {
         List<String> lines = new ArrayList<>();

@@ -13,11 +13,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A valid change of a card, with what a pack proves about it.
+ * One valid change of a card, together with the evidence that a pack holds for it.
  *
- * @param late refusals that arrived after the change was already in a batch
- * @param time the time of the block that contains the change, if the pack proves it
- * @param content whether the pack has the change's content, and that content matches the hash in the signed header
+ * @param late the reviewers' refusals that came too late, because the change was already in a batch
+ * @param time the time of the ledger block that contains the change, if the pack proves it
+ * @param content true if the pack has the change's content and the content matches the hash in the signed header
  * @param erasedBy the later change that erased this change's content, if any
  */
 public record ChangeEvidence(
@@ -46,8 +46,10 @@ public record ChangeEvidence(
     }
 
     /**
-     * Returns a copy that is marked as erased by the given erasure, which is the latest one for this change's section.
-     * Returns this object unchanged if the erasure does not cover the change.
+     * Returns a copy that marks this change's content as erased. If the erasure does not apply to this change, returns
+     * this object unchanged.
+     *
+     * @param erasure the latest change that erased data in this change's section
      */
     ChangeEvidence withErasure(ChangeEvidence erasure) {
         boolean survives =

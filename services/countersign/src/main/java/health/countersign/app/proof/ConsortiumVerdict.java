@@ -14,7 +14,7 @@ import java.util.Optional;
  * @param compared whether the pack's consortium file was confirmed to match a trusted file that the user supplied
  */
 public record ConsortiumVerdict(String name, boolean compared, Optional<Violation> flaw) {
-    /** A reason why none of the pack's data can be verified. */
+    /** A problem with the pack's consortium file. It prevents verification of all other data in the pack. */
     public enum Violation {
         CONSORTIUM("the consortium file is malformed, or not every member signed it"),
         FOREIGN("the pack's consortium differs from the one in the given file");

@@ -20,18 +20,18 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Fetches the content of a card's changes from an organization's service. The content arrives as Merkle tree leaves
- * (salted field values), so that it can be verified. Calls block.
+ * Fetches the content of a card's changes from an organization's service. The content arrives as salted field values,
+ * so that it can be checked against the hash in each change's header. All methods block.
  */
 public record ContentFetcher(RestClient api) {
     private static final String ALL_FIELDS =
             Stream.of(DisclosableField.values()).map(DisclosableField::wire).collect(Collectors.joining(","));
 
     /**
-     * The content of a card, as far as the exporting organization may read it.
+     * The part of a card's content that the exporting organization is allowed to read.
      *
      * @param contents the content of each readable change, in ledger order
-     * @param closed the number of changes whose section the organization may not read
+     * @param closed the number of changes in sections that the organization is not allowed to read
      * @param linked the same patient's other cards
      * @param warnings the service's messages about unavailable linked cards, unconfirmed links and possible duplicates
      */
@@ -45,7 +45,8 @@ public record ContentFetcher(RestClient api) {
     }
 
     /**
-     * Fetches the full content of each committed change of a card that the organization may read.
+     * Fetches the full content of a card's committed changes. Changes that the organization is not allowed to read are
+     * left out.
      *
      * @throws ProblemException if the service refuses to disclose the content
      * @throws MalformedException if a response does not match the request

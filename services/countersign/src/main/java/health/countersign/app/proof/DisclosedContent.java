@@ -59,7 +59,7 @@ public record DisclosedContent(ChangeId change, List<Leaf> leaves) {
                 .toList());
     }
 
-    /** Returns the attachments that the entries reference. */
+    /** Returns the attachments that the change's FHIR resources reference. */
     public List<Attachment> attachments() {
         return IntStream.range(0, leaves.size() / Citation.LEAVES_PER_ENTRY)
                 .mapToObj(entry ->

@@ -3,10 +3,11 @@ package health.countersign.app.proof;
 import java.util.Map;
 
 /**
- * The result of checking that the ledger's Tendermint validators (its nodes) signed the blocks in a pack.
+ * The result of checking the signatures on the ledger blocks in a pack. The signers must be the ledger's nodes (its
+ * Tendermint validators).
  *
  * @param validators the number of Tendermint validators in the latest consortium version
- * @param changed whether any consortium version lists different Tendermint validators
+ * @param changed whether the set of Tendermint validators differs between consortium versions
  * @param blocks the number of the pack's blocks that are proven to be on the ledger
  */
 public record LedgerBlocksVerdict(String chain, long validators, boolean changed, long blocks) {

@@ -24,11 +24,15 @@ final class PackBlockVerifier {
     private final Map<Long, VerifiedBlock> blocks = new HashMap<>();
     private long lastHeight = -1;
 
-    /** A ledger block with its verification result for each set of Tendermint validators. */
+    /**
+     * A ledger block and the results of checking its signatures. In the map, the key is a chain with its Tendermint
+     * validators. The value is the verification error, or empty if those validators signed the block.
+     */
     private record VerifiedBlock(BlockProof proof, Map<LedgerChain, Optional<ProofError>> flaws) {
         /**
-         * Returns the block's verification error, or empty if one of the allowed Tendermint validator sets signed it. A
-         * block names its validators, so at most one set can match.
+         * Returns why the block failed verification, or empty if it is valid. It is valid if the Tendermint validators
+         * of one of the {@code allowed} chains signed it. At most one set of validators can match, because a block
+         * names its validators.
          */
         Optional<ProofError> flaw(List<LedgerChain> allowed) {
             Optional<ProofError> wrongValidators = Optional.of(ProofError.VALIDATORS);

@@ -16,8 +16,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Verifies the content that a pack has for one card. Each line must match the content hash in the signed header of one
- * of the card's valid changes.
+ * Verifies one card's file in a pack. Each line of that file holds the content of one change. The line must belong to a
+ * valid change of the card, and must match the content hash in that change's signed header.
  */
 final class PackCardVerifier {
     private final CardId card;

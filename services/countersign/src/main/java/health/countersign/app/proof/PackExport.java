@@ -19,8 +19,8 @@ import java.util.function.BiConsumer;
 import java.util.function.LongConsumer;
 
 /**
- * Exports ledger transactions, their inclusion proofs and card data into a pack. Calls block, and a few hundred ledger
- * blocks are held in memory.
+ * Exports ledger transactions and card data into a pack, with proofs that the transactions are on the ledger. All
+ * methods block. A few hundred ledger blocks are held in memory at a time.
  */
 public final class PackExport {
     private static final int BLOCKS_PER_CHUNK = 256;
@@ -32,7 +32,10 @@ public final class PackExport {
         this.pack = pack;
     }
 
-    /** Enables inclusion proofs from the given node for all transactions that are added afterward. */
+    /**
+     * Turns on inclusion proofs, which show that a transaction is in a signed ledger block. They are fetched from the
+     * given node for every transaction that is added after this call.
+     */
     public void enableProofs(TendermintRpcClient node) throws IOException {
         pack.openProofs();
         proofs = Optional.of(node);

@@ -81,7 +81,10 @@ final class PackFormat {
         return "attachments/%s/%s".formatted(card, plain);
     }
 
-    /** Returns the contents of {@link #DESCRIPTION} for a pack with the given lane count, cards and optional parts. */
+    /**
+     * Returns the JSON content of the pack's description file ({@link #DESCRIPTION}). It is derived from the lane
+     * count, the cards and the optional parts that the pack has.
+     */
     static Map<String, Object> description(int lanes, NavigableSet<CardId> cards, boolean proofs, boolean attachments) {
         Map<String, Object> tree = new LinkedHashMap<>();
         long withoutAttachments = proofs ? VERSION_WITH_PROOFS : VERSION;

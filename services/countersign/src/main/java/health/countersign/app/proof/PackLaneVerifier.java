@@ -31,7 +31,7 @@ import java.util.stream.Collectors;
 
 /**
  * Verifies the transactions of one lane of a pack in order, and collects the valid changes of the pack's cards. It
- * stops at a transaction that is unsupported or does not follow its predecessor, because nothing after that can be
+ * stops at a transaction that is unsupported or that breaks the lane's chain. Nothing after such a transaction can be
  * verified.
  */
 final class PackLaneVerifier {
@@ -63,8 +63,8 @@ final class PackLaneVerifier {
     }
 
     /**
-     * Verifies the lane, and calls {@code onVerified} after each transaction. Inclusion proofs are checked only if
-     * {@code blocks} is present.
+     * Verifies the lane, and calls {@code onVerified} after each transaction. If {@code blocks} is present, it also
+     * checks the proof that each transaction is in a ledger block.
      */
     LaneReport verify(
             PackLineReader lines, Optional<PackBlockVerifier> blocks, PackLineReader proofs, Runnable onVerified)
@@ -133,7 +133,10 @@ final class PackLaneVerifier {
         found.removeIf(flaw -> flaw.change().map(id -> !selected.contains(id)).orElse(selected.isEmpty()));
     }
 
-    /** Returns the ids of the selected cards' changes in a transaction, whether they are valid or not. */
+    /**
+     * Returns the ids of the changes in a transaction that belong to the cards being verified. Invalid changes are
+     * included.
+     */
     private Set<String> selectedChangeIds(Transaction transaction) {
         try {
             return Batch.of(transaction.metadata()).changes().stream()

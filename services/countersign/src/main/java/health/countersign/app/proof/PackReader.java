@@ -112,8 +112,8 @@ public final class PackReader implements AutoCloseable {
     }
 
     /**
-     * Checks that {@code pack.json} is exactly what the archive's file names imply. The comparison is byte for byte,
-     * because a pack has only one valid encoding.
+     * Checks that the description file {@code pack.json} matches the other files in the archive. The expected
+     * description is rebuilt from their names and compared byte for byte, because a pack has only one valid encoding.
      */
     private void checkDescription() throws IOException {
         byte[] expected =
@@ -175,8 +175,8 @@ public final class PackReader implements AutoCloseable {
     }
 
     /**
-     * Returns the SHA-256 digests that serve as the file names of a card's attachments, in ascending order. They are
-     * not checked against the files.
+     * Returns the SHA-256 digests of a card's attachments, in ascending order. The digests are taken from the file
+     * names, and are not checked against the file contents.
      */
     List<Digest> attachments(CardId card) {
         return attachments.getOrDefault(card.value(), new TreeSet<>()).stream()

@@ -11,8 +11,8 @@ import java.util.Optional;
 /**
  * The result of verifying a whole pack.
  *
- * @param ledger the result of verifying the ledger blocks. It is empty if the consortium specifies no Tendermint chain;
- *     nothing then proves that ledger nodes committed the transactions.
+ * @param ledger the result of verifying the ledger blocks, or empty if the consortium agreement names no Tendermint
+ *     chain. Without a chain, the pack cannot prove that its transactions were committed.
  */
 public record PackVerificationReport(
         ConsortiumVerdict consortium,

@@ -90,8 +90,8 @@ public record PackVerifier(PackReader pack, SignatureVerifier signatures, Option
             new PackLaneVerifier(0, consortium.lanes().get(0), verifier, Set.of(), true)
                     .verify(lines, Optional.empty(), proofs, () -> {});
         } catch (MalformedPackException truncated) {
-            // Ignore the error here; it is reported if lane 0 is verified later. The other lanes are verified with the
-            // epochs found so far.
+            // Ignore the malformed lane file here. The error is reported later, if the main pass verifies lane 0. The
+            // other lanes use the epochs found so far.
         }
     }
 

@@ -65,8 +65,8 @@ public final class PackWriter implements AutoCloseable {
     }
 
     /**
-     * Creates the files for proofs and blocks. The caller must then add a proof for each transaction, and the blocks
-     * that the proofs refer to.
+     * Creates the pack's files for ledger blocks and for proofs that a transaction is in a block. The caller must then
+     * add a proof for each transaction, and every block that a proof refers to.
      */
     public void openProofs() throws IOException {
         for (int lane = 0; lane < lanes.size(); lane++) {
@@ -108,7 +108,8 @@ public final class PackWriter implements AutoCloseable {
     }
 
     /**
-     * Returns whether a pack may overwrite the file, which is the case if the file is empty or starts like a ZIP file.
+     * Returns whether it is safe to overwrite the file with a pack. It is safe if the file is empty or starts like a
+     * ZIP file.
      */
     public static boolean canReplace(Path file) throws IOException {
         try (InputStream in = Files.newInputStream(file)) {
@@ -120,7 +121,7 @@ public final class PackWriter implements AutoCloseable {
     /** Writes the pack to the target file, including the given consortium file. */
     public void finish(byte[] consortium) throws IOException {
         closeFiles();
-        // a temp file is readable only by its owner, which protects the contents
+        // Use a temp file, because only its owner can read it. This protects the card data in the pack.
         Path temporary = Files.createTempFile(directory, "pack-", ".zip");
         try (ZipOutputStream zip = new ZipOutputStream(new BufferedOutputStream(Files.newOutputStream(temporary)))) {
             byte[] description = CanonicalJson.bytes(PackFormat.description(

@@ -97,7 +97,7 @@ public final class FhirFileReader {
                 add(name, () -> Files.newInputStream(file));
             } else {
                 ignored.add(
-                        name + ": " + (hidden ? "hidden files are skipped" : "its name does not end in " + EXTENSIONS));
+                        name + ": " + (hidden ? "hidden files are skipped" : "the file name does not end in " + EXTENSIONS));
             }
         }
     }

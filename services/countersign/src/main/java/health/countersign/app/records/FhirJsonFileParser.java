@@ -82,8 +82,9 @@ final class FhirJsonFileParser {
     }
 
     /**
-     * Returns whether the file is NDJSON, with one JSON document per line. A multi-line file qualifies if its first
-     * line is a complete document. It also qualifies if it has an NDJSON extension and is not one single document.
+     * Returns whether the file is NDJSON, with one JSON document per line. A multi-line file is NDJSON if its first
+     * line is a complete document. A file with an NDJSON extension is also NDJSON, unless the whole file is a single
+     * document.
      */
     private boolean isNdjson(int begin) {
         int end = end(begin, false);
@@ -110,7 +111,9 @@ final class FhirJsonFileParser {
         try (JsonParser parser = JSON.createParser(text, from, to - from)) {
             for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
                 if (token == JsonToken.START_ARRAY || token == JsonToken.END_ARRAY) {
-                    continue; // an array of resources is treated like one resource per line
+                    // Skip the brackets of a top-level array, so that each resource in it is parsed as a separate
+                    // document.
+                    continue;
                 }
                 int begin = from + (int) parser.currentTokenLocation().getByteOffset();
                 parser.skipChildren();
@@ -251,8 +254,9 @@ final class FhirJsonFileParser {
         }
 
         /**
-         * Returns whether the JSON object is a FHIR Bundle. An object without a {@code resourceType} also qualifies if
-         * it has an {@code entry} array. Other types never do, although a List has entries too.
+         * Returns whether the JSON object is a FHIR Bundle. An object without a {@code resourceType} counts as a Bundle
+         * if it has an {@code entry} array. An object of another type, such as List, is not a Bundle even if it has
+         * such an array.
          */
         boolean isBundle() {
             return type.equals("Bundle") || (type.isEmpty() && entriesTo > 0);

@@ -25,8 +25,8 @@ final class FileDecoder {
     private static final String UNAMBIGUOUS = "[§°±µÁÂÄÇÉËÍÎÓÔÖÚÜßáâäçéëíîóôöúü]";
 
     /**
-     * The maximum number of consecutive non-ASCII bytes in Windows-1252 text. A longer run indicates a non-Latin
-     * alphabet.
+     * The maximum number of consecutive non-ASCII bytes in a file that is decoded as Windows-1252. More than that
+     * suggests a non-Latin alphabet, and thus a different code page.
      */
     private static final int MAX_NON_ASCII_RUN = 2;
 

@@ -37,8 +37,8 @@ final class FullUrlGenerator {
     }
 
     /**
-     * Returns a digest of all entries in a file. It distinguishes different patients whose Patient resources are
-     * identical and have no id.
+     * Returns a hash of all entries in a file. It goes into the fullUrl that is generated for a Patient without an id.
+     * Identical Patient resources in files with different content thus remain different patients.
      */
     private String fileDigest(String name) {
         return fileDigests.computeIfAbsent(

@@ -32,7 +32,7 @@ record JsonSyntaxError(int offset, String cause) {
         int found = error.getLocation() == null ? 0 : (int) error.getLocation().getByteOffset();
         int at = Math.min(text.length, offset + Math.max(0, found));
         while (at > 0 && at < text.length && (text[at] & 0xc0) == 0x80) {
-            at--; // the parser can stop inside a multibyte character
+            at--; // Move back to the start of the UTF-8 character, because the parser can stop in the middle of one.
         }
         return new JsonSyntaxError(at, cause(text, at, error));
     }

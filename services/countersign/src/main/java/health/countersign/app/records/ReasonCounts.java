@@ -4,7 +4,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Counts entries by reason, and remembers the first entry for each reason as an example. */
+/**
+ * Counts the FHIR entries for each reason in a report, such as an unsupported resource type. It remembers the first
+ * entry for each reason as an example.
+ */
 public final class ReasonCounts {
     private final Map<String, Count> counts = new TreeMap<>();
 

@@ -16,8 +16,8 @@ import java.util.stream.Stream;
  * @param position the resource's zero-based position in the file
  * @param fullUrl its fullUrl in the bundle, or {@code ""} if it has none
  * @param standalone whether the resource is outside any bundle
- * @param searches the search URLs that match the resource, such as {@code Patient?identifier=system|value}; a Patient
- *     also has one by id and birth date
+ * @param searches the search URLs that match the resource, such as {@code Patient?identifier=system|value}. For a
+ *     Patient, they include a search by id and birth date.
  * @param references the distinct references that the resource contains
  * @param subjects the references to the resource's patient, including references by identifier
  * @param body the bytes of the resource as they appear in the file

@@ -18,8 +18,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * A FHIR batch Bundle of entries that are sent together. One organization submits all of them. They come from the same
- * source system, so their ids are unique.
+ * A FHIR batch Bundle that one organization submits. All of its entries come from the same source system, so their ids
+ * cannot collide.
  */
 final class BatchBundle {
     private static final int MAX_ENTRIES = 5_000;
@@ -131,8 +131,8 @@ final class BatchBundle {
     }
 
     /**
-     * Returns the card to which a resource will be written: the card of its patient, or else the card of any resource
-     * that it references.
+     * Returns the card to which a resource will be written. This is the card of its patient. If its patient is not in
+     * the input files, it is the card of any resource that it references.
      */
     private static Optional<CardId> card(SourceResource item, Map<SourceResource, StoredLocation> locations) {
         List<SourceResource> people = item.latest().subjects().stream()

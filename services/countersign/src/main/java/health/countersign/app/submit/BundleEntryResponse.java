@@ -26,7 +26,10 @@ record BundleEntryResponse(JsonObject entry) {
         return Integer.parseInt(response().getString("status", "500").split(" ", 2)[0]);
     }
 
-    /** Returns whether the outcome is still pending, so that resending the same Bundle may yield a final one. */
+    /**
+     * Returns whether the server has not yet decided on this entry. Resending the same Bundle may then return the final
+     * outcome.
+     */
     boolean isPending() {
         return Set.of(202, 429, 503, 504).contains(status()) || codes().contains("under-way");
     }
@@ -69,8 +72,8 @@ record BundleEntryResponse(JsonObject entry) {
     }
 
     /**
-     * Returns the service's issues as a message for the user. Each code appears once, even if several organizations
-     * reported it.
+     * Formats the OperationOutcome issues of this response as a message for the user. Each issue code appears once,
+     * even if several organizations reported it.
      */
     String reason() {
         return issues()

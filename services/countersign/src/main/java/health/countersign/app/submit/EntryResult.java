@@ -10,8 +10,8 @@ import health.countersign.app.records.SourceEntry;
  */
 public record EntryResult(SourceEntry entry, State state, String change, String reason) {
     /**
-     * The possible outcomes, from best to worst. An entry that several patients share is reported with its worst
-     * outcome.
+     * The possible outcomes of submitting a resource, from best to worst. A resource that several patients share is
+     * submitted once per patient, and its worst outcome is reported.
      */
     public enum State {
         /** The card already contained the entry. */

@@ -26,8 +26,8 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * One bulk import of FHIR files. It sends each entry through an organization that may write the entry's section.
- * Unrelated patients are sent concurrently.
+ * One bulk import of FHIR files. Each resource is sent through an organization that is allowed to write the card
+ * section that the resource belongs in. Unrelated patients are sent concurrently.
  */
 public final class ImportRun {
     private static final int WAIT_SECONDS = 20;
@@ -48,10 +48,10 @@ public final class ImportRun {
     /**
      * The settings of an import.
      *
-     * @param authors the organization that writes each section
+     * @param authors returns the organization that writes a given card section
      * @param query the query string for posting Bundles, including the question mark; may be empty
      * @param patience how long to wait for the outcome of each Bundle
-     * @param atOnce the maximum number of patient groups in progress at a time
+     * @param atOnce the maximum number of groups of related patients that are sent concurrently
      */
     public record Settings(Function<Section, OrganizationId> authors, String query, Duration patience, int atOnce) {}
 
@@ -124,7 +124,8 @@ public final class ImportRun {
     }
 
     /**
-     * Resends a Bundle until all of its entries are decided, or until a whole timeout period passes without progress.
+     * Sends a Bundle repeatedly until every entry has a final outcome. Gives up if no progress is made for the duration
+     * of the timeout.
      */
     Future<Response> send(OrganizationId author, Buffer bundle) {
         long start = System.nanoTime();

@@ -19,8 +19,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Sends the entries of one group of related patients as a sequence of Bundles. Referenced entries go first, and each
- * entry goes through the organization that writes its section. An instance is confined to one event loop.
+ * Sends the FHIR resources of one group of related patients as a sequence of Bundles. A resource is sent before the
+ * resources that reference it. It is sent through the organization that writes its card section. Use an instance from
+ * one event loop only.
  */
 final class PatientGroupSubmitter {
     private final ImportRun importRun;
@@ -68,7 +69,10 @@ final class PatientGroupSubmitter {
                 .compose(v -> run());
     }
 
-    /** Drops the entries whose Patient could not be stored on a card, because they would be refused anyway. */
+    /**
+     * Drops the unsent entries about any Patient that could not be stored. The server would refuse these entries
+     * anyway.
+     */
     private void dropEntriesWithoutPatient() {
         for (PendingWrite each : List.copyOf(waiting)) {
             each.entry().subjects().stream()
@@ -116,8 +120,8 @@ final class PatientGroupSubmitter {
     }
 
     /**
-     * Waits until the submitting organization has received the changes that this import sent through other
-     * organizations. Only then can its entries reference their resources.
+     * Waits until {@code author} has received the changes that this import submitted through other organizations. Until
+     * then, {@code author} cannot submit entries that reference the resources in those changes.
      */
     private Future<Void> awaitOthersChanges(OrganizationId author) {
         List<Future<String>> lookups = changes.entrySet().stream()
@@ -131,7 +135,8 @@ final class PatientGroupSubmitter {
         List<PendingWrite> entries = bundle.entries();
         if (!response.isSuccess()) {
             if (entries.size() > 1 && Set.of(400, 413, 422).contains(response.status())) {
-                maxEntries = (entries.size() + 1) / 2; // split the Bundle, because the error may be in a single entry
+                // Retry with Bundles of half the size, because a single entry may have caused the error.
+                maxEntries = (entries.size() + 1) / 2;
                 List<PendingWrite> rest = new ArrayList<>(waiting);
                 waiting.clear();
                 waiting.addAll(entries);

@@ -15,9 +15,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Groups the entries that must be sent together. A group holds patients who are related or may be the same person, all
- * entries about them, and everything that those entries reference. The services, not this class, decide which card an
- * entry belongs to.
+ * Groups the FHIR resources that must be sent together. A group starts with patients who are related or who may be the
+ * same person. It also holds all resources about them, and everything that those resources reference. Grouping does not
+ * assign cards; the server does that.
  */
 final class PatientGrouper {
     private final List<SourceResource> items;
@@ -80,8 +80,8 @@ final class PatientGrouper {
     }
 
     /**
-     * Returns a resource's grouping keys; resources that share a key are sent together. The keys are a Patient's
-     * identifiers, and any subject references that do not resolve within the input files.
+     * Returns the keys by which a resource is grouped. Resources that share a key are sent together. A Patient's
+     * identifiers are keys. A reference to a patient who is not in the input files is also a key.
      */
     private static Set<String> keys(SourceResource item) {
         Set<String> keys = new HashSet<>();
@@ -109,8 +109,8 @@ final class PatientGrouper {
             }
         }
         groups.values().forEach(placed::addAll);
-        // Assign the remaining resources, which no patient's data references. If their file has exactly one patient
-        // group, they join it.
+        // Place the resources that no patient's data references. If their file has exactly one patient group, they join
+        // that group. Otherwise they form a separate group for the file.
         Map<String, Set<SourceResource>> rest = new LinkedHashMap<>();
         items.stream().filter(item -> !placed.contains(item)).forEach(item -> {
             String file = item.latest().file();
@@ -126,8 +126,8 @@ final class PatientGrouper {
     }
 
     /**
-     * Adds a resource to the group after the resources that it references. Avoids recursion, because a reference chain
-     * can be as long as a file.
+     * Adds a resource to the group, preceded by all resources that it references. The traversal is iterative, because a
+     * long chain of references could overflow the stack.
      */
     private static void collect(SourceResource from, Set<SourceResource> group) {
         Deque<SourceResource> path = new ArrayDeque<>(List.of(from));

@@ -39,8 +39,8 @@ final class ReferenceIndex {
     }
 
     /**
-     * Finds the folders in which two files use the same id for different resources. In all other folders, the files are
-     * treated as one export and can reference each other by id.
+     * Finds the folders with id conflicts, where two files use the same id for different resources. A folder without
+     * conflicts is treated as one export, so its files can reference each other by id.
      */
     private void findConflictingFolders(List<SourceEntry> entries) {
         Map<String, SourceEntry> first = new HashMap<>();
@@ -94,8 +94,9 @@ final class ReferenceIndex {
     }
 
     /**
-     * Records which FHIR server a reference's {@code Type/id} belongs to, according to the file that contains the
-     * reference. The referenced entry may not state its own server.
+     * Records which FHIR server holds the target of a reference, because the target may not name its own server. The
+     * server's URL comes from the reference if that is absolute, and otherwise from the fullUrl of the referencing
+     * entry.
      */
     private void recordServer(SourceEntry from, String text) {
         Matcher address = ADDRESS.matcher(text);

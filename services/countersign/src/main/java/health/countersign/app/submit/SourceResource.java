@@ -18,15 +18,18 @@ final class SourceResource {
 
     final List<SourceEntry> versions = new ArrayList<>();
 
-    /** The resources that this one references, keyed by the reference string. */
+    /**
+     * The resources that this one references. The key is the reference as written, and the value is the resource that
+     * it resolves to.
+     */
     final Map<String, SourceResource> targets = new HashMap<>();
 
     /** Whether the resource is a Patient or is about one. */
     boolean personal;
 
     /**
-     * The union-find parent, which is another resource of the same patient group. The group's representative points to
-     * itself.
+     * This resource's parent in the union-find structure that groups resources by patient. The root of a group is its
+     * own parent.
      */
     private SourceResource parent = this;
 
@@ -39,14 +42,18 @@ final class SourceResource {
     }
 
     /**
-     * Returns whether the resource's id is unique only within its file or folder. Other files may reuse such an id, so
-     * matching across files must also compare the patient and the code.
+     * Returns whether the resource's id is unique only within its file or folder. Other files can use the same id for a
+     * different resource. To match resources across files, the caller must then also compare their patients and
+     * clinical codes.
      */
     boolean hasFileScopedId() {
         return !scope.isEmpty() && !scope.startsWith("http") && !latest().id().isEmpty();
     }
 
-    /** Prepends the versions from an earlier file. */
+    /**
+     * Adds the versions of the same resource from an earlier input file, in front of the versions that are already
+     * known.
+     */
     void prependVersions(SourceResource earlier) {
         List<SourceEntry> before = new ArrayList<>(earlier.versions);
         if (before.get(before.size() - 1).body().equals(versions.get(0).body())) {
@@ -57,9 +64,9 @@ final class SourceResource {
     }
 
     /**
-     * Returns the versions of the resource to send, oldest first. The latest version is always included. Earlier
-     * versions are included only if they have {@code meta.lastUpdated}, which servers need to recognize outdated
-     * versions.
+     * Returns the versions of the resource to send, oldest first. The latest version is always included. An earlier
+     * version is included only if it has {@code meta.lastUpdated}. Without that field, the server could not tell that
+     * it is outdated.
      */
     List<SourceEntry> versionsToSend() {
         Stream<SourceEntry> earlier = versions.subList(0, versions.size() - 1).stream()
@@ -68,7 +75,10 @@ final class SourceResource {
         return Stream.concat(earlier, Stream.of(latest())).toList();
     }
 
-    /** Returns the representative of the group of resources that are sent together. */
+    /**
+     * Returns the resource that identifies this resource's group (the union-find root). The resources of a group are
+     * sent together.
+     */
     SourceResource group() {
         while (parent != parent.parent) {
             parent = parent.parent;

@@ -12,10 +12,10 @@ import java.util.Optional;
  */
 record StoredLocation(CardId card, String type, String id) {
     /**
-     * Derives where an entry was stored from the FHIR server's response.
+     * Determines where an entry was stored, based on the FHIR server's response.
      *
-     * @param name the {@code Type/id} in the response; the server derives a new id if another entry already uses the
-     *     one on the card
+     * @param name the {@code Type/id} in the response. This id can differ from the id on the card, because the server
+     *     derives a new one if another entry already uses it.
      * @param sent the entry's id in the input file
      */
     static StoredLocation of(CardId card, String type, String name, String sent) {
@@ -25,8 +25,8 @@ record StoredLocation(CardId card, String type, String id) {
     }
 
     /**
-     * Returns the FHIR reference with which a resource on the given card refers to this entry. A reference to a Patient
-     * always uses a globally unique id, from which any server can determine the card.
+     * Returns a FHIR reference to this entry, for use in a resource on the card {@code other}. A reference to a Patient
+     * always uses a globally unique id, so that any server can determine the patient's card.
      */
     String referenceFrom(Optional<CardId> other) {
         boolean local =

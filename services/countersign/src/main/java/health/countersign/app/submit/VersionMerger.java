@@ -15,8 +15,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Merges the versions of a resource that appear in several exports, such as nightly files. Like the servers, it matches
- * versions by id, patient and code. Without merging, each reimport would look like a revert to the older version.
+ * Merges the versions of a resource that appears in several exports, such as nightly files. Versions are matched by id,
+ * patient and clinical code, as on the server. Without merging, importing the files again would appear to revert the
+ * resource to an older version.
  */
 final class VersionMerger {
     private final Map<String, List<SourceResource>> byName = new HashMap<>();

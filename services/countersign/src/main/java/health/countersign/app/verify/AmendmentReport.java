@@ -12,10 +12,11 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The membership changes in one amendment (a new version of the consortium agreement) that has taken effect on lane 0.
+ * The membership changes made by one amendment, which is a new version of the consortium agreement. Only amendments
+ * that have taken effect on lane 0 are reported.
  *
  * @param version the consortium version that the amendment introduced
- * @param newKeys the continuing members that rotated a key
+ * @param newKeys the existing members that rotated a key
  */
 public record AmendmentReport(
         long version,
@@ -30,7 +31,8 @@ public record AmendmentReport(
     }
 
     /**
-     * Returns the membership changes of each consortium version after the first, up to the given epoch, oldest first.
+     * Returns one report of membership changes for each amendment to the consortium agreement, oldest first. The list
+     * ends at the given epoch.
      */
     public static List<AmendmentReport> upTo(Epoch latest) {
         List<Epoch> all = latest.all();

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
-/** Reads the ledger block by block, from a consortium's first block to its current last block. */
+/** Reads the ledger block by block. It covers the blocks from a consortium's first transaction to its latest one. */
 public record BlockScanner(Ledger ledger) {
     private static final int IN_FLIGHT = 16;
 

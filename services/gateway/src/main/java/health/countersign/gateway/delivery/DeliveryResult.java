@@ -9,13 +9,14 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * The result of one attempt to deliver a message.
+ * The result of one attempt to deliver a message to the FHIR server.
  *
  * @param state delivered, waiting or refused
  * @param reason an explanation for the operator who reviews undelivered messages; it may name the patient and is never
  *     logged
  * @param entries the FHIR resource versions that were written or already existed, as {@code Type/id/_history/change}
- * @param codes the error codes of the gateway or of the FHIR server's issues, such as {@code transaction-divided}
+ * @param codes the error codes from the gateway or from the FHIR server's OperationOutcome, such as {@code
+ *     transaction-divided}
  * @param blocking whether subsequent messages about the same patient must wait for this one
  */
 public record DeliveryResult(
@@ -34,8 +35,8 @@ public record DeliveryResult(
     }
 
     /**
-     * Returns the result for a message that cannot be delivered yet. It may succeed unchanged, so it is retried with
-     * exponential backoff.
+     * Returns the result for a message that cannot be delivered yet. The same message may succeed later, so it is
+     * retried with exponential backoff.
      */
     public static DeliveryResult waiting(String reason) {
         return new DeliveryResult(MessageState.WAITING, reason, List.of(), Set.of());
@@ -56,16 +57,17 @@ public record DeliveryResult(
     }
 
     /**
-     * Returns a copy of a refused result that does not hold back subsequent messages about the same patient. Any other
-     * result is returned unchanged.
+     * Returns a copy of this refusal that lets later messages about the same patient be delivered. If this result is
+     * not a refusal, it is returned unchanged.
      */
     public DeliveryResult nonBlocking() {
         return state == MessageState.REFUSED ? new DeliveryResult(state, reason, entries, codes, false) : this;
     }
 
     /**
-     * Runs the next delivery step, unless this result blocks further work for the patient. The combined result lists
-     * the resources of both steps, and counts as delivered only if both were.
+     * Runs the next step of a message's delivery and combines the two results. The step is skipped if this result is
+     * marked as {@code blocking}. The combined result lists the resources of both steps. Its state is delivered only if
+     * both steps were delivered.
      */
     public Future<DeliveryResult> then(Supplier<Future<DeliveryResult>> next) {
         if (blocking) {

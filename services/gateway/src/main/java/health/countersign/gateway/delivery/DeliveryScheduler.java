@@ -102,8 +102,8 @@ public final class DeliveryScheduler {
         } else if (!stopped && !paused && inFlight.size() < settings.parallel()) {
             polling = true;
             pollAgain = false;
-            // Remember the running deliveries, because one that finishes during the query below may still be returned
-            // as due.
+            // Note which messages are being delivered now, so that they are not started twice. The query below can
+            // still return a message whose delivery finishes while the query runs.
             Set<String> busy = Set.copyOf(inFlight.keySet());
             journal.due(saturatedFormats(), settings.parallel()).onComplete(due -> {
                 if (due.succeeded() && !stopped) {
@@ -132,7 +132,10 @@ public final class DeliveryScheduler {
                 () -> deliver(message.id()).andThen(ended -> byFormat.merge(message.format(), -1, Integer::sum)));
     }
 
-    /** Returns the names of the formats that have reached their concurrency limit. */
+    /**
+     * Returns the names of the message formats, such as {@code x12}, that already have their maximum number of
+     * deliveries in progress.
+     */
     private List<String> saturatedFormats() {
         return formats.stream()
                 .filter(format -> byFormat.getOrDefault(format.name(), 0) >= format.maxConcurrency())
@@ -141,8 +144,8 @@ public final class DeliveryScheduler {
     }
 
     /**
-     * Runs an operation on a message once no delivery attempt for it is in flight, and starts no attempt until it
-     * completes.
+     * Runs an operation with exclusive access to a stored message. It first waits for any delivery attempt in progress.
+     * No new attempt starts until the operation completes.
      */
     <T> Future<T> exclusively(String id, Supplier<Future<T>> work) {
         Promise<Void> done = Promise.promise();
@@ -178,8 +181,7 @@ public final class DeliveryScheduler {
                 .findFirst()
                 .map(format -> Future.succeededFuture()
                         .compose(begun -> format.deliver(message, content, service.fhir(message))))
-                .orElseGet(() -> Future.succeededFuture(DeliveryResult.waiting("The message's format '"
-                        + message.format() + "' is no longer configured in the gateway's settings.")));
+                .orElseGet(() -> Future.succeededFuture(DeliveryResult.waiting("The message cannot be delivered, because its format or endpoint '" + message.format() + "' is no longer in the gateway's settings.")));
     }
 
     private Future<Void> handleFailure(JournalEntry message, Throwable failure) {

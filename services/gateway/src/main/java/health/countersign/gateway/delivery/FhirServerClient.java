@@ -23,14 +23,14 @@ final class FhirServerClient implements FhirServer {
     private static final int MAX_REFUSAL_LENGTH = 2_000;
 
     /**
-     * The maximum number of times that a Bundle is sent while other organizations are still reviewing its changes.
-     * Resending is safe: it only waits for the same changes again.
+     * The maximum number of times that the same Bundle is sent while waiting for other organizations to review it.
+     * Resending creates no duplicates; the server only continues to wait for the review.
      */
     private static final int MAX_SENDS = 3;
 
     /**
-     * The OperationOutcome issue codes that signal a conflict with a concurrent change. On such a code, the gateway
-     * translates its message again and retries.
+     * The OperationOutcome issue codes that signal a conflict with a concurrent change. After such a conflict, the
+     * gateway converts the incoming message to FHIR again and retries.
      */
     private static final Set<String> CONFLICT_CODES = Set.of("stale", "under-way", "base-missing");
 
@@ -77,7 +77,8 @@ final class FhirServerClient implements FhirServer {
             throw new UnavailableException(
                     "The search for " + type + " resources exceeds the limit of " + MAX_FOUND + " results.");
         }
-        // Follow only the query of the paging link, because the gateway may be unable to reach the public URL in it.
+        // Fetch the next page with only the query string of the "next" link. The link contains the server's public URL,
+        // which the gateway may be unable to reach.
         return page.path("link")
                 .valueStream()
                 .filter(link -> link.path("relation").asText().equals("next"))

@@ -46,14 +46,14 @@ public final class MemberServiceConnection {
         this.client = new BoundedHttpClient(vertx, TIMEOUT, MAX_BYTES);
     }
 
-    /** Returns a FHIR client for requests that do not belong to a message. */
+    /** Returns a FHIR client for general requests, which are not part of delivering an HL7 v2 or X12 message. */
     public FhirServer fhir() {
         return new FhirServerClient(this, "");
     }
 
     /**
-     * Returns a FHIR client for writing one message. It puts the message's control numbers in the reason text of each
-     * change, so that {@code GET /v1/trace} can find the change by them.
+     * Returns a FHIR client for writing the data of one HL7 v2 or X12 message. The client records the message's control
+     * numbers as the reason for each change. {@code GET /v1/trace} can then find the changes by those numbers.
      */
     FhirServer fhir(JournalEntry message) {
         return new FhirServerClient(

@@ -6,13 +6,19 @@ import io.vertx.core.buffer.Buffer;
 
 /** A message format that the gateway accepts: how its messages are parsed, acknowledged and converted to FHIR. */
 public interface MessageFormat {
-    /** Returns the name under which its messages are stored and posted, such as {@code x12}. It must never change. */
+    /**
+     * Returns the name of this format, such as {@code x12}. Messages are stored under this name and HTTP clients
+     * specify it, so it must never change.
+     */
     String name();
 
-    /** Returns the media type of its messages and acknowledgments. */
+    /** Returns the media type of this format's messages and acknowledgments. */
     String mediaType();
 
-    /** Returns how many of its messages may be delivered concurrently, within the gateway's overall limit. */
+    /**
+     * Returns the maximum number of messages in this format that are delivered concurrently. The gateway's overall
+     * limit also applies.
+     */
     default int maxConcurrency() {
         return Integer.MAX_VALUE;
     }
@@ -25,13 +31,13 @@ public interface MessageFormat {
     ParseResult read(Buffer sent);
 
     /**
-     * Converts a message to FHIR requests and executes them. It runs on the event loop, for several messages
-     * concurrently but never for two that share a patient. It is called again after a crash, a failure or a waiting
-     * result, so the ids that it writes must be derived from the message.
+     * Converts a message to FHIR requests and executes them. It runs on the event loop. Several messages can be in
+     * progress at once, but never two about the same patient. A delivery is repeated after a crash, a failure or a
+     * result that asks for a retry. Resource ids must therefore be derived from the message.
      *
      * @param content the bytes of one {@link IncomingMessage}
-     * @return the result of the attempt. If the future fails with {@link UnavailableException}, the message waits; any
-     *     other failure refuses it.
+     * @return the result of the attempt. If the future fails with {@link UnavailableException}, the message is retried
+     *     later. Any other failure marks it as refused.
      */
     Future<DeliveryResult> deliver(JournalEntry message, Buffer content, FhirServer fhir);
 }

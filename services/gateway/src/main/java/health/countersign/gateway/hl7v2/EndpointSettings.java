@@ -13,10 +13,10 @@ import java.util.Optional;
  * Settings of one port for HL7 v2 over MLLP, with defaults for values that messages omit.
  *
  * @param port the TCP port; 0 selects a free one
- * @param role whether the organization writes patients and clinical data, or charges
+ * @param role the kind of data that this endpoint accepts: either patients and clinical data, or billing charges
  * @param timeZone the zone of timestamps without an offset, if MSH-7 has none either
  * @param charset the character set of messages that name none in MSH-18 and are not valid UTF-8
- * @param systems the FHIR system URI for each name of an assigning authority or local coding system
+ * @param systems maps the name of an assigning authority or local coding system to its FHIR system URI
  * @param maxBytes the maximum size of one frame
  * @param certificate PEM certificate chain; together with {@code key} it enables TLS
  * @param clientCa PEM CA certificates; if set, a sender must present a certificate that one of them has signed

@@ -34,7 +34,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The HL7 v2 message format, configured for one endpoint. */
+/** Parses and acknowledges the HL7 v2 messages of one endpoint, and delivers them to the FHIR server. */
 public final class Hl7Format implements MessageFormat {
     private static final int MAX_BATCH_SIZE = 10_000;
     private static final int ID_DIGITS = 20;
@@ -103,7 +103,10 @@ public final class Hl7Format implements MessageFormat {
         return ack.bytes(stored.id().substring(0, ID_DIGITS), stored.received(), batchSize);
     }
 
-    /** Builds an AR acknowledgment for a frame that is not stored. For a batch, it refers to the first message. */
+    /**
+     * Builds a rejection (an ACK with code AR) for an MLLP frame that the gateway did not store. If the frame holds a
+     * batch, the ACK refers to the first message.
+     */
     Buffer rejectUnstored(Buffer sent, String reason) {
         Buffer beginning = sent.getBuffer(0, Math.min(sent.length(), 8_192));
         String header = beginning
@@ -132,7 +135,8 @@ public final class Hl7Format implements MessageFormat {
         } catch (InvalidMessageException invalid) {
             return toParsedMessage(
                     content, new Acknowledgment(message, Optional.of(invalid.error()), List.of()), Set.of());
-        } catch (RuntimeException fault) { // still acknowledge the message, and store it so that it can be investigated
+        } catch (RuntimeException fault) {
+            // Log the internal error, but still acknowledge the message and store it for investigation.
             LOG.atError()
                     .addKeyValue("failure", fault.getClass().getName())
                     .addKeyValue("at", Stream.of(fault.getStackTrace()).limit(5).toList())

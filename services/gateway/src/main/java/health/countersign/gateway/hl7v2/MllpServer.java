@@ -33,8 +33,8 @@ public final class MllpServer {
     private static final int FRAMES_IN_MEMORY = 8;
 
     /**
-     * Timeout within a frame. Senders leave connections open for days, but none pauses this long in the middle of a
-     * message.
+     * The longest allowed pause in the middle of an MLLP frame. Idle time between frames is not limited, because
+     * senders leave connections open for days.
      */
     private static final long FRAME_TIMEOUT_MILLIS = 60_000;
 
@@ -79,7 +79,10 @@ public final class MllpServer {
                         .log("listening for HL7 v2"));
     }
 
-    /** Closes the server. A sender that has no acknowledgment yet resends its message, which is stored only once. */
+    /**
+     * Closes the server. A sender that is still waiting for an acknowledgment will resend its message. The gateway
+     * recognizes the duplicate and stores the message only once.
+     */
     public Future<Void> stop() {
         return server.close();
     }

@@ -24,8 +24,8 @@ record PatientDataWriter(FhirServer fhir, PatientUpdate subject, String organiza
     private static final int IDS_PER_SEARCH = 100;
 
     /**
-     * Writes the message's data for this patient. If the stored Patient with its identifier may be someone else, the
-     * message is refused. That refusal does not block subsequent messages for the stored patient.
+     * Writes the message's data for this patient. The message is refused if its patient identifier belongs to a stored
+     * Patient who may be a different person. That refusal does not block later messages about the stored Patient.
      */
     Future<DeliveryResult> run() {
         return find().compose(match -> match.conflict()
@@ -68,7 +68,7 @@ record PatientDataWriter(FhirServer fhir, PatientUpdate subject, String organiza
             if (subject.role().updatesDemographics()
                     && !PatientUpdatePolicy.isCorrection(
                             patient, subject.patient().create())) {
-                return withoutUpdate(patient, stored, "A placeholder name cannot replace the patient's real name.");
+                return withoutUpdate(patient, stored, "The message would replace the patient's real name with a placeholder name, which" + " is not allowed.");
             }
             UpdateBundleBuilder builder = new UpdateBundleBuilder(id, stored);
             builder.add(updated);
@@ -80,9 +80,9 @@ record PatientDataWriter(FhirServer fhir, PatientUpdate subject, String organiza
     }
 
     /**
-     * Writes only the clinical content of a message whose Patient update was refused. It does so only if the message
-     * clearly matches the stored Patient as it is. The message stays marked as refused, so that an operator notices the
-     * missing update.
+     * Writes a message's clinical data after its update of the Patient resource was refused. Nothing is written unless
+     * the message's demographics clearly match the stored Patient. The message stays marked as refused, so that an
+     * operator notices the missing update.
      */
     private Future<DeliveryResult> withoutUpdate(ObjectNode patient, List<ObjectNode> stored, String cause) {
         DeliveryResult refusal = DeliveryResult.refused(
@@ -98,8 +98,8 @@ record PatientDataWriter(FhirServer fhir, PatientUpdate subject, String organiza
     }
 
     /**
-     * Searches for the patient's stored resources that the message may update. A billing office skips the search by
-     * identifier, because it may not read Encounters.
+     * Searches for the patient's stored resources that the message might update. Encounters are also looked up by
+     * identifier, except at a billing office, which is not allowed to read them.
      */
     private Future<List<ObjectNode>> findStored(String patient) {
         Map<List<String>, Set<String>> wanted = new LinkedHashMap<>();

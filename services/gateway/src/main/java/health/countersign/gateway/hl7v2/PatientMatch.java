@@ -13,9 +13,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The stored Patient that an HL7 v2 message is about. If both fields are empty, the patient is new.
+ * The result of looking up the stored Patient that an HL7 v2 message is about. If both fields are empty, the patient is
+ * new.
  *
- * @param conflict the reason why an operator must review the message before it is filed under any patient
+ * @param conflict why no Patient can be chosen safely; an operator must then review the message
  */
 record PatientMatch(Optional<ObjectNode> patient, Optional<String> conflict) {
     private static final String PLACEHOLDER = """
@@ -27,10 +28,11 @@ record PatientMatch(Optional<ObjectNode> patient, Optional<String> conflict) {
             lists the stored name as a further repetition of PID-5, and then resend this message.""";
 
     /**
-     * Selects a Patient by the message's first identifier or, if no Patient has it, by one of its other identifiers.
+     * Selects the stored Patient that the message is about. It tries the message's first patient identifier. If no
+     * Patient has that identifier, it tries the others.
      *
      * @param candidates the stored Patients that have at least one of the message's identifiers
-     * @param ownId the id of the Patient that this gateway creates for the first identifier
+     * @param ownId the resource id that this gateway would give a new Patient with the first identifier
      */
     static PatientMatch select(PatientUpdate update, List<ObjectNode> candidates, String ownId) {
         String first = token(update.lookupIdentifiers().get(0));
@@ -60,8 +62,9 @@ record PatientMatch(Optional<ObjectNode> patient, Optional<String> conflict) {
     }
 
     /**
-     * Selects among the Patients that have the message's first identifier. If the demographics of any of them
-     * contradict the message, only a Patient with the same name as in the message is accepted.
+     * Selects one of the stored Patients that have the message's first patient identifier. Patients whose demographics
+     * contradict the message are excluded. If any Patient was excluded, the selected one must also have the same name
+     * as in the message.
      */
     private static PatientMatch byFirstIdentifier(PatientUpdate update, List<ObjectNode> addressed) {
         ObjectNode sent = update.patient().create();
@@ -88,8 +91,9 @@ record PatientMatch(Optional<ObjectNode> patient, Optional<String> conflict) {
     }
 
     /**
-     * Selects a Patient by one of the message's secondary identifiers. It skips a Patient that has another value in the
-     * system of the message's first identifier, because that is a separate registration.
+     * Selects a stored Patient by one of the message's secondary identifiers. A Patient is skipped if it conflicts with
+     * the message's primary identifier, that is, if it has a different value in the same system. Such a Patient is a
+     * separate registration.
      */
     private static PatientMatch byOtherIdentifier(PatientUpdate update, List<ObjectNode> candidates) {
         ObjectNode sent = update.patient().create();
@@ -111,8 +115,9 @@ record PatientMatch(Optional<ObjectNode> patient, Optional<String> conflict) {
     }
 
     /**
-     * Selects a Patient by demographics when the message has only placeholder identifiers, such as 000000000. This lets
-     * messages still reach the patients that earlier releases registered under such identifiers.
+     * Selects a stored Patient by demographics. This is used when the message has only placeholder identifiers, such as
+     * 000000000. Earlier releases registered patients under such identifiers, and messages must still reach those
+     * patients.
      */
     private static PatientMatch byDemographics(PatientUpdate update, List<ObjectNode> addressed) {
         ObjectNode sent = update.patient().create();

@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Links the cards of two merged patients. Each Patient links to the other, and both links are sent together. */
+/**
+ * Applies an HL7 v2 patient merge by linking the two patients' cards. Each Patient resource gets a link to the other,
+ * and both updates are sent together.
+ */
 record PatientMergeWriter(FhirServer fhir, PatientUpdate surviving, PatientUpdate former, String organization) {
 
     /**
@@ -50,8 +53,7 @@ record PatientMergeWriter(FhirServer fhir, PatientUpdate surviving, PatientUpdat
                                 .compose(match -> match.patient()
                                         .map(patient -> join(patient, old.get()))
                                         .orElseGet(() -> Future.succeededFuture(DeliveryResult.waiting(
-                                                "The merge is waiting, because the surviving patient"
-                                                        + " (PID) was just created and cannot be found yet."))))));
+                                                "The merge will be retried: the surviving patient (PID)" + " was just created and does not appear in searches yet."))))));
     }
 
     private Future<DeliveryResult> join(ObjectNode target, ObjectNode old) {
@@ -67,8 +69,8 @@ record PatientMergeWriter(FhirServer fhir, PatientUpdate surviving, PatientUpdat
     }
 
     /**
-     * Adds a literal reference ({@code Patient/id}) to the Patient.link that names the other patient, because an
-     * identifier alone does not link cards.
+     * Adds a literal reference ({@code Patient/id}) to the {@code Patient.link} element that points to the other
+     * patient. A link that has only an identifier does not connect the two cards.
      */
     private static ObjectNode withLinkTo(ObjectNode patient, PatientUpdate other, String id) {
         JsonNode identifier = other.lookupIdentifiers().get(0);

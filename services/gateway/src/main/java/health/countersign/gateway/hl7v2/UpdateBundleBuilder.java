@@ -26,15 +26,18 @@ final class UpdateBundleBuilder {
     private static final String TIME = "effectiveDateTime";
 
     /**
-     * The progress rank of each lab result status; a higher rank is a more advanced status. Statuses that are not
-     * listed have no rank.
+     * Orders the statuses of a lab result. The key is a status, and the value is its rank; a status that is reached
+     * later has a higher rank. Statuses that are not listed have no rank.
      */
     private static final Map<String, Integer> STATUS_RANKS =
             Map.of("registered", 0, "partial", 1, "preliminary", 1, "final", 2, "amended", 3, "corrected", 3);
 
     private final String patient;
 
-    /** Resources by type and id: the stored versions, overlaid with the message's updates so far. */
+    /**
+     * The current state of each resource, keyed by {@code Type/id}. It is the stored version plus any updates from this
+     * message so far.
+     */
     private final Map<String, ObjectNode> current = new LinkedHashMap<>();
 
     private final Set<String> written = new LinkedHashSet<>();
@@ -53,9 +56,9 @@ final class UpdateBundleBuilder {
     }
 
     /**
-     * Returns the ids under which the updated resource may be stored. The first is derived from the update's key. An
-     * Observation has two more: one derived from the test and its effective time, and the id of that test's first
-     * occurrence.
+     * Returns the candidate ids under which a resource may be stored. The first id is derived from {@link
+     * ResourceUpdate#key}. An Observation has two more, because a lab test can be repeated. The second id is derived
+     * from the test and its effective time. The third is the id of the test's first result.
      */
     static List<String> ids(String patient, ResourceUpdate entry) {
         String id = id(patient, entry.type(), entry.key());
@@ -132,8 +135,9 @@ final class UpdateBundleBuilder {
     }
 
     /**
-     * Returns whether an update of a lab result is older than the stored version, since messages can arrive out of
-     * order. A result returns to an earlier status only if the update has a more recent {@code issued} time.
+     * Returns whether an update of a lab result is older than the stored version. This can happen because messages
+     * arrive out of order. An update to an earlier status, such as from final to preliminary, is outdated unless its
+     * {@code issued} time is more recent.
      */
     private static boolean isOutdated(ResourceUpdate entry, ObjectNode next, ObjectNode before) {
         if (!Set.of("Observation", "DiagnosticReport").contains(entry.type())

@@ -72,7 +72,7 @@ public record MessagesApi(
         String after = context.request().getParam("after", "0");
         if (!after.matches("\\d{1,18}")) {
             throw Problems.malformed(
-                    "'after' must be a whole number: the 'place' value of the last message on the previous page.");
+                    "The parameter 'after' must be a whole number. To get the next page, use the 'place'" + " field of the last message on the current page.");
         }
         Optional<String> name = Optional.ofNullable(context.request().getParam("number"));
         Optional<String> states = Optional.ofNullable(context.request().getParam("state"));
@@ -145,8 +145,9 @@ public record MessagesApi(
     }
 
     /**
-     * Returns the corrected message from the request body. If the body is empty, a rejected message is parsed again
-     * from its stored bytes, because the gateway's settings may have changed.
+     * Returns the corrected HL7 v2 or X12 message from the request body. If the body is empty and the stored message
+     * was rejected, the stored bytes are parsed again. They may be accepted now, because the gateway's settings may
+     * have changed.
      */
     private Future<Optional<IncomingMessage>> correction(JournalEntry message, Buffer body) {
         if (body.length() > 0) {
@@ -163,8 +164,7 @@ public record MessagesApi(
 
     private Future<IncomingMessage> parseCorrection(JournalEntry message, Buffer content) {
         MessageFormat format = receiver.format(message.format())
-                .orElseThrow(() -> rejected("The message's format '" + message.format()
-                        + "' is no longer configured in the gateway's settings."));
+                .orElseThrow(() -> rejected("The message cannot be resent, because its format or endpoint '" + message.format() + "' is no longer in the gateway's settings."));
         return receiver.read(format, content).map(parsed -> {
             if (parsed.messages().size() != 1) {
                 throw rejected("A correction must contain exactly one message, but this one contains "

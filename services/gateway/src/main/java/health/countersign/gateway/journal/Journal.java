@@ -79,7 +79,10 @@ public final class Journal {
         return run(() -> messages.find(id));
     }
 
-    /** Returns the bytes of a message, including its latest correction. Empty once it is erased. */
+    /**
+     * Returns the bytes of a message. If the message was corrected, returns the latest corrected version. Returns empty
+     * if the message was erased.
+     */
     public Future<Optional<Buffer>> content(JournalEntry message) {
         return run(() -> messages.content(message, false));
     }
@@ -156,8 +159,8 @@ public final class Journal {
     }
 
     /**
-     * Queues a message again at its original position, optionally corrected. Empty if it is delivered, erased or
-     * unknown.
+     * Queues a stored message for another delivery attempt, optionally with corrected content. The message keeps its
+     * original position in the queue. Returns empty if the message is delivered, erased or unknown.
      */
     public Future<Optional<JournalEntry>> resend(String id, Optional<IncomingMessage> correction, String by) {
         return write(() -> messages.find(id)

@@ -7,7 +7,10 @@ import health.countersign.platform.AesGcm;
 import health.countersign.platform.settings.Secret;
 import java.util.HexFormat;
 
-/** Encrypts the journal's contents with AES-GCM, and hashes its lookup names with HMAC-SHA256. */
+/**
+ * Encrypts the gateway's stored messages with AES-GCM. It also hashes their search keys, such as patient identifiers,
+ * with HMAC-SHA256.
+ */
 final class JournalCipher {
     private static final int NAME_BYTES = 16;
 
@@ -32,8 +35,8 @@ final class JournalCipher {
     /**
      * Encrypts a value.
      *
-     * @param location where the value is stored; it is authenticated, so the value cannot be decrypted for another
-     *     location
+     * @param location where the value is stored. It is used as associated data, so a value that is copied to another
+     *     location cannot be decrypted.
      */
     byte[] encrypt(String location, byte[] plain) {
         return encryption.encrypt(plain, location);

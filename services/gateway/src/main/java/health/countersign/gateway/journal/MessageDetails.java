@@ -10,10 +10,10 @@ import java.util.stream.Stream;
  * The attributes of a stored message that may contain personal data and are therefore encrypted.
  *
  * @param reason why the message is waiting, or was refused or rejected; otherwise empty
- * @param codes the error codes of the reason. Journals of release 9781805c do not have this field
+ * @param codes the error codes of the reason. The field is absent in data from the older release 9781805c.
  * @param entries the FHIR resource versions that the message wrote or found already stored, as {@code
  *     Type/id/_history/change}
- * @param history the last hundred times that a user read, corrected or resent the message
+ * @param history the last hundred user actions on the message: reading, correcting or resending it
  */
 public record MessageDetails(
         String type,
@@ -51,7 +51,8 @@ public record MessageDetails(
     }
 
     /**
-     * Extracts the error codes from a reason's text. Journals of release 9781805c did not store the codes separately.
+     * Extracts the error codes from the text that explains why a message was not delivered. This is needed for messages
+     * stored by the older release 9781805c, which had no separate field for the codes.
      */
     private static Set<String> legacyCodes(String reason) {
         return CODE_IN_REASON

@@ -34,8 +34,8 @@ record MessageRepository(JournalDatabase file, JournalCipher key, InstantSource 
                     clock.millis());
         } else if (existing.get().state() == MessageState.REJECTED
                 && incoming.rejection().isEmpty()) {
-            // The message was rejected before, but new settings or a newer release accept it. Store it again at a new
-            // position.
+            // The same message was rejected earlier, but is accepted now because of new settings or a newer release.
+            // Erase the old entry, so that the message is stored again at the end of the queue.
             erase(existing.get());
             file.update("DELETE FROM messages WHERE id = ?", id);
             return store(format, incoming);
@@ -81,7 +81,9 @@ record MessageRepository(JournalDatabase file, JournalCipher key, InstantSource 
         return find(message.id()).orElseThrow();
     }
 
-    /** Lets later messages about the same patients overtake this message. */
+    /**
+     * Stops this message from blocking later messages about the same patients. They can then be delivered before it.
+     */
     void releaseHolds(JournalEntry message) {
         file.update("DELETE FROM holds WHERE place = ?", message.position());
     }

@@ -26,8 +26,8 @@ public enum MessageState {
     DISCARDED;
 
     /**
-     * Returns whether a message in this state delays later messages about the same patient. A delivery attempt can
-     * waive this for an individual message.
+     * Returns whether a message in this state blocks the delivery of later messages about the same patient. The result
+     * of a delivery attempt can still mark an individual message as non-blocking.
      */
     public boolean isBlocking() {
         return this == QUEUED || this == WAITING || this == REFUSED;

@@ -27,14 +27,14 @@ final class Claim837Mapper {
     static final String OWN = "https://countersign.health/x12/";
 
     /**
-     * The prefixes of a Claim's identifier systems. The id of the organization that assigned the identifier is
-     * appended.
+     * The prefix of the identifier system for claim numbers. Like the other prefixes here, it is followed by the id of
+     * the organization that assigned the identifier.
      */
     static final String CLAIM_NUMBER = OWN + "claim/";
 
     static final String FILE_NUMBER = OWN + "interchange/";
 
-    /** Claim frequency codes (CLM05-3). */
+    /** The claim frequency code (CLM05-3) of a claim that replaces an earlier one. */
     static final String REPLACEMENT = "7";
 
     static final String VOID = "8";
@@ -74,8 +74,8 @@ final class Claim837Mapper {
     }
 
     /**
-     * Returns the date range of the visit that a service line bills. An institutional claim uses its statement dates
-     * for all lines. A professional claim uses each line's service date.
+     * Returns the dates of the visit that a service line charges for. In an institutional claim (837I), these are the
+     * claim's statement dates. In a professional claim (837P), they are the line's own service dates.
      */
     static DateRange visitDates(Parsed837Claim source, Loop line) {
         DateRange days = source.isInstitutional()
@@ -289,18 +289,21 @@ final class Claim837Mapper {
                 item.withArray("diagnosisSequence").add(Integer.parseInt(pointer));
             } else if (!pointer.isEmpty()) {
                 throw X12Exception.invalid(
-                        "SV107 points to diagnosis '%s', but the number of diagnoses in the claim is %d."
+                        ("A service line (SV107) refers to diagnosis number '%s', but the claim's" + " diagnosis count is %d.")
                                 .formatted(pointer, diagnoses));
             }
         }
     }
 
-    /** Sets the item's product or service. An institution may bill by revenue code alone. */
+    /**
+     * Sets {@code productOrService} of a Claim item from an X12 service line. In an institutional claim, the line can
+     * have a revenue code and no procedure code.
+     */
     private void mapProduct(Segment service, int element, Segment drug, ObjectNode item) {
         String qualifier = service.get(element, 1);
         String code = service.get(element, 2);
         if (code.isEmpty() && !(source.isInstitutional() && qualifier.isEmpty())) {
-            throw X12Exception.invalid(service.name(element) + " has no procedure code after its qualifier.");
+            throw X12Exception.invalid("The element " + service.name(element) + " contains a code qualifier but no procedure code.");
         }
         ObjectNode product = code.isEmpty() ? item.get("revenue").deepCopy() : concept(system(qualifier, code), code);
         if (drug.get(2).equals("N4") && !drug.get(3).isEmpty()) {
@@ -320,8 +323,8 @@ final class Claim837Mapper {
     }
 
     /**
-     * Returns the code system of a procedure code. X12 has one qualifier for both HCPCS levels; Level II codes start
-     * with a letter.
+     * Returns the FHIR code system of a procedure code. X12 uses the same qualifier for CPT (HCPCS Level I) and HCPCS
+     * Level II. They are told apart by the code, because Level II codes start with a letter.
      */
     private static String system(String qualifier, String code) {
         if (!Set.of("HC", "CJ").contains(qualifier)) {
@@ -337,7 +340,10 @@ final class Claim837Mapper {
         return money.put("currency", currency.isEmpty() ? "USD" : currency);
     }
 
-    /** Sets a choice element to a date or, for several days, a period. */
+    /**
+     * Sets a FHIR choice element such as {@code serviced[x]}. It becomes a date for a single day, and a Period for
+     * several days.
+     */
     static void setDateOrPeriod(ObjectNode holder, String field, DateRange days) {
         if (days.from().equals(days.to())) {
             holder.put(field + "Date", days.from().toString());

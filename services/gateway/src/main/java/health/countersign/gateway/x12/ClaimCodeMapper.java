@@ -18,7 +18,10 @@ import java.util.Set;
 record ClaimCodeMapper(ObjectNode claim) {
     private static final String NUBC = "https://www.nubc.org/CodeSystem/";
 
-    /** Diagnosis types by ICD-9 qualifier. The ICD-10 qualifier is the same with the prefix A. */
+    /**
+     * Maps an X12 qualifier for an ICD-9 diagnosis, such as BK, to the FHIR diagnosis type. The qualifiers for ICD-10
+     * add the prefix A, such as ABK.
+     */
     private static final Map<String, String> DIAGNOSES =
             Map.of("BK", "principal", "BF", "", "BJ", "admitting", "PR", "", "BN", "");
 

@@ -17,8 +17,9 @@ import java.util.stream.Stream;
 /**
  * A parsed file of X12 claims.
  *
- * @param problems why the file, or groups or transaction sets in it, are rejected
- * @param messages one message per claim, in order, followed by one for the whole file if it has problems
+ * @param problems the errors that reject the whole file, a functional group or a transaction set
+ * @param messages the messages for the gateway to store, one per claim, in order. If there are problems, a final
+ *     message represents the whole file.
  */
 record ClaimFile(List<FunctionalGroup> parts, List<String> problems, List<IncomingMessage> messages) {
     static final int MAX_CLAIMS = 5_000;
@@ -34,8 +35,8 @@ record ClaimFile(List<FunctionalGroup> parts, List<String> problems, List<Incomi
     /** An X12 functional group (GS to GE) with its transaction sets. Each group is acknowledged separately. */
     record FunctionalGroup(Interchange interchange, Group group, List<Batch> batches) {
         /**
-         * Returns the group's errors, including those in claims that were not accepted, so that the sender can fix all
-         * at once.
+         * Returns all errors in this X12 functional group. This includes the errors in claims that were already
+         * rejected with their envelope, so that the sender can fix everything at once.
          */
         private Stream<String> problems() {
             Stream<String> own = group.errors().stream()
@@ -119,8 +120,7 @@ record ClaimFile(List<FunctionalGroup> parts, List<String> problems, List<Incomi
             bytes += content.length();
             if (bytes > MAX_BYTES) {
                 throw X12Exception.unreadable(
-                        "The file is too large: its claims exceed 50 MB once provider and subscriber"
-                                + " data is copied into each. Split the file.");
+                        "The file is too large. Its claims exceed the limit of 50 MB when each is" + " counted with its provider and subscriber data. Split the file.");
             }
             Stream<String> numbers = Stream.of(
                     claim.number(),
@@ -128,8 +128,8 @@ record ClaimFile(List<FunctionalGroup> parts, List<String> problems, List<Incomi
                     claim.group().header().get(6),
                     claim.bht().get(3),
                     claim.claimLevel().first("REF", "D9").get(2));
-            // List no patients, so that claims never block each other. A sender usually fixes a waiting claim by
-            // sending a new one with the same claim number.
+            // Pass an empty set of patients, so that a stuck claim does not block later claims for the same patient.
+            // Senders usually fix a stuck claim by sending a new one with the same claim number.
             messages.add(new IncomingMessage(
                     content,
                     claim.isInstitutional() ? "837I" : "837P",

@@ -39,8 +39,8 @@ public final class ClaimFolderPoller {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     /**
-     * The overlap between consecutive searches for payments. It allows for clock skew between the gateway and the FHIR
-     * server.
+     * How far each search for new payments reaches back into the period of the previous search. This allows for clock
+     * skew between the gateway and the FHIR server.
      */
     private static final Duration OVERLAP = Duration.ofMinutes(10);
 
@@ -183,8 +183,8 @@ public final class ClaimFolderPoller {
     }
 
     /**
-     * Returns the base name for a file's responses. It includes a content hash, because many senders reuse the same
-     * file name every day.
+     * Returns the base name of the response files for an input claim file. The name includes a hash of the input,
+     * because many senders reuse the same file name every day.
      */
     private static String outputName(Path file, byte[] content) {
         String name = file.getFileName().toString();

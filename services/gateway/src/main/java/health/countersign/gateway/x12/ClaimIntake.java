@@ -35,8 +35,8 @@ public record ClaimIntake(
     private static final int IDS_PER_SEARCH = 100;
 
     /**
-     * Stores the claims of a file and reports their status. It first waits, for at most {@code wait}, until each claim
-     * has had a delivery attempt.
+     * Stores the claims of an X12 file and returns their status. Before returning, it waits until the gateway has tried
+     * to deliver each claim, but no longer than {@code wait}.
      */
     Future<SubmissionReport> submit(Buffer sent, Duration wait) {
         Instant until = clock.instant().plus(wait);
@@ -107,8 +107,8 @@ public record ClaimIntake(
     }
 
     /**
-     * Loads the payments of the patients that the given resources refer to, and returns those that pass the filter.
-     * Each payment appears once, even if its patient has two Patient resources.
+     * Returns the insurer payments that pass the filter. It searches the payments of every patient that the given FHIR
+     * resources refer to. Each payment appears once, even if its patient has two Patient resources.
      */
     private Future<List<Payment>> payments(List<List<ObjectNode>> resources, Predicate<Payment> filter) {
         List<String> patients = resources.stream()

@@ -37,7 +37,10 @@ record Parsed837Claim(
     private static final String PROFESSIONAL = "005010X222";
     private static final String INSTITUTIONAL = "005010X223";
 
-    /** The depth of each HL level code: billing provider, subscriber, patient. */
+    /**
+     * Maps an X12 hierarchical level code (HL03) to its nesting depth. The codes are 20 (billing provider), 22
+     * (subscriber) and 23 (patient).
+     */
     private static final Map<String, Integer> LEVELS = Map.of("20", 0, "22", 1, "23", 2);
 
     /**
@@ -156,7 +159,10 @@ record Parsed837Claim(
         return set.body().first("BHT");
     }
 
-    /** Returns the claim-level segments, excluding those about other payers and service lines. */
+    /**
+     * Returns the segments about the claim as a whole. The segments about other payers and the service lines are left
+     * out.
+     */
     Loop claimLevel() {
         return claim.before("SBR", "LX");
     }

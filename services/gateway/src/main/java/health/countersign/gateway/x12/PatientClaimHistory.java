@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** One patient's claims that arrived in an 837, and the insurers' claim responses. */
+/** One patient's Claims that were created from X12 837 files, together with the insurers' responses to them. */
 record PatientClaimHistory(List<ObjectNode> claims, List<ObjectNode> responses) {
     static final List<String> RESPONSE_TYPES = List.of("ClaimResponse", "ExplanationOfBenefit");
 
@@ -61,8 +61,8 @@ record PatientClaimHistory(List<ObjectNode> claims, List<ObjectNode> responses) 
     }
 
     /**
-     * Returns the claim that an insurer's response refers to. If several claims have the same claim number, only active
-     * ones are considered. Returns empty unless exactly one claim matches.
+     * Returns the claim that an insurer's response refers to. If several claims have the same claim number, only the
+     * active ones are considered. Returns empty if no claim or more than one claim remains.
      */
     private Optional<ObjectNode> claimOf(JsonNode response) {
         JsonNode target = response.has("request") ? response.path("request") : response.path("claim");
@@ -83,10 +83,10 @@ record PatientClaimHistory(List<ObjectNode> claims, List<ObjectNode> responses) 
     }
 
     /**
-     * Returns the earlier claims that a replacement claim or a void (cancellation) may refer to. It first matches by
-     * the payer's claim number. If none matches, it uses the provider's claim number and overlapping service dates.
+     * Returns the earlier claims that a new claim might replace or cancel. They are matched by the insurer's claim
+     * number. If that finds nothing, they are matched by the provider's claim number and overlapping service dates.
      *
-     * @param later the replacement claim or the void
+     * @param later the new claim, which is a replacement or a cancellation (void)
      */
     List<ObjectNode> priorClaims(JsonNode later, String payersNumber) {
         List<ObjectNode> own = claims.stream()

@@ -45,8 +45,8 @@ final class PatientSearch {
     }
 
     /**
-     * Returns the identifiers to search for: the medical record number, the member id if the patient is the subscriber,
-     * and the claim number.
+     * Returns the identifiers by which to search for a claim's patient: the medical record number, the insurance member
+     * id and the claim number. The member id is included only if the patient is the policy's subscriber.
      */
     static List<String> identifiers(Parsed837Claim claim) {
         return Stream.of(
@@ -65,8 +65,8 @@ final class PatientSearch {
     }
 
     /**
-     * Returns the Patient resources of the claim's patient; several organizations may each have one. A match on the
-     * full name is preferred. Ties are broken by the order of {@link #identifiers}.
+     * Finds the Patient resources for the person that a claim is about. There can be several, because each organization
+     * can have its own. A match on the full name is preferred. Ties are broken by the order of {@link #identifiers}.
      *
      * @return a future that fails with an {@link X12Exception} if no Patient matches, or if the matches are different
      *     people

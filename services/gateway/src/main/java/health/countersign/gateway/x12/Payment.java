@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * An insurer's payment decision on a claim.
  *
  * @param response a ClaimResponse or an ExplanationOfBenefit
- * @param key identifies the payment, whichever of the two resource types reports it; it contains no personal data
+ * @param key a unique key for the payment, without personal data. It is the same for both types of response.
  */
 record Payment(JsonNode patient, JsonNode claim, JsonNode response, BigDecimal paid, String key) {
     private static final Set<String> GROUPS = Set.of("CO", "PR", "OA", "PI");
@@ -26,8 +26,8 @@ record Payment(JsonNode patient, JsonNode claim, JsonNode response, BigDecimal p
     record Adjustment(String group, String reason, BigDecimal amount) {}
 
     /**
-     * Returns the payments that insurers report in their final responses to a claim. It uses ClaimResponse resources
-     * first, and falls back to ExplanationOfBenefit resources if these report no payment.
+     * Returns the payments for a claim, based on the insurers' final responses. The payments come from ClaimResponse
+     * resources. If those report no payment, ExplanationOfBenefit resources are used instead.
      */
     static List<Payment> of(JsonNode patient, JsonNode claim, PatientClaimHistory patientClaims) {
         for (String type : PatientClaimHistory.RESPONSE_TYPES) {
@@ -61,8 +61,8 @@ record Payment(JsonNode patient, JsonNode claim, JsonNode response, BigDecimal p
     }
 
     /**
-     * Returns the amount paid. Empty if the response uses another currency than the claim, because that cannot be
-     * offset against the charges.
+     * Returns the amount that the insurer paid. Returns empty if the payment and the claim have different currencies,
+     * because the payment then cannot be subtracted from the charges.
      */
     private static Optional<BigDecimal> paid(JsonNode response, JsonNode claim) {
         String currency = claim.at("/total/currency").asText();
@@ -78,7 +78,10 @@ record Payment(JsonNode patient, JsonNode claim, JsonNode response, BigDecimal p
         return paid.signum() < 0;
     }
 
-    /** Returns the charge of a claim or an item, negated for a reversal. */
+    /**
+     * Returns the amount charged for a claim or one of its items. The amount is negated if this payment reverses an
+     * earlier one.
+     */
     BigDecimal charge(JsonNode money) {
         BigDecimal charge = money.path("value").decimalValue();
         return isReversal() ? charge.negate() : charge;
@@ -114,8 +117,9 @@ record Payment(JsonNode patient, JsonNode claim, JsonNode response, BigDecimal p
     }
 
     /**
-     * Returns the adjudications that explain why the claim was not paid in full. A response often repeats them at
-     * claim, total and item level, so only the first level with an explanation is used.
+     * Returns the adjudications that explain why the claim was not paid in full. They come from the response's {@code
+     * adjudication}, {@code total} or {@code item} elements. Only the first of these that has an explanation is used,
+     * because insurers often repeat it.
      */
     List<JsonNode> claimAdjudications() {
         return Stream.of(
@@ -130,8 +134,8 @@ record Payment(JsonNode patient, JsonNode claim, JsonNode response, BigDecimal p
     }
 
     /**
-     * Returns adjustments that add up to the charge minus the payment. Any unexplained remainder gets the X12 group
-     * code OA (other adjustment) and reason code 192.
+     * Returns the X12 adjustments that explain the unpaid part of a charge. They always add up to the charge minus the
+     * payment. Any unexplained remainder gets the group code OA (other adjustment) and reason code 192.
      */
     static List<Adjustment> adjustments(List<JsonNode> adjudications, BigDecimal charge, BigDecimal paid) {
         List<Adjustment> all = new ArrayList<>();

@@ -60,7 +60,7 @@ final class Remittance835Writer {
         return text.toString();
     }
 
-    /** Returns a key that is equal for claims that are paid together. */
+    /** Returns a key for grouping payments. Payments with equal keys belong to the same funds transfer. */
     static List<Object> transferKey(Payment payment) {
         JsonNode claim = payment.claim();
         return List.of(
@@ -113,7 +113,8 @@ final class Remittance835Writer {
         body.add(Segment.of("LX", 1));
         payments.forEach(this::addClaim);
         if (sum.signum() < 0) {
-            // An 835 cannot have a negative payment, so the amount owed is carried forward.
+            // The total is negative, so the provider owes money. An 835 cannot report a negative payment, so a PLB
+            // segment carries the balance forward.
             body.add(Segment.of(
                     "PLB", npi, route.day().substring(0, 4) + "1231", List.of("FB", traceNumber(first)), format(sum)));
         }

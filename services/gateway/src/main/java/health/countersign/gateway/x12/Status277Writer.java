@@ -16,7 +16,10 @@ import java.util.Map;
 final class Status277Writer {
     private static final int MAX_TEXT_LENGTH = 264;
 
-    /** The 277 status category, status code and entity code for each gateway error code. */
+    /**
+     * Maps a gateway error code to the values that report it in an X12 277CA: the status category, the status code and,
+     * for some errors, the entity code.
+     */
     private static final Map<String, List<String>> CODES = Map.of(
             "items-do-not-add-up", List.of("A7", "400"),
             "claim-invalid", List.of("A7", "21"),

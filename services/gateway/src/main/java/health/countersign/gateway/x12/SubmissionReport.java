@@ -49,8 +49,8 @@ record SubmissionReport(ClaimFile file, List<JournalEntry> messages, ZoneId zone
         }
 
         /**
-         * Returns whether the claim was stored as a FHIR Claim on a card. This is false for a void, which only cancels
-         * an earlier claim.
+         * Returns whether this X12 claim was stored as a FHIR Claim on a card. Returns false for a cancellation (void),
+         * which only cancels an earlier claim.
          */
         boolean isClaim() {
             return message.state() == MessageState.DELIVERED
@@ -65,7 +65,7 @@ record SubmissionReport(ClaimFile file, List<JournalEntry> messages, ZoneId zone
                 .toList();
     }
 
-    /** Returns a 999 for each functional group. */
+    /** Returns the X12 999 acknowledgments, one for each functional group in the file. */
     String acknowledgment() {
         return file.parts().stream()
                 .map(functionalGroup -> Route.replyTo(
@@ -108,7 +108,10 @@ record SubmissionReport(ClaimFile file, List<JournalEntry> messages, ZoneId zone
         return Segment.of(tag, elements.toArray());
     }
 
-    /** Returns a 277CA for each transaction set that the 999 accepts, or an empty string if there is none. */
+    /**
+     * Returns the X12 277CA claim status reports, one for each transaction set that passed the syntax check (999).
+     * Returns an empty string if none passed.
+     */
     String status() {
         Iterator<ClaimStatus> claims = claims().iterator();
         StringBuilder text = new StringBuilder();

@@ -19,15 +19,16 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Finds the visit (Encounter) that each service line of a claim bills. It queries the organization's own service, which
- * forwards the query to organizations that may read visits.
+ * Finds the Encounter that each service line of an X12 claim charges for. It queries the organization's own service.
+ * That service forwards the query to organizations that are allowed to read Encounters.
  */
 record VisitSearch(MemberServiceConnection service, X12Settings settings) {
     private static final String NOTE_PREFIX = "VISIT ";
     private static final int MAX_PROVIDERS = 10;
 
     /**
-     * The NM1 entity codes of the rendering, attending and operating provider, the facility and the billing provider.
+     * The X12 entity codes (NM101) of a claim's providers, in this order: rendering provider, attending provider,
+     * operating provider, facility and billing provider.
      */
     private static final List<String> PROVIDERS = List.of("82", "71", "72", "77", "85");
 
@@ -62,8 +63,8 @@ record VisitSearch(MemberServiceConnection service, X12Settings settings) {
     }
 
     /**
-     * Returns the cards of the matched Patients, as a map from card id to Patient id. It does not search by patient
-     * identifier, because twins can share one.
+     * Returns the cards of the Patients that match a claim. The map's key is a card id, and the value is the Patient
+     * id. The cards are not looked up by patient identifier, because twins can share one.
      */
     private Future<Map<String, String>> cards(List<MatchedPatient> patients) {
         Map<String, String> cards = new LinkedHashMap<>();
@@ -105,7 +106,7 @@ record VisitSearch(MemberServiceConnection service, X12Settings settings) {
         if (visits.size() > 1) {
             throw new X12Exception(
                     "visit-ambiguous",
-                    "The patient has %d visits on %s: %s. Specify one in a note: NTE*ADD*%sEncounter/..."
+                    ("The claim is ambiguous, because the patient has %d visits on %s: %s." + " Name the billed visit in a note segment: NTE*ADD*%sEncounter/...")
                             .formatted(
                                     visits.size(),
                                     description,

@@ -16,7 +16,10 @@ import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.util.List;
 
-/** The X12 837 message format. Each claim is one message, and becomes a Claim that references its visits. */
+/**
+ * Parses X12 837 claim files and delivers their claims to the FHIR server. Each claim is stored as a separate message.
+ * It becomes a FHIR Claim that references the Encounters that it charges for.
+ */
 public record X12Format(X12Settings settings, MemberServiceConnection service) implements MessageFormat {
     static final String NAME = "x12";
     static final String MEDIA_TYPE = "application/edi-x12";
@@ -111,8 +114,7 @@ public record X12Format(X12Settings settings, MemberServiceConnection service) i
                     if (priors.size() != 1) {
                         throw new X12Exception(
                                 "claim-unknown",
-                                ("A replacement or void must match exactly one earlier claim, but %d"
-                                                + " match by REF*F8 '%s' or by CLM01 and service dates.")
+                                ("Cannot determine which earlier claim to replace or void: expected" + " exactly one match, but found %d. Check the payer's claim number" + " (REF*F8 is '%s'), or the claim number (CLM01) and the service" + " dates.")
                                         .formatted(priors.size(), number));
                     }
                     return priors.get(0);

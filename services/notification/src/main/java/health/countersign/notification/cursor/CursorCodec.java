@@ -14,15 +14,17 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Encodes a subscription position as an opaque string and decodes it.
+ * Encodes a subscription position as an opaque string (a cursor) and decodes it.
  *
- * <p>A cursor holds the version, 8 bytes that identify the log, and then the sequence number, lane count, offsets and
- * lookbacks as variable-length integers. If a ticket opened the event stream, an expiry time and 16 bytes that identify
- * the ticket follow. Next comes the append time, in seconds, of the latest delivered event. The last 16 bytes are an
- * HMAC-SHA256 over all of this, the consortium and the subscriber. A cursor therefore cannot be forged, modified, or
- * used by another organization or in another consortium.
+ * <p>A cursor starts with its format version and 8 bytes that identify the Kafka log. Variable-length integers follow:
+ * the sequence number, the lane count, the offsets, and the earlier offsets from which pending changes are reread. If a
+ * browser opened the stream with a one-time ticket, an expiry time and 16 bytes that identify the ticket follow. Next
+ * comes the append time, in seconds, of the latest delivered event. The last 16 bytes are an HMAC-SHA256 over all of
+ * this, the consortium and the subscriber. A cursor therefore cannot be forged, modified, or used by another
+ * organization or in another consortium.
  *
- * <p>Earlier releases read only the position and do not write the append time. Version 1 does not identify the log.
+ * <p>Earlier releases read only the position and do not write the append time. Format version 1 does not identify the
+ * log.
  */
 public final class CursorCodec {
     private static final int VERSION = 2;
@@ -118,8 +120,8 @@ public final class CursorCodec {
     }
 
     /**
-     * Returns the position that a cursor encodes. If the cursor belongs to a log that no longer exists, returns a
-     * position before the start of the current log.
+     * Returns the position that a cursor encodes. If the Kafka topics have been recreated since the cursor was issued,
+     * returns a position before their first record.
      *
      * @throws InvalidCursorException if this service did not issue the cursor to this subscriber
      */

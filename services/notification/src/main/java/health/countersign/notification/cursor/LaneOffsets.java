@@ -6,9 +6,9 @@ import health.countersign.notification.event.PositionedNotification;
 import health.countersign.platform.log.Topic;
 
 /**
- * A subscriber's position in one lane: the first undelivered position in each of the five Kafka topics that a change
- * passes through. Delivery within a topic is in order, so these positions determine exactly what was delivered, however
- * the topics were interleaved.
+ * A subscriber's position in one lane. A change passes through five Kafka topics, and this holds the first undelivered
+ * position in each. Each topic is delivered in order, so the five positions determine exactly what was delivered. The
+ * interleaving of the topics does not matter.
  */
 public final class LaneOffsets {
     private final long[] offsets;
@@ -18,8 +18,8 @@ public final class LaneOffsets {
     /**
      * Creates the offsets of a lane.
      *
-     * @param lookback the earlier offsets from which a reader must start, so that it knows the changes that are still
-     *     pending at this position
+     * @param lookback earlier offsets, one per topic; rereading from them finds every change that is still pending at
+     *     this position
      */
     LaneOffsets(long[] offsets, int[] indexes, long[] lookback) {
         this.offsets = offsets.clone();
@@ -52,7 +52,7 @@ public final class LaneOffsets {
         return true;
     }
 
-    /** Advances past the notification and past everything that was emitted before it. */
+    /** Marks the notification, and all notifications emitted before it, as delivered. */
     public void advancePast(PositionedNotification positioned) {
         advanceTo(positioned.before(), positioned.lookback());
         EventPosition position = positioned.notification().eventPosition();

@@ -22,8 +22,8 @@ public final class SubscriptionPosition {
     }
 
     /**
-     * Returns a position before the first record of every topic, for a subscriber that has received nothing from these
-     * topics. Resuming from it always reports a gap first.
+     * Returns a position before the first record of every Kafka topic. It is used for a cursor that was issued before
+     * the topics were recreated. A subscriber that resumes from it is first told that it has missed events.
      */
     public static SubscriptionPosition beforeTheLog(int lanes, long sequence) {
         long[] before = new long[LifecycleTopics.TOPICS.size()];
@@ -67,15 +67,18 @@ public final class SubscriptionPosition {
     }
 
     /**
-     * Records that events appended to Kafka up to the given time may have been delivered. The recorded time never moves
-     * backward.
+     * Raises the stored Kafka append time of the latest delivered event to the given time. The given time is an upper
+     * bound. The stored time never moves backward.
      */
     public SubscriptionPosition upTo(Instant time) {
         latest = time.isAfter(latest) ? time : latest;
         return this;
     }
 
-    /** Marks this position as decoded from a cursor, which this or another process may have issued long ago. */
+    /**
+     * Marks this position as decoded from a subscriber's cursor. Such a position can be out of date, because any
+     * replica could have issued the cursor long ago.
+     */
     SubscriptionPosition markFromCursor() {
         fromCursor = true;
         return this;
@@ -95,7 +98,10 @@ public final class SubscriptionPosition {
         lane(lane.lane()).truncate(lane.topic(), from);
     }
 
-    /** Returns the offset in a partition at which a reader must start in order to resume from this position. */
+    /**
+     * Returns the offset from which a partition must be reread to resume from this position. It can lie before the
+     * position, because pending changes must be read again.
+     */
     public long lookback(TopicLane lane) {
         return lanes.get(lane.lane()).lookback()[LifecycleTopics.index(lane.topic())];
     }

@@ -12,10 +12,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The attributes of a change that never vary and that determine who is notified about it.
+ * The fixed attributes of a change that determine who is notified about it.
  *
- * @param parties the card's parties before the change, listed by name
- * @param named the organizations that the section's approval policy names for this card and author, in ascending order
+ * @param parties the card's parties before the change, as an explicit list
+ * @param named the change's reviewers according to the section's approval policy, in ascending order
  * @param handover the card's new parties, if the change replaces them
  * @param readers the organizations that may read the card with the patient's consent; they are notified although they
  *     are not parties

@@ -3,11 +3,11 @@ package health.countersign.notification.event;
 import health.countersign.platform.log.Topic;
 
 /**
- * The origin of a notification: a record in a lane's topic, and an index among the notifications that the record
- * produces. It is identical on every replica and on every read.
+ * The position of a notification in Kafka: the record that produced it, and its index among that record's
+ * notifications. The position is identical on every replica and on every read.
  *
- * @param index the index of the event in its record times {@value #WIDTH}, plus the index of the notification within
- *     the event
+ * @param index {@code e * WIDTH + n}, where e is the index of the event in its record and n is the index of the
+ *     notification within that event
  */
 public record EventPosition(Topic topic, int lane, long offset, int index) {
     /**

@@ -10,7 +10,7 @@ import java.util.Optional;
  * One step in the lifecycle of a change, ready for delivery to authorized subscribers. It holds codes, ids and
  * signatures, never content.
  *
- * @param actor the organization that performed the step; empty for steps of the lane as a whole
+ * @param actor the organization that performed the step; empty if no single organization did
  * @param qualifier distinguishes steps of the same type for the same change; may be empty
  * @param time when the broker appended the underlying event
  * @param data the details of this step, beyond those common to all steps of the change

@@ -10,11 +10,11 @@ public final class PositionedNotification {
     private final long[] lookback;
 
     /**
-     * Pairs a notification with the offsets of its lane.
+     * Pairs a notification with the Kafka offsets of its lane.
      *
-     * @param before the lane's next offsets before this notification; everything before them has been emitted
-     * @param lookback the offsets from which a reader must read to rebuild the state needed to resume after this
-     *     notification
+     * @param before one offset per topic, taken just before this notification; all earlier records have been processed
+     * @param lookback one offset per topic; a subscription that resumes after this notification rereads from there to
+     *     rebuild its state
      */
     public PositionedNotification(Notification notification, long[] before, long[] lookback) {
         this.notification = notification;

@@ -10,7 +10,8 @@ import java.util.List;
  * A Kafka event that passed the signature and lane checks, with its position in the log.
  *
  * @param time when the broker appended the event
- * @param epoch the consortium version that a proposal or unsigned batch names; for other events, the version in force
+ * @param epoch the consortium version stated in the event, if it is a proposal or an unsigned batch; otherwise the
+ *     current version
  * @param batched for a {@code BatchDrafted} event, the changes of the batch in order; otherwise empty
  */
 public record VerifiedEvent(EventPosition position, Instant time, Event event, Epoch epoch, List<ChangeId> batched) {

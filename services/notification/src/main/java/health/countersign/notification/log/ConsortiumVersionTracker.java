@@ -76,31 +76,32 @@ public final class ConsortiumVersionTracker {
     }
 
     /**
-     * Returns the current epoch: the latest that lane 0 has entered, according to the organizations' signed statements.
-     * The same instance is returned until the epoch changes.
+     * Returns the consortium's current epoch. This is the latest epoch that an organization has reported, in a signed
+     * statement, as started on lane 0. The same instance is returned until the epoch changes.
      */
     public Epoch inForce() {
         return agreed.get(0).epoch();
     }
 
     /**
-     * Returns all validly signed versions of the consortium. The version in force comes first, then its predecessors,
-     * and last those that have not been seen to take effect.
+     * Returns all validly signed versions of the consortium. The current version comes first, followed by the earlier
+     * ones. Versions that are not yet known to have taken effect come last.
      */
     List<EpochTransactionRules> agreed() {
         return agreed;
     }
 
     /**
-     * Returns the append time of the first signed statement that lane 0 entered the epoch. Empty for the first epoch.
+     * Returns when an organization first reported that the epoch had started on lane 0. The time is the Kafka append
+     * time of that signed report. Empty for the first epoch.
      */
     public Optional<Instant> since(Epoch epoch) {
         return fingerprint(epoch).map(entered::get);
     }
 
     /**
-     * Returns the lanes that have entered the epoch according to an organization's signed statement, in ascending
-     * order.
+     * Returns the numbers of the lanes on which the epoch has started, in ascending order. A lane counts once an
+     * organization has reported the start in a signed statement.
      */
     public List<Integer> lanesIn(Epoch epoch) {
         Optional<Digest> amendment = fingerprint(epoch);

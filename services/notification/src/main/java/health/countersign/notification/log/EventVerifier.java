@@ -31,10 +31,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Verifies events from the log. An event is authentic if the organization that it names signed it, with a key from any
- * agreed consortium version, and if it is in the correct topic and lane. Anyone with write access to the log can write
- * arbitrary records, so other events produce no notifications. Signature checks are slow, so do not call this on an
- * event loop.
+ * Verifies events read from Kafka. An event must be in the correct topic and lane, and must be signed by the
+ * organization that it names. Keys from any validly signed consortium version are accepted. Events that fail produce no
+ * notifications, because anyone with write access to Kafka can write arbitrary records. Signature checks are slow, so
+ * do not call this on an event loop.
  */
 record EventVerifier(Consortium consortium, ConsortiumVersionTracker versions, SignatureVerifier verifier) {
     private static final Logger LOG = LoggerFactory.getLogger(EventVerifier.class);
@@ -57,8 +57,7 @@ record EventVerifier(Consortium consortium, ConsortiumVersionTracker versions, S
                     .addKeyValue("event", logged.event().getClass().getSimpleName())
                     .log(
                             logged.event() instanceof BatchDrafted
-                                    ? "ignored a proposed batch whose content does not match the"
-                                            + " lane position stated in its event"
+                                    ? "ignored a proposed batch: the batch and the Kafka event that" + " carries it state different positions in the lane"
                                     : "ignored an event that has an invalid signature, is in the"
                                             + " wrong lane or names an unknown consortium version"));
             return accepted;
@@ -92,8 +91,8 @@ record EventVerifier(Consortium consortium, ConsortiumVersionTracker versions, S
         }
         result.unverified().add(candidate);
         if (candidate.event() instanceof BatchDrafted) {
-            // Accept the invalid batch too, without its changes, so that the seals on it are not held back waiting for
-            // it.
+            // Accept the event of an invalid batch, but ignore its changes. Otherwise the seals on that batch would be
+            // delayed while waiting for the event.
             result.accepted().add(candidate);
         }
     }
@@ -163,8 +162,9 @@ record EventVerifier(Consortium consortium, ConsortiumVersionTracker versions, S
     }
 
     /**
-     * Verifies a proposed, unsigned batch against one consortium version. Empty if the batch belongs to another version
-     * or does not match the lane position stated in its event. Organizations refuse to sign such a batch.
+     * Verifies a proposed, unsigned batch against one consortium version. Returns empty if the batch belongs to another
+     * version. Also returns empty if the batch and its Kafka event state different positions in the lane. Organizations
+     * refuse to sign such a batch.
      */
     private Optional<VerifiedEvent> verifyDraft(
             VerifiedEvent candidate, BatchDrafted drafted, EpochTransactionRules epochContext) {

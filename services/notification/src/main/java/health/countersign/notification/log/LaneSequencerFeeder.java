@@ -36,19 +36,22 @@ final class LaneSequencerFeeder implements LaneHandler {
 
         void onNotifications(int lane, List<PositionedNotification> emitted, LaneEventSequencer sequencer);
 
-        /** Receives newly verified events. Their notifications follow once all their dependencies have been emitted. */
+        /**
+         * Receives newly verified events before they are ordered. An event's notifications arrive later, after those of
+         * the events that it depends on.
+         */
         default void onEvents(List<VerifiedEvent> events) {
             // Ignored by default; only listeners that track the organizations' activity need these events.
         }
 
-        /** Receives the append time of the latest record in a poll that the sequencers have read. */
+        /** Receives the Kafka append time of the newest record in each poll. */
         default void onAppendTime(Instant time) {
-            // Ignored by default; only listeners that issue subscriber positions need the time.
+            // Ignored by default. Only listeners that create cursors for subscribers need the append time.
         }
 
         /** Called when the log has truncated a partition at the given offset. */
         default void onTruncation(TopicLane lane, long from) {
-            // By default, notifications that were already received are retained.
+            // Ignored by default, so the listener keeps the notifications that it has already received.
         }
     }
 
@@ -65,8 +68,8 @@ final class LaneSequencerFeeder implements LaneHandler {
     private boolean closed;
 
     /**
-     * A snapshot taken when an event began waiting for an earlier event that may be missing. It holds the offsets read
-     * so far and the topics' end offsets.
+     * The state of a lane's topics at the moment when an event began to wait for an earlier, possibly missing event. It
+     * holds two offsets per topic: how far the topic had been read, and where it ended.
      */
     private record SuspectedGap(Map<TopicLane, Long> offered, Map<TopicLane, Long> ends) {}
 
@@ -180,8 +183,8 @@ final class LaneSequencerFeeder implements LaneHandler {
     }
 
     /**
-     * Periodically unblocks lanes in which an event waits for an earlier event that is missing. The wait ends once the
-     * missing event's topic has been read up to the end offset that it had when the wait began.
+     * Periodically unblocks lanes in which an event waits for an earlier event that is missing. When a wait begins, the
+     * end offset of the missing event's topic is noted. The wait ends once that offset has been reached.
      */
     private void checkStalledLanes(EventReader reader) {
         List<Future<?>> checks = new ArrayList<>();

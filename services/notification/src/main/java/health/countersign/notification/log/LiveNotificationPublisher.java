@@ -17,7 +17,7 @@ record LiveNotificationPublisher(NotificationBuffer buffer, MemberActivityTracke
         implements LaneSequencerFeeder.Listener {
     @Override
     public boolean isFull() {
-        return false; // the buffer evicts its oldest entries
+        return false; // Never full, because the buffer evicts its oldest entries to make room.
     }
 
     @Override

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Rereads from the log, for one subscription, the notifications that the in-memory buffer no longer holds. It reads a
- * little ahead and pauses while they are not consumed.
+ * Rereads older notifications from Kafka for one subscription, after the in-memory buffer has evicted them. It reads a
+ * little ahead of the subscriber, and pauses until the subscriber catches up.
  */
 final class LogReplay implements LaneSequencerFeeder.Listener {
     private static final int MAX_QUEUED = 2_000;

@@ -25,10 +25,10 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
- * Opens replays of past notifications from Kafka, each with its own reader.
+ * Opens replays of past notifications from Kafka, each with its own Kafka reader.
  *
- * @param cacheFactory creates the state cache of a lane, given a lookup for changes that were submitted before the
- *     replay's start
+ * @param cacheFactory creates a lane's cache of change states; its second argument looks up changes that were submitted
+ *     before the replay's start
  * @param live returns the sequencer that orders a lane's new events in this process
  */
 record LogReplayFactory(
@@ -71,8 +71,9 @@ record LogReplayFactory(
     }
 
     /**
-     * Rewinds the position if Kafka truncated a partition without this process noticing. The sign is a record that lies
-     * before the position but is newer than everything delivered: its offset has been reused.
+     * Rewinds a subscriber's position after a Kafka log truncation that this process did not notice. After a
+     * truncation, new records reuse old offsets. The position therefore moves back to the first record that is newer
+     * than the latest delivered event.
      */
     static Future<Void> mend(EventLog log, SubscriptionPosition position) {
         return position.latest().equals(Instant.EPOCH)
@@ -103,7 +104,9 @@ record LogReplayFactory(
             if (next < bound.oldest()) {
                 gaps.add(new CursorExpiredException.Gap(lane, next, bound.oldest()));
             } else if (next > bound.end()) {
-                throw new InvalidCursorException(); // the cursor belongs to a log that no longer exists
+                // The cursor points past the end of the partition, so it was issued for Kafka topics that no longer
+                // exist.
+                throw new InvalidCursorException();
             }
         });
         return gaps;

@@ -37,8 +37,8 @@ public final class NotificationBuffer {
      *
      * @param size the capacity, in notifications
      * @param begin the position just before the first notification that it will hold
-     * @param start the start position for a subscriber that asks for the oldest notifications, until the buffer evicts
-     *     one
+     * @param start where a subscriber starts if it asks for the oldest notifications; used only until the first
+     *     eviction
      */
     NotificationBuffer(int size, SubscriptionPosition begin, SubscriptionPosition start) {
         this.ring = new PositionedNotification[size];
@@ -172,8 +172,8 @@ public final class NotificationBuffer {
     }
 
     /**
-     * Returns the earliest position from which a new subscriber can start. Until the buffer has evicted an entry, this
-     * position may be older than all buffered entries.
+     * Returns the earliest position from which a new subscriber can start. Before the first eviction, this position can
+     * be older than every buffered notification.
      */
     public SubscriptionPosition oldest() {
         return first == 0

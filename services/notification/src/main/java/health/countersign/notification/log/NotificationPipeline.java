@@ -44,8 +44,8 @@ public final class NotificationPipeline {
     private LaneSequencerFeeder sequencers;
     private EventReader reader;
     /**
-     * The timer that writes restart checkpoints. It starts only after the existing Kafka records have been read,
-     * because until then it is not known which changes are pending.
+     * The id of the timer that periodically saves the Kafka offsets for a restart. The timer starts only after the
+     * existing records have been read, because the offsets depend on which changes are pending.
      */
     private Optional<Long> checkpointTimer = Optional.empty();
 
@@ -125,7 +125,8 @@ public final class NotificationPipeline {
     }
 
     /**
-     * Returns whether the log still has all records after the position, and no more of them than the buffer can hold.
+     * Returns whether reading can resume from the given position. Kafka must still have all records after it, and they
+     * must fit into the in-memory buffer.
      */
     private static boolean isResumable(
             SubscriptionPosition position, Map<TopicLane, OffsetRange> bounds, Map<TopicLane, Long> oldest) {

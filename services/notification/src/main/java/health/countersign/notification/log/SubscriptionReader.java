@@ -27,7 +27,7 @@ public final class SubscriptionReader {
             return Future.succeededFuture();
         }
 
-        /** Rewinds a position that includes records which the log has truncated since the subscriber received them. */
+        /** Rewinds a subscriber's position if Kafka has truncated records that the subscriber had already received. */
         default Future<Void> rewindTruncated(SubscriptionPosition position) {
             return Future.succeededFuture();
         }

@@ -39,12 +39,15 @@ public final class ChangeLifecycle {
     private final long[] startOffsets;
     private final Instant submittedAt;
     /**
-     * Whether all events of the change will be read. It is false if the change was submitted before reading began;
-     * subsequent steps must then not wait for the missed ones.
+     * Whether this process reads all events of the change. It is false if the change was submitted before the first
+     * Kafka record that was read. Later events of the change must then not wait for the earlier, unread ones.
      */
     private final boolean fullHistory;
 
-    /** The log position of each organization's review response that has been notified. */
+    /**
+     * The review responses that have produced a notification. The key is the responding organization. The value is the
+     * response's position in Kafka.
+     */
     private final Map<OrganizationId, EventPosition> responses = new HashMap<>();
 
     private Optional<EventPosition> decided = Optional.empty();
@@ -54,8 +57,8 @@ public final class ChangeLifecycle {
     /**
      * Starts tracking a change.
      *
-     * @param startOffsets the next offsets of all lifecycle topics when the change was submitted; all its events come
-     *     later
+     * @param startOffsets the next offset in each of the lane's topics when the change was submitted; none of the
+     *     change's events precedes these offsets
      * @param submittedAt when the change was submitted
      * @param fullHistory whether all events of the change will be read
      */

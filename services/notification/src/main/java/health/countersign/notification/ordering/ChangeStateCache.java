@@ -45,7 +45,10 @@ public final class ChangeStateCache {
     private final MessageCatalog catalog;
     private final Function<ChangeId, Optional<ChangeLifecycle>> fallback;
     private final Map<ChangeId, ChangeLifecycle> open = BoundedMap.fifo(MAX_OPEN);
-    /** Finished changes, which may still get late responses, and changes that were submitted before reading began. */
+    /**
+     * The states of changes that are not tracked as pending, by change id. These are finished changes, which can still
+     * get late review responses, and changes submitted before reading began.
+     */
     private final Map<ChangeId, ChangeLifecycle> past;
 
     private final Map<Digest, DraftedBatch> batches = BoundedMap.fifo(MAX_BATCHES);
@@ -70,8 +73,9 @@ public final class ChangeStateCache {
     }
 
     /**
-     * Tells the cache that reading starts in the middle of the Kafka topics. A change submitted before the first record
-     * read from {@code outcomes} may have finished unseen, so it is not treated as pending.
+     * Tells the cache that reading starts in the middle of the Kafka topics. The outcomes of older changes may then
+     * have been skipped. A change is therefore not treated as pending if it is older than the first record read from
+     * the {@code outcomes} topic.
      */
     public void startMidLog() {
         startedMidLog = true;
@@ -90,7 +94,10 @@ public final class ChangeStateCache {
         return lifecycle;
     }
 
-    /** Returns the state, as of the given offsets, of a change that was submitted before them. */
+    /**
+     * Returns the state that a change had at the given Kafka offsets. The change must have been submitted before those
+     * offsets.
+     */
     public Optional<ChangeLifecycle> lifecycleBefore(ChangeId change, long[] from) {
         int proposals = LifecycleTopics.index(Topic.PROPOSALS);
         return cached(change)

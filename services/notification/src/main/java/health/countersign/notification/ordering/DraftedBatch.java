@@ -26,7 +26,8 @@ final class DraftedBatch {
     }
 
     /**
-     * Returns the changes in the batch. Empty once subscribers have been notified that the batch has enough signatures.
+     * Returns the changes in the batch. The list is cleared after subscribers have been notified that the batch has
+     * enough signatures.
      */
     List<ChangeId> changes() {
         return changes;
@@ -36,7 +37,7 @@ final class DraftedBatch {
         return signers;
     }
 
-    /** Returns whether the seals satisfy the policy of the consortium version that the batch names. */
+    /** Returns whether the batch has enough seals. The seal policy of the batch's own consortium version decides. */
     boolean isSealed() {
         return epoch.document().resolvedSealPolicy().satisfiedBy(signers);
     }

@@ -23,7 +23,10 @@ import java.util.stream.Stream;
 
 /** An event that must be delivered before another, identified by topic and key. */
 record EventDependency(Topic topic, Object key) {
-    /** Returns the dependency that this event satisfies for other events, if any. */
+    /**
+     * Returns the topic and key by which other events refer to this event when they depend on it. Empty if no event can
+     * depend on it.
+     */
     static Optional<EventDependency> satisfiedBy(VerifiedEvent verified) {
         Event event = verified.event();
         if (event instanceof ProposalSubmitted submitted) {
@@ -50,8 +53,8 @@ record EventDependency(Topic topic, Object key) {
 
     /**
      * Returns the events that must be emitted before this one and are still outstanding. A review response needs its
-     * proposal. A decision needs the responses that it names. A proposed batch needs the proposals in it. A seal needs
-     * its batch and the decisions on that batch's changes. A commit needs its seals.
+     * proposal. The validator's decision on a change needs the responses that it lists. A proposed batch needs the
+     * proposals in it. A seal needs its batch and the decisions on that batch's changes. A commit needs its seals.
      */
     static List<EventDependency> of(VerifiedEvent verified, ChangeStateCache state) {
         Event event = verified.event();
@@ -103,9 +106,9 @@ record EventDependency(Topic topic, Object key) {
     }
 
     /**
-     * Returns the events that must be emitted before a seal: its batch, and the proposal and decision of each change in
-     * the batch. The proposals are listed too, because on resuming, an already delivered batch may have been processed
-     * before them.
+     * Returns the events that must be emitted before a seal. These are its batch and, for each change in the batch, the
+     * proposal and the validator's decision. Waiting for the batch alone would not cover the proposals: when a
+     * subscription resumes, an already delivered batch can be processed before them.
      */
     private static List<EventDependency> ofSeal(Digest message, ChangeStateCache state) {
         Optional<DraftedBatch> batch = state.batch(message);

@@ -23,15 +23,16 @@ import java.util.function.ToLongFunction;
  * Merges the Kafka topics of one lane into a single sequence. The order depends only on the topics' contents, not on
  * who reads them, when, or how fast. The order within a topic is preserved.
  *
- * <p>A record of the {@code outcomes} topic is ordered by its append time, and any other by its append time plus {@link
- * #DELAY}. An outcome therefore does not have to wait for records that may still arrive in other topics. An event's
- * {@link EventDependency dependencies}, which were appended before it, are emitted first. If one is not found, the
- * event is emitted without it, or dropped if its recipients cannot be determined.
+ * <p>Records are sorted by their append time. {@link #DELAY} is added to that time for every topic except {@code
+ * outcomes}. An outcome therefore need not wait for records that may still arrive in other topics.
+ *
+ * <p>An event's {@link EventDependency dependencies} were appended before it and are emitted first. If a dependency is
+ * not found, the event is emitted anyway. It is dropped only if its recipients cannot be determined.
  */
 public final class LaneEventSequencer {
     /**
-     * The tolerated clock skew, and the time within which an appended record must become readable. Within this limit,
-     * all replicas emit events in the same order.
+     * The maximum clock skew, and also the maximum delay until an appended Kafka record becomes readable. As long as
+     * neither is exceeded, all replicas emit events in the same order.
      */
     public static final Duration TOLERANCE = Duration.ofSeconds(1);
 
@@ -42,8 +43,8 @@ public final class LaneEventSequencer {
     static final Duration DELAY = TOLERANCE.plusMillis(600);
 
     /**
-     * How far past an event's append time to search for an event that it depends on. The search stops once a full topic
-     * buffer extends this far.
+     * The time limit of the search for a missing dependency of an event. The search stops when the searched topic's
+     * buffer is full and holds a record appended this long after the event.
      */
     private static final Duration SEARCH_HORIZON = Duration.ofMinutes(1);
 
@@ -56,9 +57,9 @@ public final class LaneEventSequencer {
     /**
      * Creates the sequencer of a lane.
      *
-     * @param from the next offset in each lifecycle topic
-     * @param delivered tests whether a position was already delivered; such an event is read only to rebuild state, and
-     *     does not wait for undelivered events
+     * @param from the first offset to read in each of the lane's topics
+     * @param delivered tests whether the subscriber has already received the event at a position. Such an event is
+     *     reread only to rebuild state. It does not wait for undelivered events.
      */
     public LaneEventSequencer(int lane, ChangeStateCache cache, long[] from, Predicate<EventPosition> delivered) {
         this.lane = lane;
@@ -96,8 +97,8 @@ public final class LaneEventSequencer {
     }
 
     /**
-     * Returns the time by which a topic's next event is sorted. If no event is buffered, returns the earliest value
-     * that the next one can have. An event with a timestamp in the future sorts first.
+     * Returns the sort time of a topic's next event. If no event is buffered, returns the earliest sort time that a
+     * future event can have. An event whose timestamp is later than {@code now} sorts first.
      */
     private Instant orderingTime(Topic topic, Instant now) {
         TopicBuffer buffer = buffers.get(topic);
@@ -109,8 +110,8 @@ public final class LaneEventSequencer {
     }
 
     /**
-     * Returns the topic whose next event must be emitted so that the given topic can advance. Empty if more records
-     * must be read first.
+     * Returns the topic from which to emit next so that the given topic can advance. This is another topic if the given
+     * topic's next event depends on an event there. Empty if more records must be read first.
      */
     private Optional<Topic> resolveNextTopic(Topic topic, Set<Topic> waiting) {
         Optional<VerifiedEvent> head = buffers.get(topic).head();
@@ -146,8 +147,9 @@ public final class LaneEventSequencer {
     }
 
     /**
-     * Takes the buffer's next event and emits its notifications. Each carries the resume offsets from before the event,
-     * because a subscriber may disconnect between two notifications of one event.
+     * Takes the buffer's next event and emits its notifications. Each notification carries the Kafka offsets from
+     * before the event. A subscriber that disconnects between two notifications of the same event can thus resume
+     * without missing one.
      */
     private void emitNext(TopicBuffer buffer, List<PositionedNotification> emitted) {
         long[] before = frontier();
@@ -211,8 +213,9 @@ public final class LaneEventSequencer {
     }
 
     /**
-     * Stops the events before the given offsets from waiting for dependencies in this topic. Call it once the topic has
-     * been read to the end offset that it had when {@link #offered} returned those offsets.
+     * Declares that the given topic holds no unread dependency of the events before the given offsets. Those events
+     * then stop waiting for the topic. To use it, call {@link #offered} and note the topic's end offset. Once that end
+     * offset is reached, pass the result of {@link #offered} here.
      */
     public void settle(Topic topic, long[] offered) {
         buffers.get(topic).settle(offered);

@@ -18,7 +18,10 @@ import java.util.Optional;
  * read.
  */
 final class TopicBuffer {
-    /** The number of events to buffer in advance while no event in another topic waits for one from this topic. */
+    /**
+     * The normal number of events to read ahead. It applies unless an event in another topic is waiting for an event
+     * from this topic.
+     */
     private static final int DEFAULT_READ_AHEAD = 200;
 
     /** The maximum number of events to buffer while searching this topic for an event that another one depends on. */
@@ -28,8 +31,8 @@ final class TopicBuffer {
     private final Map<EventDependency, Integer> satisfied = new HashMap<>();
 
     /**
-     * One offset for each of the lane's topics. An event before that offset need not wait for this buffer's topic: any
-     * event that it depends on here has been read or does not exist.
+     * The offsets before which events no longer wait for this buffer's topic, one offset per topic of the lane. For
+     * those events, every dependency in this topic has been read or does not exist.
      */
     private final long[] settled = new long[LifecycleTopics.TOPICS.size()];
 
@@ -113,24 +116,24 @@ final class TopicBuffer {
     }
 
     /**
-     * Returns whether the event at the given position can stop waiting for this topic. That is so once this topic has
-     * been read to the end offset that it had when the event was read.
+     * Returns whether an event can stop waiting for a dependency in this buffer's topic. It can stop once every record
+     * that existed here when the event was read has also been read.
      */
     boolean isSettledFor(EventPosition position) {
         return position.offset() < settled[LifecycleTopics.index(position.topic())];
     }
 
     /**
-     * Records that events before the given offsets, one per topic, need no longer wait for this topic. Every record
-     * here that they could depend on has been read.
+     * Stops events from waiting for dependencies in this buffer's topic. It applies to the events before the given
+     * offsets, one offset per topic. Every record that they could depend on has been read.
      */
     void settle(long[] read) {
         Arrays.setAll(settled, topic -> Math.max(settled[topic], read[topic]));
     }
 
     /**
-     * Makes events of a truncated topic wait for their dependencies again from the given offset on, because new events
-     * will reuse those offsets.
+     * Reverses {@link #settle} for a truncated topic from the given offset on. New events will reuse those offsets and
+     * must wait for their own dependencies.
      */
     void unsettle(Topic topic, long from) {
         settled[LifecycleTopics.index(topic)] = Math.min(settled[LifecycleTopics.index(topic)], from);

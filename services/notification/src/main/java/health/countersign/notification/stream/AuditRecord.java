@@ -18,7 +18,10 @@ public record AuditRecord(
         long at, String organization, String subject, Optional<String> card, String what, Optional<String> reason) {
     private static final String NUMBER = "number";
 
-    /** Returns the values that the hash covers. They are the same as in the audit log of an organization's service. */
+    /**
+     * Returns the fields of this entry that go into the audit log's hash chain. An organization's own service hashes
+     * the same fields in its audit log.
+     */
     List<Object> row() {
         return Arrays.asList(at, organization, subject, card.orElse(null), what, reason.orElse(null));
     }

@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Records when this process first delivered each notification to each organization, for as long as the in-memory buffer
- * holds the notification. Confined to one Vert.x context.
+ * Records when this process first delivered each notification to each organization. A record is kept only while its
+ * notification is in the in-memory buffer. Confined to one Vert.x context.
  */
 public final class DeliveryLog {
     private final NotificationBuffer window;

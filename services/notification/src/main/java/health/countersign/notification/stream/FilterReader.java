@@ -16,8 +16,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Parses filters strictly. It rejects a filter that cannot match because it names a type, section or organization that
- * never existed.
+ * Parses a subscriber's notification filter strictly. It rejects a filter that names a notification type, section or
+ * organization that has never existed, because that value could never match.
  */
 public record FilterReader(Supplier<Epoch> inForce) {
     private static final Set<String> NAMES = Set.of("types", "sections", "organizations", "cards", "own");

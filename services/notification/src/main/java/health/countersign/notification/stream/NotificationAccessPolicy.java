@@ -14,10 +14,10 @@ import java.util.stream.Collectors;
 
 /**
  * Decides which organizations are notified of a change. A party of the card is notified if it may read the section or
- * is the author. The change's reviewers are notified, including those that must approve a data erasure. So are the
- * organizations that the change lists as reading the card with the patient's consent. If the change replaces the card's
- * parties, all old and new parties are notified. Nobody else is notified, regardless of their filter. Confined to one
- * Vert.x context.
+ * is the author. The change's reviewers are notified, including those that must approve a data erasure. The change also
+ * lists the organizations that have the patient's consent to read the card, and these are notified too. If the change
+ * replaces the card's parties, all old and new parties are notified. Nobody else is notified, regardless of their
+ * filter. Confined to one Vert.x context.
  */
 public final class NotificationAccessPolicy {
     private final Supplier<Epoch> inForce;

@@ -32,7 +32,8 @@ public final class Subscription implements SubscriptionReader.Listener {
         void deliver(Map<String, Object> event, SubscriptionPosition at);
 
         /**
-         * Called after each {@link #deliver} with a callback to run once the subscriber has received that notification.
+         * Registers a callback for the notification that was just passed to {@link #deliver}. The sink runs the
+         * callback once the subscriber has received that notification.
          */
         default void whenDelivered(Runnable onDelivered) {
             onDelivered.run();

@@ -100,7 +100,6 @@ public final class SubscriptionAuditor {
                 .addKeyValue("what", read.what())
                 .addKeyValue("reason", read.reason().orElse(""))
                 .addKeyValue("why", failure.toString())
-                .log("failed to write to the access audit log (setting 'stream.reads');"
-                        + " this log line serves as the audit entry");
+                .log("failed to write to the access audit log (setting 'stream.reads');" + " recording the access in this service log instead");
     }
 }

@@ -14,7 +14,8 @@ import java.util.Optional;
 /**
  * The collaborators that all subscriptions of this process share.
  *
- * @param address the address at which one subscriber reached this service; empty until {@link #withAddress} sets it
+ * @param address the base URL that a subscriber used to reach this service; it is set only in the per-subscriber copies
+ *     that {@link #withAddress} creates
  */
 public record SubscriptionDependencies(
         NotificationBuffer window,
@@ -41,13 +42,14 @@ public record SubscriptionDependencies(
                 window, archive, accessPolicy, envelope, cursors, filters, auditor, deliveries, serviceAddress);
     }
 
-    /** Returns the notification as the CloudEventBuilder that this subscriber receives. */
+    /** Returns the notification as the CloudEvent that this subscriber receives. */
     Map<String, Object> event(Notification notification, long sequence, OrganizationId subscriber) {
         return envelope.tree(notification, sequence, subscriber, address);
     }
 
     /**
-     * Parses a cursor parameter as a start time. Empty if it is not a timestamp; a real cursor never looks like one.
+     * Parses the cursor parameter as a timestamp, which subscribers can pass instead of a cursor. Returns empty for any
+     * other value. An encoded cursor never parses as a timestamp.
      */
     static Optional<Instant> parseTime(String cursor) {
         try {

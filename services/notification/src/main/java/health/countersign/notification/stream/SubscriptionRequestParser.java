@@ -30,8 +30,9 @@ public record SubscriptionRequestParser(SubscriptionDependencies streams) {
     }
 
     /**
-     * Parses a query with {@code own}, {@code cursor} and the comma-separated lists {@code types}, {@code sections},
-     * {@code organizations} and {@code cards}. The last event id takes precedence over {@code cursor}.
+     * Parses a subscription request from query parameters. These are {@code own}, {@code cursor} and the
+     * comma-separated lists {@code types}, {@code sections}, {@code organizations} and {@code cards}. The last event id
+     * of a reconnecting SSE client takes precedence over {@code cursor}.
      */
     public Subscription.Request of(OrganizationId subscriber, MultiMap query, Optional<String> lastEventId) {
         Map<String, Object> filter = new HashMap<>();

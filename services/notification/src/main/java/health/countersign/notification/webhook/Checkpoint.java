@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param sequence the sequence number of the last notification
  * @param number the serial number of the last webhook delivery that was queued
  * @param disabled why and when the subscription was disabled, as the API shows it
- * @param replays the running request to resend past events, followed by the queued ones
+ * @param replays the subscriber's requests to resend past events; the first is in progress and the others are waiting
  */
 record Checkpoint(
         String cursor, long sequence, long number, Optional<JsonObject> disabled, List<ReplayRequest> replays) {

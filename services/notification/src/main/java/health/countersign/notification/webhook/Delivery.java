@@ -11,13 +11,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * One event to be sent to an endpoint. Once finished, it is a row of the delivery log.
+ * One event to be sent to a webhook endpoint. Once finished, it is a row of the delivery log.
  *
- * @param number the number within its subscription, in order of creation
- * @param event the CloudEventBuilder as it is sent; only its id, type, subject and sequence are retained after the
- *     delivery has finished
- * @param section a section that the organization could read when the event was created, and must still be able to read
- *     when it is sent
+ * @param number the delivery's serial number within its subscription, in order of creation
+ * @param event the CloudEvent to send; only its id, type, subject and sequence are retained after the delivery has
+ *     finished
+ * @param section a card section used to recheck access. The organization could read it when the event was created, and
+ *     must still be allowed to read it at sending time.
  * @param failures the failed attempts since the delivery was created or the subscription was resumed
  * @param due the earliest time of the next attempt
  * @param attempts the most recent attempts, oldest first
@@ -50,8 +50,8 @@ record Delivery(
         DELIVERED,
         FAILED,
         /**
-         * The event was not sent. Either the organization may no longer receive it, or it announces a disabled
-         * subscription and no URL is set for that.
+         * The event was deliberately not sent, for one of two reasons. The organization is no longer allowed to receive
+         * it. Or it is a "subscription disabled" notice, and the subscription has no URL for notices.
          */
         WITHHELD
     }

@@ -23,8 +23,8 @@ import org.slf4j.LoggerFactory;
  */
 final class DeliveryEnqueuer {
     /**
-     * The maximum number of unsaved deliveries per subscription. It prevents one large backlog from prolonging the
-     * transactions that all subscriptions share.
+     * The maximum number of deliveries per subscription that are queued but not yet saved to Kafka. All subscriptions
+     * are saved in shared transactions, and this limit keeps one large backlog from slowing them down.
      */
     private static final int MAX_UNSAVED = 200;
 
@@ -61,7 +61,10 @@ final class DeliveryEnqueuer {
         this.number = from.number();
     }
 
-    /** Opens the subscription's live stream and its next replay, if any. Also reopens them after a failure. */
+    /**
+     * Opens the subscription's stream of new notifications. If the subscriber has asked for past notifications to be
+     * resent, also opens a stream for the first such request. Call it again to reopen the streams after a failure.
+     */
     void open() {
         open = true;
         live.open();
@@ -77,7 +80,7 @@ final class DeliveryEnqueuer {
         replaying.ifPresent(ResumableStream::close);
     }
 
-    /** Resumes reading, because the outbox may have room again. */
+    /** Resumes reading notifications. Call it when the queue of pending deliveries may have room again. */
     void pump() {
         live.pump();
         replaying.ifPresent(ResumableStream::pump);
@@ -165,8 +168,8 @@ final class DeliveryEnqueuer {
         }
 
         /**
-         * Returns whether the outbox has room. A replay may fill only half of it, which leaves the rest for live
-         * events.
+         * Returns whether the queue of pending deliveries has room. Resent past events are allowed to fill only half of
+         * it, which leaves the rest for new events.
          */
         @Override
         public boolean isReady() {

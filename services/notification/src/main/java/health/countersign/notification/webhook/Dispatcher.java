@@ -14,8 +14,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs webhook delivery on the replica that is the leader. It has one sender per subscription and saves the state of
- * all senders, one transaction at a time. It stops when the table that the replicas share is closed.
+ * Runs webhook delivery on the leader replica. It has one sender per subscription and saves the state of all senders,
+ * one transaction at a time. The state is stored in a Kafka-backed table that all replicas share. The dispatcher stops
+ * when that table is closed.
  */
 final class Dispatcher {
     private static final long DUE_MILLIS = 200;
@@ -54,8 +55,9 @@ final class Dispatcher {
     }
 
     /**
-     * Returns whether an update to this table key requires reloading the subscription that owns the key. Delivery
-     * progress written by this replica does not, unless the subscription was deleted in the meantime.
+     * Returns whether a subscription must be reloaded after its row with this key has changed. Rows of delivery
+     * progress need no reload, because this replica wrote them. The exception is a subscription that has since been
+     * deleted.
      */
     private boolean needsReload(String key) {
         String prefix = SubscriptionRowStore.prefix(key);

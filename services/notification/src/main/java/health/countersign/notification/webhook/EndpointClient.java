@@ -51,7 +51,7 @@ final class EndpointClient {
         this.vertx = vertx;
         this.addressFilter = addressFilter;
         this.timeout = settings.timeout();
-        // Connecting may take a third of the timeout, which leaves time to try the host's next address.
+        // Limit the connect timeout to a third of the total timeout. This leaves time to try the host's next address.
         HttpClientOptions options = new HttpClientOptions()
                 .setConnectTimeout((int) timeout.dividedBy(3).toMillis())
                 .setKeepAliveTimeout(KEEP_ALIVE_SECONDS)

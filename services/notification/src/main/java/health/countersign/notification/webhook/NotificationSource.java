@@ -59,11 +59,11 @@ public interface NotificationSource {
     Future<String> cursorAt(OrganizationId organization, Instant time);
 
     /**
-     * Opens a stream at a cursor that another method of this interface returned. The listener is not called before this
-     * method returns.
+     * Opens a stream of notifications at a cursor that another method of this interface returned. The listener is not
+     * called before this method returns.
      *
-     * @throws health.countersign.platform.http.ProblemException if this replica does not recognize the cursor, or does
-     *     not yet know everything that the filter names
+     * @throws health.countersign.platform.http.ProblemException if this replica does not recognize the cursor, or if
+     *     the filter names a section or organization that this replica does not know yet
      */
     OpenStream follow(Subscriber subscriber, String cursor, Listener listener);
 
@@ -75,6 +75,9 @@ public interface NotificationSource {
     /** Returns the base URL of this service as seen by the sender of the request. */
     String address(HttpServerRequest request);
 
-    /** Builds a CloudEventBuilder about a subscription itself, of the type {@code health.countersign.<name>.v1}. */
+    /**
+     * Builds a CloudEvent that reports on the subscription itself, such as a test event. Its type is {@code
+     * health.countersign.<name>.v1}.
+     */
     Map<String, Object> announce(Subscriber subscriber, String name, String id, Instant time, Map<String, Object> data);
 }

@@ -16,8 +16,8 @@ import java.util.Queue;
 
 /**
  * The pending webhook deliveries of one subscription, with one queue per card. A delivery is sent only after it has
- * been saved. The next one in its queue waits until the result has been saved too. A replica that takes over therefore
- * repeats at most the last delivery of each card.
+ * been saved. The next delivery for the same card waits until the result of the previous one has been saved too. After
+ * a failover, the new leader replica therefore repeats at most one delivery per card.
  */
 final class Outbox {
     /** The number of finished deliveries that the delivery log retains. */
@@ -27,8 +27,8 @@ final class Outbox {
             Comparator.comparing(Delivery::due).thenComparingLong(Delivery::number);
 
     /**
-     * The rows to write in one transaction, by their key within the subscription, and the actions to run after the
-     * commit.
+     * The unsaved updates of one webhook subscription: the table rows to write in one transaction, and the actions to
+     * run after the commit. Each row's key is relative to the subscription.
      */
     record PendingWrites(Map<String, Optional<JsonObject>> rows, List<Runnable> afterCommit) {
         PendingWrites() {
@@ -36,7 +36,10 @@ final class Outbox {
         }
     }
 
-    /** For each queue, the deliveries that wait behind the one that is scheduled or in flight. */
+    /**
+     * The waiting deliveries. The key is a queue key, normally a card id. The value holds the deliveries that wait
+     * behind the one that is scheduled or being sent.
+     */
     private final Map<String, Deque<Delivery>> queues = new HashMap<>();
 
     private final Queue<Delivery> events = new PriorityQueue<>(ORDER);
@@ -105,7 +108,8 @@ final class Outbox {
     /** Makes failed events due immediately and resets their retry count. */
     void resetRetries() {
         resetFailures();
-        // Reset again after the commit, to include retries that are still being saved.
+        // Some failed deliveries may still be in the process of being saved. Reset the retries again after the commit
+        // to include them.
         pendingWrites.afterCommit().add(this::resetFailures);
     }
 

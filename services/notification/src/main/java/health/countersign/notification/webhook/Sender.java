@@ -34,7 +34,10 @@ final class Sender {
     private final DeliveryEnqueuer enqueuer;
     private final EndpointClient client;
 
-    /** Commands that have been executed, retained until their deletion is read back from the table. */
+    /**
+     * The subscription commands (test, replay or resume) that have already been executed. Each stays here until its
+     * deletion from the shared table is visible, so that it does not run twice.
+     */
     private final Set<String> executed = new HashSet<>();
 
     private final List<String> unsavedCommands = new ArrayList<>();
@@ -59,7 +62,10 @@ final class Sender {
         this.disabled = saved.disabled();
     }
 
-    /** Reloads the rows that any replica may write: the endpoint, the secrets and the commands. */
+    /**
+     * Reloads the subscription's endpoint, signing secrets and pending commands from the shared table. Any replica can
+     * update these.
+     */
     void reload() {
         endpoint = rows.endpoint();
         secrets = rows.secrets();

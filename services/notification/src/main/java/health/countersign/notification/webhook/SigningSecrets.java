@@ -20,9 +20,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The keys that sign a webhook subscription's deliveries according to Standard Webhooks 1.0.0: the current keys and,
- * for one day after a rotation, the previous ones. Each key set produces two signatures, HMAC-SHA256 ({@code v1}) and
- * Ed25519 ({@code v1a}).
+ * The keys that sign a webhook subscription's deliveries according to Standard Webhooks 1.0.0. After a key rotation,
+ * the previous keys continue to sign for one day, alongside the new ones. Each key set produces two signatures,
+ * HMAC-SHA256 ({@code v1}) and Ed25519 ({@code v1a}).
  */
 final class SigningSecrets {
     private static final String PREFIX = "whsec_";

@@ -18,9 +18,9 @@ import java.util.Optional;
  * {@code <organization>/<id>/<part>}. Values are JSON, encrypted with AES-GCM under a key specific to the subscription.
  * The row key is authenticated too, so a value is not valid in another row.
  *
- * <p>Replicas do not overwrite each other's rows. The definition is written once and holds the initial endpoint,
- * secrets and checkpoint. Any replica writes updated endpoints, secrets and commands. Only the leader replica writes
- * the other rows.
+ * <p>The rows are divided so that replicas do not overwrite each other's data. The definition row is written once, at
+ * creation, and holds the initial endpoint, secrets and checkpoint. Any replica can write the rows for an updated
+ * endpoint, updated secrets and commands. Only the leader replica writes the other rows.
  */
 final class SubscriptionRowStore {
     static final String DEFINITION = "definition";
@@ -89,8 +89,8 @@ final class SubscriptionRowStore {
     }
 
     /**
-     * Lists this subscription's row keys without their common prefix, in ascending order. Only those that then start
-     * with the given string are returned.
+     * Returns the suffixes of this subscription's row keys that begin with {@code start}, in ascending order. A suffix
+     * is the part after {@code <organization>/<id>/}.
      */
     List<String> parts(String start) {
         return table.rows().subMap(key(start), upperBound(key(start))).keySet().stream()

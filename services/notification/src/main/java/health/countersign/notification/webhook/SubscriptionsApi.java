@@ -73,8 +73,9 @@ public record SubscriptionsApi(NotificationSource notifications, WebhookSubscrip
     }
 
     /**
-     * Checks the caller's scopes and membership, runs the operation and sends its response. It requires {@link #SCOPE}
-     * as well as {@code cards:read}, because a subscription outlives the token that created it.
+     * Checks the caller's scopes and membership, runs the operation and sends its response. The caller needs both
+     * {@code cards:read} and {@link #SCOPE}. The extra scope is required because a subscription keeps delivering after
+     * the caller's token has expired.
      */
     private void respond(RoutingContext context, Function<Caller, Future<ApiResponse>> work) {
         BearerAuthHandler.caller(context, "cards:read");

@@ -13,8 +13,9 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /**
- * Resolves names with the operating system's blocking resolver. Each name uses at most one thread, and never a Vert.x
- * thread, so a slow name server delays only its own names. Confined to one Vert.x context.
+ * Resolves host names with the operating system's blocking resolver. Lookups run outside Vert.x threads, with at most
+ * one thread per host name. A slow DNS server therefore does not delay lookups of other hosts. Confined to one Vert.x
+ * context.
  */
 public final class SystemResolver implements Resolver {
     private final Context context;

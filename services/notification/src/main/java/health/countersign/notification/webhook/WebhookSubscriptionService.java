@@ -28,8 +28,8 @@ final class WebhookSubscriptionService {
     private static final int MAX_DESCRIPTION = 200;
 
     /**
-     * How long before the requested time range a replay starts reading Kafka. An event in the range produces a
-     * notification only if the earlier proposal of its change has been read.
+     * How far before the requested time range Kafka is read when past notifications are resent. The margin is needed to
+     * find each change's proposal. Without the proposal, the change's later events produce no notifications.
      */
     private static final Duration REPLAY_LOOKBACK = Duration.ofHours(1);
 
@@ -73,10 +73,10 @@ final class WebhookSubscriptionService {
     }
 
     /**
-     * Creates a subscription.
+     * Creates a webhook subscription.
      *
-     * @param request the Idempotency-Key ({@code key}) and body hash ({@code digest}), if the request has such a key;
-     *     repeating the request then returns the same subscription
+     * @param request present if the HTTP request has an Idempotency-Key. It holds that key ({@code key}) and the hash
+     *     of the body ({@code digest}). Repeating such a request returns the same subscription.
      */
     Future<SubscriptionRowStore> create(
             Subscriber subscriber, StrictObjectReader fields, Optional<JsonObject> request) {
@@ -221,8 +221,7 @@ final class WebhookSubscriptionService {
                 ? rows.checkpoint().replays().size()
                 : 0;
         if (rows.parts(SubscriptionRowStore.ORDERS).size() + replays >= MAX_COMMANDS) {
-            throw limitReached("This subscription has reached its limit of " + MAX_COMMANDS
-                    + " pending requests. Try again when they have completed.");
+            throw limitReached("This subscription has reached its limit of " + MAX_COMMANDS + " pending requests. Wait until earlier requests have completed, then try again.");
         }
         String id = UUID.randomUUID().toString();
         return rows.write(

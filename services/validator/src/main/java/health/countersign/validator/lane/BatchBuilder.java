@@ -36,8 +36,8 @@ import java.util.stream.Stream;
  */
 final class BatchBuilder {
     /**
-     * An upper bound, in bytes, on the JSON size of one card sequence number. The same allowance covers the name of the
-     * batch field that lists these numbers.
+     * The number of bytes reserved in a batch's JSON for one change's sequence number on its card. The same amount is
+     * reserved for the name of the field that lists these numbers.
      */
     private static final int NUMBER_BYTES = 96;
 
@@ -56,8 +56,9 @@ final class BatchBuilder {
     }
 
     /**
-     * Builds the lane's next unsigned transaction. This is the start of a new epoch if one was requested, or else a
-     * batch if any change is ready. Call it only when no earlier batch awaits signatures or commit.
+     * Builds the lane's next unsigned transaction. If a new epoch was requested, the transaction starts that epoch.
+     * Otherwise it holds a batch, provided that a change is ready. Call it only when no earlier batch awaits signatures
+     * or commit.
      */
     Optional<InFlightBatch> draft(int maxChanges, LaneOutput output) {
         return components.requestedEpoch().map(this::draftEpoch).or(() -> draftChanges(maxChanges, output));
@@ -87,8 +88,8 @@ final class BatchBuilder {
     }
 
     /**
-     * Returns the approved changes that are stuck, because no pending change can provide what they need. Each is mapped
-     * to a description of what it waits for.
+     * Returns the approved changes that are stuck. A change is stuck if it waits for something that no pending change
+     * will provide. The key is the stuck change. The value describes what it waits for.
      */
     Map<ChangeId, String> stuck() {
         Map<ChangeId, String> stuck = new LinkedHashMap<>();
@@ -173,7 +174,7 @@ final class BatchBuilder {
             }
         }
 
-        /** Returns the dependencies of these changes on changes outside the list. */
+        /** Returns the ids of the changes that the group depends on, excluding the group's own members. */
         private Stream<ChangeId> dependencies(List<PendingChange> group) {
             return group.stream()
                     .flatMap(change -> change.header().dependencies().stream())
@@ -205,8 +206,9 @@ final class BatchBuilder {
         }
 
         /**
-         * Returns whether another change in the same atomic group modifies the same version of the same item (has an
-         * equal touch). Two such changes can never both be committed.
+         * Returns whether the change conflicts with another change that must be committed together with it. Two changes
+         * conflict if they have an equal touch, that is, they modify the same version of the same item. They can never
+         * both be committed.
          */
         private boolean conflictsWithGroup(PendingChange change) {
             return groups.openMembers(change).stream()
@@ -216,9 +218,9 @@ final class BatchBuilder {
         }
 
         /**
-         * Returns whether a competing change reached its quorum earlier. Two changes compete if they modify the same
-         * version of the same item. A competitor that depends on this change is ignored, because each would otherwise
-         * wait for the other.
+         * Returns whether a competing change was approved before this one. Two changes compete if they modify the same
+         * version of the same item. A competitor that depends on this change is ignored, because the two would
+         * otherwise wait for each other.
          */
         private boolean hasEarlierRival(PendingChange change) {
             Header header = change.header();

@@ -78,8 +78,8 @@ final class BatchSignatureCollector {
     }
 
     /**
-     * Returns the kinds of key that may sign the transaction. Offline recovery keys may sign only a transaction that
-     * starts an epoch, which is how lost signing keys are replaced.
+     * Returns the kinds of key that are allowed to sign the transaction. Offline recovery keys are allowed only for a
+     * transaction that starts an epoch. Such a transaction is used to replace lost signing keys.
      */
     private static Stream<Branch> branches(InFlightBatch inFlight) {
         return inFlight.draft().batch().amendment().isPresent() ? Stream.of(Branch.values()) : Stream.of(Branch.SEAL);
@@ -182,8 +182,9 @@ final class BatchSignatureCollector {
     }
 
     /**
-     * Excludes the batch signatures that no longer verify, after the ledger reported an invalid signature. If all still
-     * verify, excludes one of the signatures in the refused transaction; each retry excludes another.
+     * Excludes signatures from the batch after the ledger has reported an invalid signature. It rechecks the signatures
+     * and excludes those that fail. If none fails, it excludes the first signature of the refused transaction, so each
+     * retry leaves out one more.
      */
     private void dropOffender(InFlightBatch current, InFlightBatchStore.Assembled assembled, LaneOutput output) {
         Set<OrganizationId> invalid = transactions
@@ -223,8 +224,8 @@ final class BatchSignatureCollector {
     }
 
     /**
-     * Republishes, byte for byte, the last event about the batch that awaits commit: its assembled transaction, or else
-     * the request for signatures.
+     * Republishes the latest Kafka event about the uncommitted batch, byte for byte. That event is the signed
+     * transaction if one has been assembled. Otherwise it is the request for signatures.
      */
     void republish(LaneOutput output) {
         InFlightBatchStore flight = components.flight();
@@ -260,8 +261,9 @@ final class BatchSignatureCollector {
     }
 
     /**
-     * Handles the commit of a batch to the lane, whether or not this validator built it. Marks its changes as
-     * committed. Any other changes of the validator's own pending batch wait for the next batch.
+     * Handles the commit of a batch to the lane, whether or not this validator built it. Marks the batch's changes as
+     * committed and discards this validator's own uncommitted batch. Changes that were only in the discarded batch wait
+     * for the next one.
      */
     void onCommitted(BatchCommitted committed, LaneOutput output) {
         CommittedLane ledger = components.ledger();
@@ -270,8 +272,7 @@ final class BatchSignatureCollector {
             return;
         }
         if (seq > ledger.seq() + 1) {
-            output.alarm("the validator received a batch commit out of sequence, so it has missed the commits"
-                    + " of earlier batches");
+            output.alarm("the validator missed the commit events of earlier batches:" + " it received the commit event of a later batch first");
         }
         Optional<InFlightBatch> ours = components
                 .flight()
@@ -281,15 +282,17 @@ final class BatchSignatureCollector {
         components.flight().end();
         ledger.advance(committed.position());
         if (committed.changes().isEmpty()) {
-            // No changes: the transaction starts an epoch, or the validator that reported it is too old to read them.
+            // The commit event lists no changes, so recheck the pending changes against the ledger. Either the
+            // transaction starts an epoch, or a validator of an older release reported it and could not read its
+            // changes.
             ledger.markUnsure();
         }
         committed.changes().forEach(change -> components.finalizer().commit(change, output));
     }
 
     /**
-     * Discards the pending batch if the ledger already has a transaction at its position, although no commit event
-     * arrived from Kafka.
+     * Discards the uncommitted batch if the ledger already has a transaction at that position in the lane. This covers
+     * commits for which no event arrived from Kafka.
      */
     void endIfOvertaken() {
         CommittedLane ledger = components.ledger();
@@ -306,8 +309,9 @@ final class BatchSignatureCollector {
     }
 
     /**
-     * Queues for the next batch the reviewers' refusals that arrived after the committed batch was built. Removes from
-     * that queue the refusals that the committed batch contained.
+     * Updates the queue of late refusals after a batch is committed. A reviewer's refusal is late if it arrived after
+     * the refused change was put into a batch. Refusals that this batch missed are queued for the next batch. Those
+     * that it contained are removed from the queue.
      */
     private void carryOverLateRefusals(InFlightBatch committed) {
         components.late().remove(committed.late());

@@ -79,7 +79,10 @@ record ChangeFinalizer(ChangeStateStore changes, PendingChangeIndex waiting, Com
                 .min(Comparator.naturalOrder());
     }
 
-    /** Commits or rejects the pending changes whose outcome follows from the ledger but was not reported in Kafka. */
+    /**
+     * Compares the pending changes with the ledger, and commits or rejects them accordingly. This covers outcomes that
+     * were never reported in Kafka.
+     */
     void reconcileWithLedger(LaneOutput output) {
         for (ChangeId id : waiting.open()) {
             changes.open(id).ifPresent(change -> {

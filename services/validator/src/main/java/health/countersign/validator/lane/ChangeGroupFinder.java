@@ -23,8 +23,9 @@ record ChangeGroupFinder(ChangeStateStore changes, PendingChangeIndex waiting) {
     }
 
     /**
-     * Returns the queue position of the change's group: the Kafka log position at which its last member reached its
-     * quorum. Returns {@code Long.MAX_VALUE} if a member has no quorum yet.
+     * Returns the sort key that orders the change's atomic group in the batch queue. It is the Kafka log position at
+     * which the group's last change was approved. Returns {@code Long.MAX_VALUE} if a change in the group is not yet
+     * approved.
      */
     long rank(PendingChange change) {
         return endorsed(change).stream()

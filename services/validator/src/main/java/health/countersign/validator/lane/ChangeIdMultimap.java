@@ -5,8 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A multimap from keys to any number of change ids. The first ids of a key are stored in one list, the only format that
- * earlier releases can read. Ids that would make the list too large for a changelog record get one entry each.
+ * A persistent multimap from string keys to any number of change ids. The first ids of a key are stored together as one
+ * list, because earlier releases can read only that format. A list must fit into one Kafka changelog record, so each
+ * further id is stored in its own overflow entry.
  */
 record ChangeIdMultimap(StateTable table) {
     /** The maximum length of a list. A full list is 670 KB, and Kafka accepts records of up to 1.4 MB. */
@@ -73,8 +74,8 @@ record ChangeIdMultimap(StateTable table) {
     }
 
     /**
-     * Returns the number of overflow entries. It is almost always zero, and reading it is much cheaper than an empty
-     * scan.
+     * Returns how many ids of this key are stored in separate entries because the key's list was full. The count is
+     * almost always zero. Reading it is much cheaper than scanning for entries that do not exist.
      */
     private long overflowCount(String key) {
         return table.get(COUNT + key).map(count -> ((Number) count).longValue()).orElse(0L);

@@ -102,8 +102,8 @@ final class ChangeStateStore {
 
     /**
      * Records the final outcome of a change. The proposal of a rejected or expired change is retained, because the
-     * ledger may still commit it. Its outcome event is rewritten on every call, because the changelog may have lost the
-     * first write.
+     * ledger may still commit the change. The stored event that reports the outcome is written again on every call, in
+     * case the Kafka changelog lost the first write.
      */
     void end(ChangeId id, FinalOutcome finalOutcome) {
         decoded.remove(id);

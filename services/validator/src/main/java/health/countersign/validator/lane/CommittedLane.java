@@ -16,9 +16,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The validator's view of what is committed in a lane. Its position is the last commit reported in Kafka. It learns
- * about committed changes both from the proposals in Kafka and from reading the ledger. That reading may be ahead of or
- * behind the position.
+ * The validator's view of what is committed in a lane. It combines two sources: the events in Kafka, and this process's
+ * own reading of the ledger. The view's position in the lane is the last commit reported in Kafka. The reading of the
+ * ledger can be ahead of or behind that position.
  */
 final class CommittedLane implements LaneState {
     private static final String HEAD = "head";
@@ -64,16 +64,16 @@ final class CommittedLane implements LaneState {
     }
 
     /**
-     * Flags that pending changes must be rechecked against the ledger, because Kafka did not show what a commit
-     * modified.
+     * Flags that the pending changes must be rechecked against the ledger. Call it when a commit event in Kafka does
+     * not show what the commit modified.
      */
     void markUnsure() {
         unsure = true;
     }
 
     /**
-     * Returns whether changes that are still marked as pending may already be final on the ledger, with no event in
-     * Kafka. This is true after the validator starts.
+     * Returns whether the pending changes must be rechecked against the ledger. The ledger may have decided their
+     * outcome without any event in Kafka. This is always true right after the validator starts.
      */
     boolean isUnsure() {
         return unsure;
@@ -132,13 +132,13 @@ final class CommittedLane implements LaneState {
     }
 
     /**
-     * Returns a committed change that has replaced the version on which the touch is based. It may be the direct
-     * successor or a more recent one.
+     * Returns a committed change that makes the touch outdated. A touch names the version of an item that it modifies,
+     * and the returned change wrote a newer version. It is not necessarily the version that directly follows.
      */
     Optional<ChangeId> next(CardId card, Touch touch) {
         return recordedNext(card, touch).or(() -> {
-            // Check that the base version is committed before reading the current version, so that the current one
-            // cannot be older.
+            // The order of the reads matters. First check that the version modified by the touch is committed, then
+            // read the item's current version. The current version then cannot be the older of the two.
             boolean based =
                     isLedgerRead() && touch.base().map(ledger::committed).orElse(true);
             return based
@@ -157,8 +157,8 @@ final class CommittedLane implements LaneState {
      * Returns false while a dependency of the change is not committed.
      */
     boolean isHandedOver(Header header) {
-        // Check the dependencies before reading the card's parties, so that the parties cannot be older than the
-        // dependencies.
+        // The order of the reads matters. First check that the change's dependencies are committed, then read the
+        // card's parties. The parties then reflect those dependencies.
         boolean partiesDiffer = version > 1
                 && !header.opensCard()
                 && unmet(header).isEmpty()

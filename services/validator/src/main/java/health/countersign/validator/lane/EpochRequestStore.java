@@ -4,8 +4,8 @@ import health.countersign.domain.Amendment;
 import java.util.Optional;
 
 /**
- * Stores the new version of the consortium document with which an organization has asked to start the next epoch. The
- * lane builds no other batch until that epoch is on the ledger.
+ * Stores a pending request to start the next epoch. The request comes from an organization and holds the new version of
+ * the consortium document. The lane builds no other batch until that epoch is on the ledger.
  */
 final class EpochRequestStore {
     private static final String KEY = "amendment";

@@ -17,7 +17,8 @@ record EpochTransition(LaneStateMachine.Components components, ProposalProcessor
 
     void run(LaneOutput output) {
         components.late().retainIf(components.check()::hasValidSignature);
-        // Reject a change before the changes that depend on it, so that the author proposes them again in that order.
+        // First reject the outdated changes that do not depend on another outdated change. The author then proposes the
+        // changes again in dependency order.
         open().filter(change -> components.ledger().unmet(change.header()).stream()
                         .flatMap(need -> components.changes().open(need).stream())
                         .noneMatch(need -> epoch.invalidates(need.header())))

@@ -11,8 +11,8 @@ import java.util.TreeSet;
  * The final outcome of a change.
  *
  * @param answered the organizations whose review responses have been received
- * @param known whether the change's header has been received, which is needed to update the versions of the items that
- *     it touches
+ * @param known whether the validator has received the change's header. Without the header, it cannot update the
+ *     versions of the items that the change modifies.
  */
 record FinalOutcome(Kind kind, Set<OrganizationId> answered, boolean known) {
     /** The three ways in which a change can end. */

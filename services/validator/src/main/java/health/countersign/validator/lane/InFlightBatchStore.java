@@ -145,7 +145,10 @@ final class InFlightBatchStore {
         return counter(seq, "attempts");
     }
 
-    /** Returns how many batches for this position in the lane failed without any change being at fault. */
+    /**
+     * Returns how many batches have failed at this position in the lane. Failures caused by a change in the batch are
+     * not counted.
+     */
     int setbacks(long seq) {
         return counter(seq, "setbacks");
     }

@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The result of processing one event: the events to publish, the alarms, and the reasons why the input event is
- * invalid, if it is.
+ * The result of processing one event of a lane. It holds the events to publish and the alarms to raise. If the input
+ * event was invalid, it also holds the reasons.
  */
 public final class LaneOutput {
     private final List<Event> events = new ArrayList<>();

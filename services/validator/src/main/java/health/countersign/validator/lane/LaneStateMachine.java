@@ -56,10 +56,7 @@ public final class LaneStateMachine {
             return new ChangeGroupFinder(changes, waiting);
         }
 
-        /**
-         * Returns the new version of the consortium document that an organization has asked to start the next epoch
-         * with.
-         */
+        /** Returns the new version of the consortium document, if an organization has requested a new epoch. */
         Optional<Amendment> requestedEpoch() {
             return next.after(rules.version());
         }
@@ -185,8 +182,8 @@ public final class LaneStateMachine {
     }
 
     /**
-     * Finalizes the pending changes whose outcome follows from the ledger but was not reported in Kafka. Then switches
-     * to the ledger's current epoch.
+     * Brings the lane's state up to date with the ledger. It first commits or rejects the pending changes that the
+     * ledger has decided without an event in Kafka. Then it switches to the ledger's current epoch.
      */
     private void syncWithLedger(LaneOutput output) {
         CommittedLane ledger = components.ledger();
@@ -209,8 +206,9 @@ public final class LaneStateMachine {
     }
 
     /**
-     * Builds the next batch of at most {@code maxChanges} changes, if a change is ready and no earlier batch awaits
-     * commit. It first finalizes the changes whose outcome follows from the ledger but was not reported in Kafka.
+     * Builds the next batch, with at most {@code maxChanges} changes. A batch is built only if a change is ready and no
+     * earlier batch awaits commit. Beforehand, it commits or rejects the pending changes that the ledger has decided
+     * without an event in Kafka.
      */
     public LaneOutput draft(int maxChanges) {
         LaneOutput output = new LaneOutput();
@@ -239,8 +237,8 @@ public final class LaneStateMachine {
     }
 
     /**
-     * Returns whether the next batch is delayed only because this process is not yet in sync with the lane's latest
-     * transaction on the ledger. Epochs and card sequence numbers are known only from the ledger.
+     * Returns whether the next batch is waiting only for this process to catch up with the ledger. Building a batch
+     * requires the current epoch and the cards' sequence numbers, and only the ledger provides them.
      */
     public boolean awaitsLedger() {
         return isIdle()
@@ -273,8 +271,8 @@ public final class LaneStateMachine {
     }
 
     /**
-     * Returns the approved changes that are stuck, because no pending change can provide what they need. Each is mapped
-     * to a description of what it waits for.
+     * Returns the approved changes that are stuck. A change is stuck if it waits for something that no pending change
+     * will provide. The key is the stuck change. The value describes what it waits for.
      */
     public Map<ChangeId, String> stuck() {
         return batchBuilder.stuck();
@@ -300,8 +298,8 @@ public final class LaneStateMachine {
     }
 
     /**
-     * Returns how many attempts at the lane's next batch failed without any change being at fault. Each failure
-     * lengthens the delay before the next attempt.
+     * Returns how many attempts to commit the lane's next batch have failed. Failures caused by a change in the batch
+     * are not counted. Each counted failure lengthens the delay before the next attempt.
      */
     public int setbacks() {
         return components.flight().setbacks(components.ledger().seq() + 1);

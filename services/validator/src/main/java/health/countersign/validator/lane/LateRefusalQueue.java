@@ -28,7 +28,7 @@ final class LateRefusalQueue {
     void add(Refusal refusal, long order) {
         long free = order;
         while (late.has(key(free)) && !refusal.equals(at(free))) {
-            free++; // After a log truncation, Kafka can reuse an offset.
+            free++; // Try the next key. Keys come from Kafka offsets, which can repeat after a log truncation.
         }
         late.put(key(free), new ReceivedReviewResponse(refusal, new LogTime(java.time.Instant.EPOCH, order)).tree());
     }
@@ -41,7 +41,9 @@ final class LateRefusalQueue {
         return "%016x".formatted(order);
     }
 
-    /** Returns the refusals for the next batch, by their table keys. */
+    /**
+     * Returns the late refusals to include in the next batch. The map's key is the refusal's key in the state store.
+     */
     Map<String, Refusal> next() {
         Map<String, Refusal> next = new LinkedHashMap<>();
         int bytes = 0;

@@ -8,15 +8,16 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Derives a lane's current time from the records in its {@code answers} topic. Each record has up to two timestamps:
- * the broker's append time and the sender's time. Senders of earlier releases give none, so the broker's time is then
- * used alone. In that case a forward jump is trusted only once it has persisted. As a result, no proposal expires
- * because one clock is briefly wrong, and replaying the records yields the same times.
+ * Derives a lane's current time from the Kafka records in the {@code answers} topic, which carries review responses. A
+ * record has up to two timestamps: the broker's append time and the sender's time. Senders of earlier releases omit
+ * theirs, so the broker's time is used alone. A large forward jump of that time is then trusted only after later
+ * records confirm it. As a result, no proposal expires because one clock is briefly wrong. Replaying the records yields
+ * the same times.
  */
 final class LogClock {
     /**
-     * The largest gap between two record timestamps that is not treated as a clock jump. While a proposal has a
-     * deadline pending, records arrive more often than this.
+     * The largest gap between two record timestamps that is not treated as a clock jump. Longer gaps do not normally
+     * occur while a proposal is waiting for its deadline.
      */
     private static final Duration MAX_STEADY_GAP = Duration.ofMinutes(10);
 

@@ -66,8 +66,8 @@ public record PendingChange(Proposal proposal, List<ReceivedReviewResponse> answ
     }
 
     /**
-     * Returns the change in a reduced batch form, with only the approvals of these organizations, for a batch that has
-     * no room for more.
+     * Returns the change as it appears in a batch, but with only the approvals of the given organizations. It is used
+     * when the batch has no room for all review responses.
      */
     EndorsedChange inBatch(Collection<OrganizationId> approving) {
         List<Approval> approvals = responsesOfType(Approval.class).stream()

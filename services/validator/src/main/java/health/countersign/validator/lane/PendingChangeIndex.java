@@ -75,12 +75,15 @@ final class PendingChangeIndex {
         }
     }
 
-    /** Returns whether no other change occupies the queue position of this change. */
+    /**
+     * Returns whether the change can take its position in the queue of approved changes. Returns false if another
+     * change occupies that position.
+     */
     boolean isFreeFor(PendingChange change) {
         return queue.getOrDefault(change.endorsed().orElseThrow(), change.id()).equals(change.id());
     }
 
-    /** Removes the queue positions and deadlines that do not belong to any of these changes. */
+    /** Removes the queue entries and deadline entries of all changes except the given ones. */
     void retainOnly(Map<ChangeId, PendingChange> open) {
         Map.copyOf(queue).forEach((order, id) -> {
             if (!open.containsKey(id) || !open.get(id).endorsed().equals(OptionalLong.of(order))) {
@@ -100,8 +103,8 @@ final class PendingChangeIndex {
     }
 
     /**
-     * Removes a committed, rejected or expired change from the indexes. The list of the changes that depend on it
-     * remains.
+     * Removes a committed, rejected or expired change from the indexes. The index entry that lists its dependent
+     * changes is kept.
      */
     void remove(PendingChange change) {
         Header header = change.header();

@@ -68,8 +68,8 @@ final class ProposalProcessor {
      * Accepts a proposal for review if its author signed it and it belongs in this lane. A proposal that can never be
      * committed is rejected immediately.
      *
-     * @param latest the broker's or the sender's timestamp of the record, whichever is greater, so that a slow broker
-     *     clock does not cause a rejection
+     * @param latest the later of the Kafka record's two timestamps, the broker's and the sender's. Using the later one
+     *     prevents a slow broker clock from causing a rejection.
      */
     void onProposal(ProposalSubmitted submitted, Instant latest, LaneOutput output) {
         Proposal proposal = submitted.proposal();
@@ -93,8 +93,8 @@ final class ProposalProcessor {
     }
 
     /**
-     * Returns whether a message is valid in the epoch that is about to begin. Its sender has already seen that epoch
-     * and will resend the message.
+     * Returns whether a message would be valid in the next epoch, which is about to begin. In that case the sender has
+     * switched epochs before this validator, and will resend the message.
      */
     private boolean isValidInNextEpoch(Predicate<BatchValidator> isValid) {
         return components
@@ -184,8 +184,8 @@ final class ProposalProcessor {
     void onResponse(ReviewResponse response, LogTime logTime, LaneOutput output) {
         advanceTime(logTime, output);
         if (!validator.hasValidSignature(response)) {
-            // A signature with the key of an earlier or the next epoch is not a violation. The response will be sent
-            // again.
+            // Report an invalid signature as a violation, unless it was made with a key of an earlier epoch or the next
+            // one. In that case the reviewer will resend the response.
             if (!epochs.anyMatch(other -> other.hasValidSignature(response))
                     && !isValidInNextEpoch(next -> next.hasValidSignature(response))) {
                 output.violation("answer-signature");
@@ -251,8 +251,9 @@ final class ProposalProcessor {
     }
 
     /**
-     * Handles a review response to a change that is already committed, rejected or expired. If it is an organization's
-     * first response and refuses a committed change, it is recorded with the next batch.
+     * Handles a review response to a change that is already committed, rejected or expired. A refusal of a committed
+     * change is recorded on the ledger with the next batch. This applies only to an organization's first response to
+     * the change.
      */
     private void onLateResponse(FinalOutcome outcome, ReviewResponse response, LogTime logTime, LaneOutput output) {
         if (outcome.answered().contains(response.organization())) {
@@ -270,15 +271,15 @@ final class ProposalProcessor {
         policy(change.header())
                 .ifPresentOrElse(
                         policy -> decide(change, policy, output),
-                        // The change's approval policy cannot be satisfied. Only an earlier release would have accepted
-                        // it.
+                        // Reject the change, because its approval policy cannot be satisfied. Such a change can be
+                        // pending only if an earlier release accepted it.
                         () -> changeFinalizer.reject(
                                 change.id(), new Rejection.Unsealable(BatchCondition.QUORUM, List.of()), output));
     }
 
     /**
-     * Decides the change from its approvals and refusals. It does not expire the change, because the lane's last
-     * timestamp may be old; the next response or clock tick does.
+     * Approves or rejects the change if its review responses are sufficient. It does not check the deadline, because
+     * the lane's clock may be out of date. The deadline is checked when the next review response or clock tick arrives.
      */
     private void decide(PendingChange change, ResolvedPolicy policy, LaneOutput output) {
         Header header = change.header();

@@ -10,10 +10,10 @@ import java.util.OptionalLong;
 import java.util.stream.Stream;
 
 /**
- * Repairs inconsistencies in a lane's state store after it is restored from its changelog. If the brokers lose their
- * last few seconds of data, Kafka may let the validator keep writing. The changelog then has a gap: some transactions
- * are missing, but later ones are present. Organizations resend the lost messages. A consistent store is left
- * unchanged.
+ * Repairs inconsistencies in a lane's state store after it is restored from its Kafka changelog. They arise when the
+ * brokers lose their last few seconds of data while the validator keeps writing. The changelog then has a gap: some
+ * transactions are missing, but later ones are present. Organizations resend the lost messages. A consistent store is
+ * left unchanged.
  */
 final class StateRepair {
     private final LaneStateMachine.Components components;

@@ -6,14 +6,15 @@ import health.countersign.platform.settings.Default;
 import java.time.Duration;
 
 /**
- * Controls how often the validator builds batches, how large they may be, and how often it requests a tick (a Kafka
- * record that advances a lane's clock). These settings never affect whether a change is accepted.
+ * Controls the timing and size of the validator's batches, and the frequency of ticks. A tick is a Kafka record that
+ * advances a lane's clock. These settings never affect whether a change is accepted.
  *
  * @param minInterval the minimum time between two batches of a lane; use {@link #REAL_LEDGER} for a real ledger
  * @param maxChanges the maximum number of changes in a batch, 1 to 500
- * @param tick the interval between ticks on a lane without review responses, once a deadline has passed by the local
- *     clock
- * @param idleTick the interval between ticks while no deadline has passed by the local clock, which may be wrong
+ * @param tick the interval between ticks once the local clock shows that a proposal's deadline has passed; it applies
+ *     while no review responses arrive
+ * @param idleTick the interval between ticks before any deadline has passed; these ticks are needed because the local
+ *     clock may be wrong
  */
 public record BatchPacingSettings(
         @Default("0ms") Duration minInterval,

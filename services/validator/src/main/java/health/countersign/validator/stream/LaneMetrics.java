@@ -28,14 +28,14 @@ public final class LaneMetrics {
         waiting.computeIfAbsent(
                         lane,
                         each -> gauge(
-                                each, "countersign.validator.waiting", "endorsed changes waiting to be committed"))
+                                each, "countersign.validator.waiting", "approved changes waiting to be committed"))
                 .set(changes);
     }
 
     void stuck(int lane, int changes) {
         stuck.computeIfAbsent(
                         lane,
-                        each -> gauge(each, "countersign.validator.stuck", "endorsed changes that cannot be committed"))
+                        each -> gauge(each, "countersign.validator.stuck", "approved changes that are stuck and cannot be committed"))
                 .set(changes);
     }
 

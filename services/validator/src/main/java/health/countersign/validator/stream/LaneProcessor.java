@@ -43,8 +43,8 @@ final class LaneProcessor implements Processor<byte[], byte[], byte[], byte[]> {
     private static final Duration IMMEDIATELY = Duration.ofMillis(1);
 
     /**
-     * The delay before trying again to build a batch while this process is still reading the ledger. It is short
-     * because a commit shows on the ledger at about the same time as in Kafka.
+     * The delay before retrying to build a batch when this process has not yet read the latest commit from the ledger.
+     * It is short because a commit appears on the ledger and in Kafka at about the same time.
      */
     private static final Duration LEDGER_RETRY_DELAY = Duration.ofMillis(25);
     /**
@@ -189,8 +189,8 @@ final class LaneProcessor implements Processor<byte[], byte[], byte[], byte[]> {
     }
 
     /**
-     * Builds the next batch if possible. If the minimum delay since the last batch has not elapsed, schedules another
-     * attempt for when it has.
+     * Builds the next batch if possible. If the minimum interval since the last batch has not yet elapsed, schedules
+     * another attempt for the end of that interval.
      */
     private void draft(long timestamp) {
         long wait = lastDraft + pace.pauseMillis(machine.setbacks()) - context.currentSystemTimeMs();
@@ -234,10 +234,12 @@ final class LaneProcessor implements Processor<byte[], byte[], byte[], byte[]> {
     }
 
     /**
-     * Commits the Kafka transaction at once if it contains a batch. Other output is committed only after a minimum
-     * interval since the last commit. An uncommitted transaction hides later records in its topics from consumers, such
-     * as the event that a batch was committed. The interval is measured up to the input record's append time.
-     * Otherwise, with slow commits, a lagging lane would read one record per commit and never catch up.
+     * Commits the Kafka transaction, either at once or after a minimum interval. A transaction that contains a batch is
+     * committed at once. Other output waits until the interval since the last commit has elapsed. Waiting has a cost:
+     * an open transaction hides later records in its topics from consumers, including commit events of batches.
+     *
+     * <p>The interval is measured up to the input record's append time, not the current time. Otherwise a lagging lane
+     * with slow commits would commit after every record and never catch up.
      */
     private void commit(Set<String> sinks, long appended) {
         long now = context.currentSystemTimeMs();

@@ -109,9 +109,9 @@ public final class LaneStreams {
     }
 
     /**
-     * Records on disk that the local state is up to date. If the previous such record is too old, restarts Kafka
-     * Streams instead. This covers a process that was suspended for days, whose state cannot be repaired by reading
-     * further.
+     * Writes the current time to the marker file, which shows when the local lane state was last up to date. If the
+     * time already in the file is too old, restarts Kafka Streams instead. This happens when the process was suspended
+     * for days. Its state can then no longer be repaired by reading further.
      */
     private void renew() {
         runOrdered(() -> {
@@ -124,8 +124,8 @@ public final class LaneStreams {
 
     /**
      * Schedules a restore of the local state from the changelog after Kafka has truncated a log. The local state may
-     * reflect lost events, which the other validators will never see. One restore serves all threads that report the
-     * truncation.
+     * reflect lost events, which the other validators will never see. If several threads report the same truncation,
+     * the state is restored only once.
      */
     private synchronized void onTruncation() {
         if (!restoring) {

@@ -31,8 +31,8 @@ public final class LaneTopology {
 
     private static final String PROCESSOR = "book";
     /**
-     * How long the changelog topic retains Kafka tombstones. A validator that was down for less than half of this time,
-     * such as over a weekend, resumes with its local state.
+     * How long the changelog topic retains Kafka tombstones. A restarted validator reuses its local state only if it
+     * was down for less than half of this time. The value allows for a weekend of downtime.
      */
     private static final Duration TOMBSTONE_RETENTION = Duration.ofDays(7);
 

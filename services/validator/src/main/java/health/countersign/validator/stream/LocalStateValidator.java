@@ -29,9 +29,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Checks whether the lane state on the local disk is still consistent with its changelog. A changelog drops tombstones
- * after some time, so a process that has not read it for longer would keep deleted entries forever. A recreated Kafka
- * cluster has a different changelog whose offsets mean something else. All methods block.
+ * Checks whether the lane state on the local disk is still consistent with its Kafka changelog. The state can become
+ * unusable in two ways. Kafka may drop tombstones before this process has read them, so that deleted entries would stay
+ * forever. Or the Kafka cluster may be recreated, which makes the stored changelog offsets meaningless. All methods
+ * block.
  */
 final class LocalStateValidator {
     /** The Kafka topic setting for how long a compacted topic retains tombstones. */
@@ -93,8 +94,9 @@ final class LocalStateValidator {
     }
 
     /**
-     * Returns whether the local marker file names this changelog topic and is younger than half of the topic's
-     * tombstone retention. The other half leaves time to read the rest of the changelog.
+     * Returns whether the local marker file shows that the lane state on disk can be reused. The file must name this
+     * changelog topic. Its age must be less than half of the topic's tombstone retention, which leaves time to read the
+     * rest of the changelog.
      */
     private boolean isMarkerValid(Admin admin, TopicDescription topic, Optional<String> marker) {
         return marker.map(text -> text.split(" ", 2))
@@ -129,8 +131,8 @@ final class LocalStateValidator {
     }
 
     /**
-     * Resets the consumer offsets, because the state derived from the events already read is lost. Has no effect while
-     * other validators are running.
+     * Resets the consumer offsets, so that all remaining events are read again. This rebuilds the lane state after
+     * Kafka has lost it. Has no effect while other validators are running.
      */
     private void resetOffsets(Admin admin) {
         String group = settings.application();

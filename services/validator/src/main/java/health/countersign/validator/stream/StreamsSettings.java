@@ -59,10 +59,11 @@ public record StreamsSettings(
         kafka.confirming()
                 .ifPresent(replicas -> properties.put(StreamsConfig.topicPrefix("min.insync.replicas"), replicas));
         properties.put(StreamsConfig.COMMIT_INTERVAL_MS_CONFIG, commit.toMillis());
-        // The cache writes a key once per commit even if it changes several times. Published events do not wait for it.
+        // Set the size of the state store cache. The cache merges repeated updates of a key into one write per commit.
+        // It does not delay published events.
         properties.put(StreamsConfig.STATESTORE_CACHE_MAX_BYTES_CONFIG, CACHE_BYTES);
-        // Poll for as long as the commit interval, because empty polls have a cost. This delays only commits; a poll
-        // returns as soon as records arrive.
+        // Set the poll timeout to the commit interval, to avoid the cost of frequent empty polls. A long timeout delays
+        // only commits, because a poll returns as soon as records arrive.
         properties.put(StreamsConfig.POLL_MS_CONFIG, commit.toMillis());
         // Process the available records in order of append time, without waiting for records that the brokers do not
         // have yet.
@@ -95,8 +96,8 @@ public record StreamsSettings(
         // Send one request at a time. Brokers reject a new producer's further requests until its first one has
         // completed.
         properties.put(StreamsConfig.producerPrefix(ProducerConfig.MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION), 1);
-        // Limit transactions to the session timeout. A transaction that a dead process left open hides later records
-        // until it times out.
+        // Set the Kafka transaction timeout to the session timeout. If a process dies with an open transaction,
+        // consumers cannot see later records until that transaction times out.
         properties.put(
                 StreamsConfig.producerPrefix(ProducerConfig.TRANSACTION_TIMEOUT_CONFIG), (int) session.toMillis());
     }

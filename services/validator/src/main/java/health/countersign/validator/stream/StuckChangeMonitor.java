@@ -12,9 +12,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tracks approved changes that cannot go into a batch because a dependency is missing. Approved changes never expire.
- * Organizations approve only changes whose dependencies they have seen, so a stuck change raises an alarm after five
- * minutes. After an hour it is rejected, because the dependency will not arrive.
+ * Tracks approved changes that cannot go into a batch because a dependency is missing. This should not happen, because
+ * organizations approve a change only after seeing its dependencies. A stuck change therefore raises an alarm after
+ * five minutes. Approved changes never expire, so it is rejected after an hour, when the dependency can no longer be
+ * expected.
  */
 final class StuckChangeMonitor {
     private static final Logger LOG = LoggerFactory.getLogger(StuckChangeMonitor.class);
@@ -57,7 +58,7 @@ final class StuckChangeMonitor {
                 LOG.atError()
                         .addKeyValue("lane", machine.ledger().lane())
                         .addKeyValue("change", change)
-                        .addKeyValue("alarm", "an endorsed change cannot be committed")
+                        .addKeyValue("alarm", "an approved change is stuck and cannot be committed")
                         .addKeyValue("waits-for", reason)
                         .log("a lane needs attention");
                 metrics.alarm();

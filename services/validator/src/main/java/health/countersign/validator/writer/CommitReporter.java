@@ -22,8 +22,8 @@ import java.util.TreeMap;
  */
 final class CommitReporter {
     /**
-     * The number of published events that are retained, so that they can be published again after a Kafka log
-     * truncation. A truncation never loses this many events of one lane.
+     * The number of published events that are kept in memory, so that they can be published again after a Kafka log
+     * truncation. It is larger than the number of events that one lane can lose in a truncation.
      */
     private static final int RETAINED_EVENTS = 1_000;
 
@@ -31,8 +31,8 @@ final class CommitReporter {
     private final VerifiedLane verifiedLane;
     private final Map<String, BatchCommitted> reported = new HashMap<>();
     /**
-     * The events that report each commit, by the transaction's position in the lane. The most recently published ones
-     * are included.
+     * The events that report commits to Kafka. The key is a transaction's position in the lane. The value is the events
+     * for that transaction. The map holds both unpublished and recently published events.
      */
     private final NavigableMap<Long, List<Event>> events = new TreeMap<>();
 
@@ -77,8 +77,9 @@ final class CommitReporter {
     }
 
     /**
-     * Returns whether the Kafka topic is the one to which the stored snapshot's last commit was reported. That record
-     * is either still there or has expired. A recreated topic needs all commits reported again.
+     * Returns whether the {@code outcomes} topic still matches the lane snapshot on disk, that is, the topic has not
+     * been recreated. It matches if the event for the snapshot's last commit is still in the topic or has expired from
+     * it. All commits must be reported again to a recreated topic.
      */
     boolean isSameLog() {
         return sameLog;
@@ -102,8 +103,8 @@ final class CommitReporter {
     }
 
     /**
-     * Drops the oldest published events from memory. Returns the lane position up to which commits were published so
-     * long ago that a Kafka truncation will not lose them.
+     * Drops the oldest published events from memory and returns the lane position of the last ones dropped. Commits up
+     * to that position were published too long ago to be lost in a Kafka log truncation.
      */
     private long settle() {
         while (size > RETAINED_EVENTS && events.firstKey() <= reportedUpTo) {
@@ -123,8 +124,9 @@ final class CommitReporter {
         Future<List<Event>> outcomeEvents = vertx.executeBlocking(
                 () -> {
                     verifiedLane.persistUpTo(position, offset);
-                    // Verify in full if the commit event is missing or lists no changes. It may be for an epoch, or
-                    // from a validator that could not read the batch.
+                    // Verify the transaction fully unless an earlier commit event lists its valid changes. An event
+                    // lists none if the transaction starts an epoch, or if the reporting validator could not read the
+                    // batch.
                     return outcome == null || outcome.changes().isEmpty()
                             ? verifiedLane.verifyAndApply(tx, height)
                             : verifiedLane.replay(tx, outcome);

@@ -82,7 +82,7 @@ final class LaneSnapshotStore implements AutoCloseable {
     void clear() {
         lock.writeLock().lock();
         try {
-            closed = true; // Stays closed if the database cannot be recreated.
+            closed = true; // Mark the store as closed first, so that it stays closed if recreating the database fails.
             db.close();
             RocksDB.destroyDB(directory.toString(), options);
             db = RocksDB.open(options, directory.toString());

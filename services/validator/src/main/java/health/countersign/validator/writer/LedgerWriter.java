@@ -42,8 +42,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Posts signed transactions to the ledger and reports the ledger's commits to Kafka. Every validator process reads
- * every lane and tracks what has been reported. It posts and reports only for its assigned partitions of the {@code
- * batches} topic. The next owner of a lane derives the remaining work from the ledger and Kafka.
+ * every lane and tracks which commits have been reported. A process posts and reports only for the lanes whose
+ * partitions of the {@code batches} topic are assigned to it. When a lane is reassigned, its new owner derives the
+ * remaining work from the ledger and Kafka.
  */
 public final class LedgerWriter {
     private static final Logger LOG = LoggerFactory.getLogger(LedgerWriter.class);
@@ -77,8 +78,8 @@ public final class LedgerWriter {
     }
 
     /**
-     * Reads the reported outcomes, starts following the lanes, and joins the consumer group. Runs on the caller's
-     * context.
+     * Starts the writer. It reads the commits already reported in Kafka, starts reading the lanes from the ledger, and
+     * joins the consumer group. Runs on the caller's Vert.x context.
      */
     public Future<LedgerWriter> start(String group, Duration pollInterval) {
         return readOutcomes(group)

@@ -21,8 +21,9 @@ final class SynchronizedLaneState implements LaneState {
     }
 
     /**
-     * Replaces the in-memory state with a smaller, equivalent one. Readers are blocked meanwhile: changes move from
-     * memory to the disk snapshot, and a reader could count them twice.
+     * Replaces the in-memory lane state with a smaller one after older changes have moved to the snapshot on disk.
+     * Readers are blocked during the replacement. Otherwise they could count a change twice, once in memory and once on
+     * disk.
      */
     synchronized void replace(Supplier<MutableLaneState> replacement) {
         state = replacement.get();

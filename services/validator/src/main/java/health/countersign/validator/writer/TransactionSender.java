@@ -24,8 +24,8 @@ final class TransactionSender {
     private static final Backoff COMMIT_WAIT_MILLIS = Backoff.doubling(3_000, 12_000);
 
     /**
-     * The backoff between failed attempts to post. Its maximum is low, so that a ledger that returns after an hour is
-     * retried within seconds. Until then, each lane sends only one request at a time.
+     * The backoff between failed attempts to post a transaction. The maximum is low, so that posting resumes within
+     * seconds even after a ledger outage of an hour. During an outage, each lane sends only one request at a time.
      */
     private static final Backoff RETRY_MILLIS = Backoff.doubling(250, 4_000);
 
@@ -60,8 +60,9 @@ final class TransactionSender {
     }
 
     /**
-     * Starts posting the transaction. The future yields empty once this or another transaction is committed at its
-     * position in the lane. It yields the ledger's error if the ledger refuses permanently.
+     * Starts posting the transaction. The future's result is empty once the transaction's position in the lane is
+     * filled, by this transaction or by another. If the ledger refuses the transaction permanently, the result is the
+     * ledger's error.
      */
     Future<Optional<LedgerRefused>> start() {
         long seq = assembled.batch().seq();
@@ -131,8 +132,8 @@ final class TransactionSender {
     }
 
     /**
-     * Looks up the transaction on the ledger and posts it again if it is missing. If it is already committed, waits for
-     * the lane's reader to reach it.
+     * Looks up the transaction on the ledger and posts it again if it is missing. If it is already committed, waits
+     * until this process has read the lane up to that transaction.
      */
     private void lookUp() {
         ledger.find(tx.id()).onComplete(found -> {

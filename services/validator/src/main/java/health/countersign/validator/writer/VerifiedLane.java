@@ -49,8 +49,8 @@ final class VerifiedLane {
     }
 
     /**
-     * Saves the lane's state to disk up to a position whose commit has been reported to Kafka, so that it need not be
-     * verified again.
+     * Saves the lane's verified state to disk up to position {@code seq}, so that it need not be verified again after a
+     * restart. The commit at that position must already have been reported to Kafka.
      *
      * @param offset the Kafka offset of the event that reported this commit, or {@link LaneSnapshot#NO_OFFSET}
      */
@@ -123,7 +123,8 @@ final class VerifiedLane {
     }
 
     /**
-     * Verifies a transaction. After a disk failure it resets the state, so that the transaction can be verified again.
+     * Verifies a transaction. If a disk access fails, the lane's in-memory state is reset, so that the verification can
+     * be retried.
      */
     private TransactionVerdict verify(Transaction tx) {
         try {

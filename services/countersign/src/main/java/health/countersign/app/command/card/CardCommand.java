@@ -7,11 +7,11 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code countersign card}: shows a card as an organization may read it. */
+/** {@code countersign card}: shows the parts of a card that the calling organization is allowed to read. */
 @Command(
         name = "card",
         description = {
-            "Shows a patient's record, limited to what the organization may read.",
+            "Shows the parts of a patient's record that the organization is allowed to read.",
             "The output lists allergies, medicines, problems, results and claims, and who recorded them."
                     + " It also lists changes that were refused or are waiting for other organizations."
         },

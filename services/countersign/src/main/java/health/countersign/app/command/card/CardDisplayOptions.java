@@ -37,8 +37,8 @@ final class CardDisplayOptions {
     /**
      * Prints a patient's record as text or JSON, and returns the exit code.
      *
-     * @param path the path to request for JSON output, with a format placeholder for the card id
-     * @param formatter writes the record for text output
+     * @param path the API path to request for JSON output; it contains a format placeholder for the card id
+     * @param formatter renders the record for text output
      */
     int show(CommandSpec spec, String path, BiConsumer<PatientChart, TwoColumnLayout> formatter) {
         if ((card == null) == (patient == null)) {

@@ -99,8 +99,9 @@ record ClaimFileSubmitter(Console console, CallerOptions caller, Duration timeou
     }
 
     /**
-     * Posts the claim file repeatedly until the gateway has attempted to deliver every claim, or the timeout expires.
-     * The gateway ignores claims that it has already received.
+     * Posts the claim file, and polls for the result by posting it again. Polling stops when the gateway has tried to
+     * deliver every claim, or on timeout. Reposting is safe, because the gateway ignores claims that it has already
+     * received.
      */
     private Response postAndAwait(Gateway gateway, Buffer file) {
         long deadline = System.nanoTime() + timeout.toNanos();
@@ -161,8 +162,9 @@ record ClaimFileSubmitter(Console console, CallerOptions caller, Duration timeou
     }
 
     /**
-     * Returns the organization whose gateway receives the claims. This is the one given with {@code --as}, or the only
-     * one in the local directory. Otherwise it is the first organization that may write the billing section.
+     * Chooses the organization whose gateway receives the claims. The first choice is the organization given with
+     * {@code --as}. Without that option, it is the local directory's organization, if there is exactly one. Otherwise
+     * it is the first member that is allowed to write the billing section.
      */
     private OrganizationId organization(boolean explicitOrg) {
         if (explicitOrg || caller.directory().soleOrganization().isPresent()) {

@@ -85,8 +85,8 @@ record ErasureReportFormatter(JsonObject report) {
     }
 
     /**
-     * Returns the signature on an organization's erasure receipt (its confirmation that it erased the data). The
-     * signature is not verified.
+     * Returns the signature with which the given organization confirmed that it erased the data, if it has done so.
+     * This method does not verify the signature.
      */
     Optional<String> receipt(String holder) {
         return findByHolder(holder, erasure().getJsonArray("receipts"))

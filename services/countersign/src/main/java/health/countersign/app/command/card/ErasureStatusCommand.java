@@ -22,8 +22,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * {@code countersign erasure status}: shows how each organization responded to an erasure request, and verifies the
- * receipts (signed confirmations) of those that have erased the data.
+ * {@code countersign erasure status}: shows how each organization responded to an erasure request. An organization that
+ * has erased the data signs a confirmation (a receipt), and the command verifies these signatures.
  */
 @Command(
         name = "status",
@@ -50,7 +50,7 @@ final class ErasureStatusCommand extends ServiceCommand {
         VERIFIED("data erased, receipt verified"),
         FALSE("INVALID RECEIPT SIGNATURE"),
         MISSING("no receipt yet"),
-        GONE("left the consortium without signing a receipt");
+        GONE("left the consortium without confirming that it erased the data");
 
         private final String words;
 
@@ -91,8 +91,9 @@ final class ErasureStatusCommand extends ServiceCommand {
     }
 
     /**
-     * Verifies each organization's signed confirmation of the erasure. The members' public keys are fetched after the
-     * report, so that they include every key that signed a confirmation in it.
+     * Verifies each organization's signed confirmation that it erased the data. The result maps each organization id to
+     * the state of its confirmation. The public keys are fetched after the status report, so they include any newly
+     * rotated key that signed a confirmation.
      */
     private Map<String, ReceiptState> verifyReceipts(ChangeId id, ErasureReportFormatter report) {
         Epoch latest = new MemberServiceClient(caller).history().latest();

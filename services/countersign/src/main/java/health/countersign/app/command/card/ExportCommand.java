@@ -39,9 +39,7 @@ import picocli.CommandLine.Option;
         name = "export",
         description = {
             "Writes a pack that can be verified without network access.",
-            "A pack contains all lanes from the ledger API, the consortium file, and the contents of the"
-                    + " given cards, limited to what the organization may read."
-                    + " Verify it with 'verify --pack' or with infra/verify/Verify.java.",
+            "A pack contains the consortium file, the ledger transactions of all lanes, and the contents" + " of the given cards. It includes only content that the organization is allowed to read." + " Verify it with 'verify --pack' or with infra/verify/Verify.java.",
             "The contents of a pack are not encrypted. Protect the file like any other medical record."
         },
         footer = {
@@ -76,9 +74,7 @@ public final class ExportCommand extends ServiceCommand {
     @Option(
             names = "--tendermint",
             paramLabel = "URL",
-            description = "Tendermint RPC address of a ledger node, usually on port 26657. With it, the pack"
-                    + " includes proof that the nodes committed each transaction."
-                    + " Required if the consortium file specifies the ledger's chain.")
+            description = "Tendermint RPC address of a ledger node, usually on port 26657. With this option, the" + " pack includes proof that the nodes committed each transaction." + " Required if the consortium file specifies a Tendermint chain.")
     private URI tendermint;
 
     @Override
@@ -127,8 +123,8 @@ public final class ExportCommand extends ServiceCommand {
     }
 
     /**
-     * Adds the patient data of the given cards to the pack. Call this before reading the lanes from the ledger, so that
-     * the lanes include every change whose data was exported.
+     * Adds the patient data of the given cards to the pack. Call this before exporting the ledger transactions. That
+     * order ensures that the pack has the transaction of every exported change.
      */
     private void exportContents(Vertx vertx, PackExport export, NavigableSet<CardId> requested) throws IOException {
         if (requested.isEmpty()) {
@@ -138,7 +134,8 @@ public final class ExportCommand extends ServiceCommand {
         URI service = caller.service();
         ContentFetcher fetcher = new ContentFetcher(CallerOptions.client(vertx, service, caller.token()));
         AttachmentFetcher attachments = new AttachmentFetcher(service, caller.token());
-        // Pass 0 for an unknown total, because the same patients' other cards are discovered during the export.
+        // Pass 0 because the total number of cards is unknown. The export also includes linked cards of the same
+        // patients, which it discovers as it runs.
         try (ProgressReporter progress = console.progress("cards read", 0)) {
             new LinkedCardExport(
                             console,

@@ -24,7 +24,10 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Submits all entries of FHIR files, each through the organization that writes its section. */
+/**
+ * Submits all entries of FHIR files. Each entry is sent through an organization that is allowed to write the entry's
+ * section.
+ */
 record FhirFileSubmitter(Console console, CallerOptions caller, boolean onlyCaller, Duration timeout) {
     private static final int MAX_CONCURRENCY = 16;
 

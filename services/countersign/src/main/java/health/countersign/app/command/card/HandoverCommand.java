@@ -25,8 +25,7 @@ import picocli.CommandLine.Parameters;
         name = "handover",
         description = {
             "Changes the parties of a card, for example when a patient moves to another hospital.",
-            "The card's current parties must approve the new parties, just as they approve a change to"
-                    + " the patient's identity.",
+            "The card's current parties must approve the new list of parties." + " The approval rules are the same as for a change to the patient's identity section.",
             "The same patient's linked cards get the new parties too."
                     + " The command waits for the outcome on every card."
         },
@@ -35,7 +34,7 @@ import picocli.CommandLine.Parameters;
             "  countersign handover 6f1c2f0e-… --add insurer-b --remove insurer"
         },
         exitCodeList = {
-            "0:The card has the new parties, as does each of the patient's linked cards that could be changed.",
+            "0:The parties were changed on this card, and on each of the patient's linked cards that" + " could be changed.",
             "1:A change was refused or has expired.",
             "2:Invalid usage.",
             "3:Cannot reach the service.",

@@ -11,10 +11,11 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * Waits for a handover (a change of a card's parties) and prints its outcome. Each of the same patient's linked cards
- * has its own change and outcome.
+ * Waits for the outcome of a request to change a card's parties, and prints it. If the patient has linked cards, each
+ * of them gets a separate change with its own outcome.
  *
- * @param awaitOutcome returns the status of a change once the change is final or the timeout has expired
+ * @param awaitOutcome takes a change id, waits until that change is final or the timeout expires, and returns its
+ *     status
  */
 record HandoverOutcomePrinter(Console console, Function<String, JsonObject> awaitOutcome) {
     /**

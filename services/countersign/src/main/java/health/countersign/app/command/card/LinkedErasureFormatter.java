@@ -11,8 +11,8 @@ final class LinkedErasureFormatter {
     private LinkedErasureFormatter() {}
 
     /**
-     * Returns one line for each linked card of the same patient ({@code linked}) and for each warning ({@code flags}).
-     * Both JSON fields are optional.
+     * Returns console lines for the erasure report's two optional JSON fields. The field {@code linked} yields one line
+     * for each other card of the same patient. The field {@code flags} yields one line for each warning.
      */
     static List<String> lines(JsonObject erasure) {
         return Stream.concat(
@@ -32,19 +32,16 @@ final class LinkedErasureFormatter {
                         + linked.getString("change");
             case "nothing-to-erase" -> "nothing to erase";
             default ->
-                "NOT ERASED. " + linked.getString("detail", "No erasure is pending for this card.")
-                        + " Propose its erasure through an organization that can write to it.";
+                "NOT ERASED. " + linked.getString("detail", "No erasure is pending for this card.") + " To erase this card, propose the erasure through an organization that is allowed to" + " write to it.";
         };
     }
 
     private static String warning(String flag) {
         return switch (flag) {
             case "linked-card-unavailable" ->
-                "a linked card is not available to this organization."
-                        + " Ask one of that card's parties to propose its erasure.";
+                "the patient has a linked card that this organization cannot access." + " Ask one of that card's parties to propose its erasure.";
             case "link-unconfirmed", "link-contradictory" ->
-                "a card that is linked as the same patient has patient details that contradict this"
-                        + " card. Check whether the link is correct.";
+                "a linked card should belong to the same patient, but its patient details contradict" + " this card. Check whether the link is correct.";
             case "possibly-same-person" -> "another card may belong to this person. Review the possible duplicates.";
             default -> flag;
         };

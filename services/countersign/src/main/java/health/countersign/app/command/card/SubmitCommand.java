@@ -38,11 +38,7 @@ import picocli.CommandLine.Parameters;
             "A file with one resource, or with several resources of the same section, becomes a single"
                     + " change to the patient's card. A Patient resource creates a new card if the patient has"
                     + " none.",
-            "Bundles, NDJSON files and folders are imported in full, into the patients' existing cards"
-                    + " or into new cards. Each entry is submitted by an organization that can write its section,"
-                    + " or by the organization given with --as. You can rerun the same command after an"
-                    + " interruption, or every night: nothing is submitted twice, and a changed resource becomes a"
-                    + " new version.",
+            "Bundles, NDJSON files and folders are imported in full, into the patients' existing cards" + " or into new cards. Each entry is submitted by an organization that can write its section," + " or by the organization given with --as. It is safe to rerun the command after an" + " interruption, or every night. Nothing is submitted twice, and a changed resource becomes a" + " new version.",
             "X12 837 files are sent to the billing office's gateway, or to the gateway at --url. The"
                     + " output lists the outcome of each claim. Sending the same file again has no further effect."
         },
@@ -59,7 +55,7 @@ import picocli.CommandLine.Parameters;
             "1:A change was refused, rejected, expired or not sent. The reasons are printed.",
             "2:Invalid usage.",
             "3:Cannot reach a service.",
-            "4:Timed out waiting for a decision (see --wait), or a claim is waiting for its patient or visit."
+            "4:Timed out waiting for a decision (see --wait), or an X12 claim is on hold until its" + " patient or visit has been recorded."
         })
 public final class SubmitCommand extends ServiceCommand {
     @Parameters(
@@ -79,15 +75,14 @@ public final class SubmitCommand extends ServiceCommand {
     @Option(
             names = "--reason",
             paramLabel = "TEXT",
-            description = "Reason for the change, visible to organizations that may read the change.",
+            description = "Reason for the change. Organizations that are allowed to read the change can see it.",
             defaultValue = "")
     private String reason;
 
     @Option(
             names = "--base",
             paramLabel = "ENTRY=CHANGE",
-            description = "For a correction: the entry, such as Observation/7, and the ID of the change that"
-                    + " last wrote it. May be repeated.")
+            description = "Version that a correction is based on. Give the entry, such as Observation/7, and the" + " ID of the change that last wrote that entry. May be repeated.")
     private Map<String, String> bases = new TreeMap<>();
 
     @Option(
@@ -109,9 +104,7 @@ public final class SubmitCommand extends ServiceCommand {
 
     @Option(
             names = "--new-registration",
-            description = "Declare that the data was newly collected from the patient. It is then accepted even"
-                    + " if the same patient or entries were erased earlier."
-                    + " Never use this option in a recurring import.")
+            description = "Declare that the data was newly collected from the patient. This skips the check that" + " refuses previously erased patients and entries." + " Never use this option in a recurring import.")
     private boolean newRegistration;
 
     @Override
@@ -157,8 +150,8 @@ public final class SubmitCommand extends ServiceCommand {
     }
 
     /**
-     * Reads the FHIR files given as arguments. The error for a missing file mentions {@code --card}, because the user
-     * may have passed a card id as a file name.
+     * Reads the FHIR files given as arguments. If a file is missing, the error suggests {@code --card}, in case the
+     * argument was meant as a card id.
      */
     private FhirFileContents readRecords() {
         for (Path file : files) {

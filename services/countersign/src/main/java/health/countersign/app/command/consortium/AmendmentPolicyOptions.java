@@ -17,8 +17,8 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
 /**
- * The options of {@code consortium amend} that change the consortium's policies. They set who may write, read and
- * approve each section, who must sign batches, and which members share new cards.
+ * The options of {@code consortium amend} that change the consortium's policies. They set who is allowed to write, read
+ * and approve each section, and who must sign batches. They also set which members become parties of a new card.
  */
 final class AmendmentPolicyOptions {
     @Option(
@@ -42,22 +42,18 @@ final class AmendmentPolicyOptions {
     @Option(
             names = "--seal",
             paramLabel = "POLICY",
-            description = "Batch signature policy: who must sign a batch. By default, the policy is unchanged."
-                    + " However, a policy that requires a majority of all members is adjusted to the new"
-                    + " membership; above 32 members, it requires a majority of a five-member committee.")
+            description = "Batch signature policy: who must sign a batch. By default, the policy is unchanged," + " with one exception: a policy that requires a majority of all members is updated for" + " the new membership. With more than 32 members, the updated policy requires a" + " majority of a five-member committee.")
     private String seal;
 
     @Option(
             names = "--partners",
             paramLabel = "ID=IDS",
-            description = "Comma-separated partners of a member: the organizations that become parties of the"
-                    + " cards that it creates. May be repeated.")
+            description = "Comma-separated partners of a member. When the member creates a card, its partners" + " become parties of that card. May be repeated.")
     private Map<String, String> partners = new TreeMap<>();
 
     @Option(
             names = "--usual-partners",
-            description = "Assign default partners (organizations that share a member's new cards) to every"
-                    + " member that could not otherwise create a card.")
+            description = "Assign default partners to every member that could not create a card without them." + " When a member creates a card, its partners become parties of that card.")
     private boolean usualPartners;
 
     @Option(names = "--no-partners", description = "Make every member a party to every new card.")

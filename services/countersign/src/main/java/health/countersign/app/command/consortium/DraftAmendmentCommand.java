@@ -79,7 +79,7 @@ final class DraftAmendmentCommand extends ConsortiumFileCommand {
     @Option(
             names = "--chain",
             paramLabel = "FILE",
-            description = "Tendermint genesis.json that lists the ledger's validators from this amendment onward.")
+            description = "Tendermint genesis.json that lists the ledger nodes that sign blocks once this" + " amendment takes effect.")
     private Path chain;
 
     @Mixin
@@ -113,15 +113,13 @@ final class DraftAmendmentCommand extends ConsortiumFileCommand {
         }
         console.line("Fingerprint of this amendment: " + draft.fingerprint());
         if (newKeys.isRequested()) {
-            console.line(("the new keys are in %s and %s; back them up, and copy the keys from the first"
-                            + " directory to every replica of your service")
+            console.line(("the new service keys are in %s, and the new recovery key is in %s. Back up both" + " directories, and copy the service keys to every replica of your service")
                     .formatted(files().keys(caller.organization()), offline.directory(files(), caller.organization())));
         }
         console.line(
                 added.isEmpty()
                         ? "next: sign the amendment, which also publishes it to the other members:"
-                        : ("next: send %s to the joining organization, which must run 'consortium"
-                                        + " join'. Then sign the file that it returns:")
+                        : ("next: send %s to the joining organization, which must run 'consortium" + " join' and send the file back. Then sign the returned file:")
                                 .formatted(file));
         console.line("  "
                 + offline.appendTo(caller.appendTo(ShellCommand.of("consortium", "agree", file)))

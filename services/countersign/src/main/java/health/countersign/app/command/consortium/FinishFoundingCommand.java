@@ -41,7 +41,7 @@ final class FinishFoundingCommand extends ConsortiumFileCommand {
     @Parameters(
             index = "1..*",
             paramLabel = "FILE",
-            description = "Copies of the founding file, in addition to the copy in DIR.")
+            description = "Additional signed copies of the founding file, to be merged with the copy in DIR.")
     private List<Path> copies = List.of();
 
     @Mixin

@@ -46,10 +46,7 @@ final class InitCommand extends ConsortiumFileCommand {
     @Option(
             names = "--services",
             paramLabel = "URL",
-            description = "Address at which the organizations' services reach each other, with {organization} as"
-                    + " a placeholder for the ID, such as https://records.{organization}.example. A billing"
-                    + " office's service fetches proofs of care for its claims from this address. Default:"
-                    + " on this machine.")
+            description = "URL template with which the organizations' services reach each other, such as" + " https://records.{organization}.example. The placeholder {organization} stands for" + " the organization ID. A billing office uses these URLs to fetch proofs of care for" + " its claims. Default: on this machine.")
     private String services;
 
     @Mixin

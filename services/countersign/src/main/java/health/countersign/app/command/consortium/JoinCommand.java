@@ -26,9 +26,9 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * {@code countersign consortium join}: run by an organization that joins an existing consortium. It signs the amendment
- * that admits the organization, and writes the settings of its programs. Founding members use {@code sign} and {@code
- * finish} instead.
+ * {@code countersign consortium join}: joins an existing consortium. The new organization runs it to sign the amendment
+ * (membership change) that admits it. The command also writes the settings of that organization's programs. Founding
+ * members use {@code sign} and {@code finish} instead.
  */
 @Command(
         name = "join",
@@ -110,7 +110,7 @@ final class JoinCommand extends ConsortiumFileCommand {
         if (file.contacts().size()
                 != file.amendment().document().organizations().size()) {
             throw CommandFailure.usage(
-                    "%s does not contain all members' addresses; ask for the file that 'consortium amend' wrote"
+                    ("%s lacks the addresses of some members; ask the member that drafted the amendment" + " for the original file written by 'consortium amend'")
                             .formatted(amendment));
         }
         if (!ProtocolFeature.supportedNames().containsAll(file.amendment().forms())) {
@@ -132,7 +132,6 @@ final class JoinCommand extends ConsortiumFileCommand {
         formatter.terms().forEach(console::line);
         console.line("");
         console.line("Fingerprint of this amendment: " + file.fingerprint());
-        console.line("not signed yet: confirm this fingerprint with the members by phone."
-                + " To sign, run this command again with --fingerprint");
+        console.line("not signed yet: phone the existing members and confirm that they see the same amendment" + " fingerprint. To sign, run this command again with --fingerprint");
     }
 }

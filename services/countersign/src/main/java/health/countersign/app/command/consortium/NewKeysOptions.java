@@ -24,7 +24,7 @@ final class NewKeysOptions {
 
     @Option(
             names = "--lost-keys",
-            description = "Rotate all your keys without your old recovery key. All other members must then sign.")
+            description = "Rotate all your keys when your old recovery key is lost." + " All other members must then sign the amendment.")
     private boolean lost;
 
     @Option(
@@ -42,8 +42,9 @@ final class NewKeysOptions {
     }
 
     /**
-     * Generates new keys for the organization and adds them to the amendment being drafted. Keys from an earlier call
-     * stay on disk, so that an earlier draft can still be signed. They are never reused in a new draft.
+     * Generates new keys for the organization and adds them to the amendment (consortium update) being drafted. Every
+     * call generates fresh keys. Keys from earlier calls stay on disk, so that amendments drafted with them can still
+     * be signed.
      */
     void addTo(
             AmendmentBuilder builder,

@@ -33,16 +33,15 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * {@code countersign consortium unlock}: signs the transactions that start a new epoch with the organization's offline
- * recovery key. It is needed when too many seal keys are lost to sign them normally.
+ * {@code countersign consortium unlock}: starts a new epoch when too many members have lost their seal keys. Each lane
+ * enters a new epoch through a transaction that is normally signed with seal keys. This command signs it with the
+ * organization's offline recovery key instead.
  */
 @Command(
         name = "unlock",
         description = {
-            "Signs an amendment's batches with your recovery key when too many seal keys are lost.",
-            "Several members must run this command at the same time: as many as are required to sign a"
-                    + " batch. The command signs the amendment's batch on lane 0 and waits until the amendment"
-                    + " takes effect there. It then signs on the other lanes. It signs no other batches."
+            "Puts an agreed amendment into effect when too many batch signing keys (seal keys) are lost." + " It signs with your recovery key instead.",
+            "Enough members to sign a batch must run this command at the same time. An amendment takes" + " effect through one special batch on each lane. The command signs that batch on lane 0" + " first, waits until the amendment takes effect there, and then signs on the other lanes." + " It signs no other batches."
         },
         footer = {
             "  countersign consortium unlock --dir data --offline /media/stick \\",
@@ -103,13 +102,14 @@ final class RecoverySealCommand extends ConsortiumFileCommand {
             }
             Blocking.run(vertx -> vertx.timer(POLL_INTERVAL_MILLIS));
         }
-        console.line("all lanes are at version " + chosen.amendment().version());
+        console.line("all lanes are using consortium version " + chosen.amendment().version());
         return ExitCode.OK;
     }
 
     /**
-     * Returns the amendments (new versions of the consortium agreement) that the members have agreed on. These are
-     * already in effect on lane 0, or have enough signatures to take effect next.
+     * Returns the amendments (updates of the consortium agreement) that enough members have signed. The result includes
+     * those already in effect on lane 0, where every amendment takes effect first, and those still waiting to take
+     * effect.
      */
     private List<AmendmentFile> agreedAmendments(MemberServiceClient service, ConsortiumHistory history) {
         return Stream.concat(
@@ -137,13 +137,13 @@ final class RecoverySealCommand extends ConsortiumFileCommand {
                             .and("--fingerprint", file.fingerprint()));
         }
         if (waiting.isEmpty()) {
-            console.line("no agreed amendment is waiting for batch signatures");
+            console.line("nothing to sign: no agreed amendment is waiting to take effect");
         }
     }
 
     /**
-     * Signs each lane's transaction that starts the new epoch, if that transaction is ready. Returns true once the new
-     * consortium version is in effect on all lanes.
+     * Signs the transactions that switch the lanes to the new consortium version, one per lane. A lane whose
+     * transaction is not ready yet is skipped. Returns true once the new version is in effect on all lanes.
      */
     private boolean sealReadyLanes(
             Console console, MemberServiceClient service, RecoveryKeySigner keys, AmendmentFile file) {
@@ -151,7 +151,7 @@ final class RecoverySealCommand extends ConsortiumFileCommand {
         ConsortiumHistory history = service.history();
         boolean decided = history.contains(file.amendment());
         if (!decided && history.latest().version() >= file.amendment().version()) {
-            throw CommandFailure.no("not signed: a different amendment has already taken effect on lane 0");
+            throw CommandFailure.no("not signed: this amendment is outdated, because a different amendment has already" + " taken effect on lane 0");
         }
         int count = Math.min(lanes.size(), decided ? file.before().document().lanes() : 1);
         for (int lane = 0; lane < count; lane++) {

@@ -107,7 +107,7 @@ final class SignAmendmentCommand extends ConsortiumFileCommand {
 
     /**
      * Fetches all versions of the consortium agreement from the organization's service. Returns empty if the service is
-     * unreachable, because an amendment file can also be signed offline.
+     * unreachable. That is not an error, because the user can sign an amendment file offline.
      */
     private static Optional<ConsortiumHistory> historyIfReachable(Console console, MemberServiceClient service) {
         try {
@@ -171,8 +171,7 @@ final class SignAmendmentCommand extends ConsortiumFileCommand {
         signed.write(savedFile, Ed25519.preferred());
         if (!keys.hasSigned(signed.amendment(), signed.before().document())) {
             new AmendmentFormatter(signed).signatureStatus(Ed25519.preferred()).forEach(console::line);
-            console.line(("signed with your new key only: send the amendment file %s to another member, who must"
-                            + " run 'consortium agree' with it")
+            console.line(("signed, but only with your new recovery key. Next: send the amendment file %s to" + " another member, who must run 'consortium agree' with it")
                     .formatted(savedFile));
             return ExitCode.OK;
         }

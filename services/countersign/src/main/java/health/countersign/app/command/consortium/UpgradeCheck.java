@@ -23,8 +23,8 @@ import java.util.Set;
 import picocli.CommandLine.Option;
 
 /**
- * Checks that an organization's programs support the protocol features that a new consortium version enables. An
- * outdated program could not read the data that these features write.
+ * Checks that an organization's running programs are new enough for a new consortium version. A version can enable
+ * protocol features that write data in new formats, which an outdated program could not read.
  */
 final class UpgradeCheck {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
@@ -39,8 +39,8 @@ final class UpgradeCheck {
     private List<URI> programs = new ArrayList<>();
 
     /**
-     * Fails the command if a reachable program does not support one of the features. An unreachable program only causes
-     * a warning.
+     * Checks that each of the organization's programs supports all given protocol features, and fails the command if
+     * one does not. An unreachable program causes only a warning.
      */
     void require(Console console, CallerOptions caller, List<String> features) {
         requireAll("this program", ProtocolFeature.supportedNames(), features);
@@ -69,7 +69,7 @@ final class UpgradeCheck {
     }
 
     private static String unreachableWarning(String name) {
-        return name + " did not respond to the version check; make sure that it is upgraded before it runs again";
+        return "could not check the version of " + name + ", because it did not respond; make sure that it is upgraded before it is started again";
     }
 
     private static void requireAll(String name, List<?> supported, List<String> features) {

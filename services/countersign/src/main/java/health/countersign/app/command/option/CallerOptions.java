@@ -91,8 +91,9 @@ public final class CallerOptions {
     }
 
     /**
-     * Returns a supplier of access tokens for the given organization's service. If the user passed {@code --token},
-     * that token is used and {@code actor} is never called.
+     * Returns a supplier of access tokens for calling an organization's own service. If the user passed {@code
+     * --token}, it always supplies that token. Otherwise it issues tokens for the organization that {@code actor}
+     * returns.
      */
     public Supplier<String> tokenFor(Supplier<OrganizationId> actor) {
         return token(actor, (issuer, id) -> issuer.tokenAt(id, id, SUBJECT, LocalTokenScopes.ALL));
@@ -104,8 +105,9 @@ public final class CallerOptions {
     }
 
     /**
-     * Returns a supplier of access tokens for subscribing to change events. If {@code --url} is given, the server at
-     * that address is assumed to belong to the calling organization.
+     * Returns a supplier of access tokens for subscribing to change events. By default, the tokens are issued for the
+     * local notification service. With {@code --url}, they are issued for the calling organization's own programs,
+     * because that URL is assumed to point to one of them.
      */
     public Supplier<String> streamToken() {
         return token(
@@ -131,8 +133,8 @@ public final class CallerOptions {
     }
 
     /**
-     * Returns a client for the given organization's service on this machine, authenticated as that organization. If the
-     * user passed {@code --url} or {@code --token}, it ignores {@code id} and uses those options.
+     * Returns a client for the local service of organization {@code id}, authenticated as that organization. If the
+     * user passed {@code --url} or {@code --token}, the client uses those options and {@code id} is ignored.
      */
     public RestClient service(Vertx vertx, OrganizationId id) {
         if (hasExplicitTarget()) {
@@ -152,7 +154,8 @@ public final class CallerOptions {
     }
 
     /**
-     * Validates and returns a card id from the command line. It fails the command first if no service address is known.
+     * Validates a card id from the command line and returns it. Fails the command if the id is invalid or the service's
+     * address is unknown. The address is checked first.
      */
     public String card(String text) {
         service();
@@ -172,8 +175,8 @@ public final class CallerOptions {
     }
 
     /**
-     * Waits up to the given number of seconds for a change to become final, and returns its status as JSON. If the
-     * change was resubmitted under a new id, it follows the new change.
+     * Waits up to the given number of seconds for the outcome of a change, and returns its status as JSON. If the
+     * change was resubmitted under a new id, returns the status of the new change.
      */
     public JsonObject outcome(String change, int seconds) {
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
@@ -213,7 +216,8 @@ public final class CallerOptions {
             return work.call();
         } catch (RuntimeException unchecked) {
             throw unchecked;
-        } catch (Exception unreachable) { // futures rethrow socket errors as undeclared checked exceptions
+        } catch (Exception unreachable) {
+            // Catch Exception, because awaiting a future can throw a checked socket exception that no method declares.
             throw CommandFailure.unreachable(
                     "cannot reach %s: %s".formatted(service, unreachable.getMessage()), unreachable);
         }

@@ -56,8 +56,8 @@ public final class DirectoryOption {
     }
 
     /**
-     * Returns the organization that owns this directory, or empty unless the directory has exactly one organization
-     * folder.
+     * Returns the id of the only organization that has a folder in this directory. Returns empty if there are several
+     * such organizations or none.
      */
     public Optional<String> soleOrganization() {
         try (Stream<Path> folders = Files.list(files().organizations())) {

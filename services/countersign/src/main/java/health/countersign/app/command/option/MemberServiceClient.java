@@ -121,8 +121,8 @@ public final class MemberServiceClient {
     }
 
     /**
-     * Returns the proposed amendments to the latest consortium version, each with the signatures that the service has
-     * received so far.
+     * Returns the proposed amendments to the latest version of the consortium agreement. Each includes the signatures
+     * that the service has received so far.
      */
     public List<AmendmentFile> pending(ConsortiumHistory history, Response status) {
         return read(
@@ -137,8 +137,8 @@ public final class MemberServiceClient {
     }
 
     /**
-     * Returns output lines that list the cards that a proposed consortium amendment would leave stranded. On a stranded
-     * card, the parties can no longer write and approve changes to some section.
+     * Returns a printable list of the cards that a proposed consortium amendment would strand. A card is stranded if
+     * its parties can no longer write and approve changes to one of its sections.
      */
     public List<String> describeStrandedCards(Amendment amendment) {
         JsonArray sections = caller.call(api -> api.post(AMENDMENTS + "/preview", body(amendment), Optional.empty()))
@@ -146,17 +146,16 @@ public final class MemberServiceClient {
                 .getJsonArray("stranded");
         List<String> lines = new ArrayList<>();
         for (JsonObject section : StatusFormatter.objects(sections)) {
-            lines.add(("After this amendment, changes to section %s cannot be written and approved on %s;"
-                            + " use 'countersign handover' to change the parties of the cards below")
+            lines.add(("After this amendment, the parties can no longer write and approve changes to section" + " %s on %s, listed below; use 'countersign handover' to change their parties")
                     .formatted(section.getString("section"), StatusFormatter.count(section.getLong("count"), "card")));
             section.getJsonArray("cards").forEach(card -> lines.add("  " + card));
         }
-        return lines.isEmpty() ? List.of("Changes can still be written and approved on every card") : lines;
+        return lines.isEmpty() ? List.of("No card is blocked by this amendment: the parties of every card can still write and" + " approve changes") : lines;
     }
 
     /**
-     * Publishes the amendment's signatures to all members. Returns the amendment with the other members' signatures
-     * added.
+     * Sends the signatures on a consortium amendment to all members. Returns the amendment with the other members'
+     * signatures added.
      */
     public Amendment publish(Amendment amendment) {
         return read(

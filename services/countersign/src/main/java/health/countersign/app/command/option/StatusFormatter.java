@@ -74,12 +74,15 @@ public record StatusFormatter(JsonObject status) {
                 : "not seen yet";
     }
 
-    /** Returns lines that list the pending changes and amendments, and the organizations that they are waiting for. */
+    /**
+     * Returns printable lines about the pending changes and consortium amendments. The lines name the organizations
+     * whose response is still missing.
+     */
     public List<String> waiting() {
         List<String> lines = new ArrayList<>();
         for (JsonObject each : list("waiting")) {
             JsonArray awaited = each.getJsonArray("awaiting");
-            lines.add("  %s in section %s, waiting for %s; the oldest has waited %s"
+            lines.add("  %s in section %s, waiting for %s; the oldest has been waiting for %s"
                     .formatted(
                             count(each.getLong("changes"), "change"),
                             each.getString("section"),

@@ -23,15 +23,13 @@ import java.util.stream.Stream;
 /** Grants Kafka ACLs to the current members of the consortium and revokes those of former members. */
 record AclUpdater(Vertx vertx, OperatorSettings settings, MembershipTracker membership) {
     private static final String FOUNDERS_ONLY_NOTE =
-            "No amendment in effect was found in Kafka, so ACLs are granted to the founders. If the"
-                    + " consortium was amended, Kafka has lost the amendments. In that case, save a member"
-                    + " service's response to GET /v1/consortium/amendments in a file."
-                    + " Then set 'amendments' in the settings to that file, and run this command again.";
+            "Granting ACLs to the founding members, because Kafka has no record of a consortium" + " amendment that is in effect. If the consortium was amended, Kafka has lost that record. To" + " recover, save a member service's response to GET /v1/consortium/amendments in a file." + " Then set 'amendments' in the settings to that file, and run this command again.";
 
     /**
-     * Updates the Kafka ACLs to match the consortium's current members. ACLs that an operator removed from a member are
-     * granted again only if the member is listed in {@code restored}.
+     * Updates the Kafka ACLs to match the consortium's current members. ACLs that an operator removed by hand normally
+     * stay removed.
      *
+     * @param restored the members whose manually removed ACLs are granted again
      * @return messages to show to the operator
      */
     Future<List<String>> update(Set<String> restored) {
@@ -80,9 +78,7 @@ record AclUpdater(Vertx vertx, OperatorSettings settings, MembershipTracker memb
         if (membership.inForce().amendment().isEmpty() && settings.amendments().isEmpty()) {
             notes.add(FOUNDERS_ONLY_NOTE);
         }
-        unknown.forEach(name -> notes.add("The ACLs of " + name
-                + " were not revoked: it is not a known member, but Kafka may have lost the record of its"
-                + " admission. If it is not a member, remove its ACLs with Kafka's tools."));
+        unknown.forEach(name -> notes.add("The ACLs of " + name + " were left in place, although it is not a known member. Kafka may have lost the record" + " that it joined the consortium. If it is not a member, remove its ACLs with Kafka's tools."));
         difference.revoked().stream()
                 .map(acl -> Principal.of(acl.entry().principal()))
                 .flatMap(Optional::stream)

@@ -29,10 +29,7 @@ import picocli.CommandLine.Option;
         name = "create",
         description = {
             "Creates missing Kafka topics and checks existing ones.",
-            "Each topic has one partition per lane. The command is safe to repeat. The settings file"
-                    + " contains 'kafka' and 'consortium', in the same format as a service's settings. ACLs are"
-                    + " based on the amendments stored in Kafka and in the file that the 'amendments' setting"
-                    + " specifies."
+            "Each topic has one partition per lane. The command is safe to repeat. The settings file" + " contains 'kafka' and 'consortium', in the same format as a service's settings. To" + " determine which members get ACLs, the command reads the consortium's amendments from" + " Kafka. It also reads the file named by the 'amendments' setting, if there is one."
         },
         footer = "  countersign topics create --settings operator.yaml --rights",
         exitCodeList = {
@@ -64,7 +61,8 @@ final class CreateTopicsCommand extends ConsoleCommand {
 
     @Override
     protected int run(Console console) {
-        // Read only the file, because environment variables that are set for a service must not apply to this command.
+        // Take the settings from the file only. Environment variables are ignored, because they may be meant for a
+        // service.
         OperatorSettings settings = Settings.read(OperatorSettings.class, Optional.of(file), Map.of());
         Epoch founded = readFirstEpoch(settings.consortium());
         Epoch known = settings.amendments()
@@ -91,7 +89,7 @@ final class CreateTopicsCommand extends ConsoleCommand {
         for (Amendment amendment : readAmendments(saved)) {
             if (!AmendmentSignatureCounter.isValid(epoch, amendment, Ed25519.preferred())) {
                 throw CommandFailure.usage(
-                        "%s contains an amendment that is not a valid successor to consortium version %d"
+                        "%s contains an amendment that cannot be applied to version %d of the consortium agreement"
                                 .formatted(saved, epoch.version()));
             }
             epoch = epoch.next(amendment);

@@ -28,7 +28,7 @@ final class MembershipTracker {
     /**
      * Creates a tracker that starts from a trusted epoch.
      *
-     * @param baseline an epoch that is known to have been in effect, even if Kafka has lost the events that led to it
+     * @param baseline the epoch to start from. It is trusted even if Kafka has lost the membership changes before it.
      */
     MembershipTracker(Epoch baseline, SignatureVerifier verifier) {
         this.baseline = baseline;
@@ -52,8 +52,8 @@ final class MembershipTracker {
     }
 
     /**
-     * Returns the organizations that should have Kafka ACLs. These are the current members, plus the members of any new
-     * consortium version that is fully signed but not yet in effect.
+     * Returns the organizations that should have Kafka ACLs. These are the current members and the future members. A
+     * future member is listed in a new consortium version that is fully signed but not yet in effect.
      */
     Set<OrganizationId> entitled() {
         Set<OrganizationId> all = new TreeSet<>(inForce().members());
@@ -62,8 +62,9 @@ final class MembershipTracker {
     }
 
     /**
-     * Returns whether the organization joined after the founding and has apparently never had write access to Kafka. A
-     * member with write access reports each epoch that it sees, and a new one has no such report.
+     * Returns whether the organization is a newly admitted member that has apparently never written to Kafka. Founding
+     * members are never new. Members publish a report for each epoch that they see, so a missing report indicates a new
+     * member.
      */
     boolean isNew(OrganizationId organization) {
         Epoch epoch = inForce();

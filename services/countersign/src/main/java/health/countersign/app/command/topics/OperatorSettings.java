@@ -7,12 +7,12 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * The settings with which the consortium's operator creates topics and grants ACLs.
+ * The settings with which the consortium's operator creates Kafka topics and grants ACLs.
  *
  * @param kafka the connection settings, with the operator's own certificate if the brokers require one
- * @param consortium the signed consortium document, which defines the number of lanes
- * @param amendments a saved response of a member's service to {@code GET /v1/consortium/amendments}, for use if Kafka
- *     has lost the amendments
+ * @param consortium the signed consortium agreement, which defines the number of lanes
+ * @param amendments a backup of the agreement's amendments, in case Kafka has lost them. It is a file with a member
+ *     service's response to {@code GET /v1/consortium/amendments}.
  * @param application the application id that all validators share
  */
 public record OperatorSettings(

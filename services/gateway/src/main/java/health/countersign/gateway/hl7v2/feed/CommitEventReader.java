@@ -36,8 +36,8 @@ final class CommitEventReader {
     private final OrganizationId self;
 
     /**
-     * A server-sent event: a {@code notification} with its data, a {@code gap}, or a {@code cursor} that only advances
-     * the position.
+     * A server-sent event from the notification service. Its kind is {@code notification} (carries data), {@code gap}
+     * (reports missed events) or {@code cursor} (only advances the stream position).
      */
     record Event(String kind, String cursor, String data) {}
 
@@ -51,8 +51,8 @@ final class CommitEventReader {
     }
 
     /**
-     * Returns the next events after the cursor. It waits until a notification or a gap report arrives, the stream ends,
-     * or ten minutes have passed.
+     * Returns the next events after the given stream position. It waits for a notification or a report of missed
+     * events. It also returns if the stream ends or ten minutes pass.
      */
     Future<List<Event>> after(String cursor) {
         return tokens.tokenFor(self)

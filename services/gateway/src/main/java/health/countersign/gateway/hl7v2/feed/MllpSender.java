@@ -58,7 +58,9 @@ public final class MllpSender implements MessageFormat {
         return "x-application/hl7-v2+er7";
     }
 
-    /** Returns 1, because legacy systems serve only one connection at a time. */
+    /**
+     * Returns 1, so that messages are sent one by one. Legacy receiving systems serve only one connection at a time.
+     */
     @Override
     public int maxConcurrency() {
         return 1;

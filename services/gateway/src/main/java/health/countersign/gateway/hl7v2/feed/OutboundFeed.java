@@ -31,8 +31,8 @@ public final class OutboundFeed {
     private static final long RETRY_MILLIS = 1_000;
 
     /**
-     * The maximum number of lookups for a committed change that the organization's service neither returns nor reports
-     * as pending. After that, the change is skipped.
+     * The maximum number of attempts to fetch a committed change before the feed skips it. The limit does not apply
+     * while the organization's service reports the change as pending.
      */
     private static final int MAX_TRIES = 60;
 
@@ -47,7 +47,10 @@ public final class OutboundFeed {
     private boolean failing;
     private boolean stopped;
 
-    /** The collaborators that all feeds of a gateway share. {@code tokens} configures how they obtain tokens. */
+    /**
+     * The dependencies that all outbound HL7 v2 feeds of a gateway share. {@code tokens} configures how the feeds
+     * obtain access tokens.
+     */
     public record FeedContext(
             Vertx vertx,
             OrganizationId self,
@@ -156,9 +159,9 @@ public final class OutboundFeed {
     }
 
     /**
-     * Retries or skips a committed change whose Provenance the organization's service does not return. The service may
-     * not have seen the commit yet, so the lookup is retried. It never returns erased or inaccessible changes, so those
-     * are eventually skipped.
+     * Handles a committed change whose Provenance the organization's service did not return. The lookup is retried,
+     * because the service may not have seen the commit yet. The change is eventually skipped, because the service never
+     * returns changes that are erased or inaccessible.
      */
     private Future<Void> handleMissing(String change) {
         return context.service().trace(change).compose(trace -> {

@@ -38,7 +38,7 @@ record OutboundMessageBuilder(FhirServer fhir, FeedSettings settings) {
             "entered-in-error",
             "A11");
 
-    /** The attributes of a change that its messages include. */
+    /** The attributes of a committed change that are copied into the HL7 v2 messages about it. */
     private record Change(String id, String author, String time) {}
 
     /**
@@ -67,8 +67,8 @@ record OutboundMessageBuilder(FhirServer fhir, FeedSettings settings) {
     }
 
     /**
-     * Builds the message for one resource. Empty if it has no identifiable patient, such as a Patient that has only
-     * links.
+     * Builds the HL7 v2 message for one resource. Returns empty if the patient cannot be identified. For example, a
+     * Patient resource may contain nothing but links to other Patients.
      */
     private Future<Optional<Buffer>> message(Change change, ObjectNode resource) {
         Future<List<ObjectNode>> patients = resource.path(TYPE).asText().equals("Patient")

@@ -248,7 +248,9 @@ final class SegmentMapper {
                 + escape(text(identifier, "/type/coding/0/code"));
     }
 
-    /** Returns the resource id as an identifier, for a resource that has no identifier. */
+    /**
+     * Formats a FHIR resource's id as an HL7 v2 identifier. It is used for resources that have no business identifier.
+     */
     private static String idAsIdentifier(JsonNode resource) {
         return components(text(resource, "/id"), "", "", "COUNTERSIGN");
     }

@@ -43,7 +43,8 @@ final class DataTypeMapper {
     }
 
     /**
-     * Converts a non-empty value to a type named in {@code fields.txt}. Returns an empty node if it cannot be parsed.
+     * Converts a non-empty HL7 v2 value to FHIR. The target type is one of those in the mapping table {@code
+     * fields.txt}. Returns an empty node if the value cannot be parsed.
      */
     JsonNode read(String type, String argument, Value value) {
         return FhirJsonBuilder.node(
@@ -87,8 +88,9 @@ final class DataTypeMapper {
     }
 
     /**
-     * Returns whether an item of a FHIR array comes from the HL7 v2 field with this type and argument in {@code
-     * fields.txt}. Several fields can fill one array, such as home and work phones.
+     * Returns whether an item of a FHIR array was mapped from a particular HL7 v2 field. Several fields can fill one
+     * array, such as home and work phones. The field is described by its {@code type} and {@code argument} in the
+     * mapping table {@code fields.txt}.
      */
     static boolean fills(String type, String argument, JsonNode item) {
         return switch (type) {

@@ -32,7 +32,11 @@ final class DemographicsMapper {
         return withUse(CodeMappingTables.fhir("address-use", address.text(7)), parts);
     }
 
-    /** Maps an XTN value to a ContactPoint. {@code use} is the use that its field implies. */
+    /**
+     * Maps an XTN value to a ContactPoint.
+     *
+     * @param use the {@code ContactPoint.use} that the HL7 v2 field implies, such as home or work
+     */
     static ObjectNode telecom(Value telecom, String use) {
         String country =
                 telecom.text(5).isEmpty() || telecom.text(5).startsWith("+") ? telecom.text(5) : "+" + telecom.text(5);
@@ -59,8 +63,9 @@ final class DemographicsMapper {
     }
 
     /**
-     * Returns the first subcomponent or, if it is empty, the two given ones joined. A {@code &} between spaces is
-     * treated as an unescaped literal.
+     * Returns the text of a family name or street address. This is normally the first subcomponent. If that is empty,
+     * subcomponents {@code one} and {@code other} are joined instead. A {@code &} between spaces is treated as text,
+     * not as a separator.
      */
     private static String componentText(Value component, int one, int other) {
         if (component.text().contains(" & ")) {

@@ -35,8 +35,8 @@ final class DftMapper {
         UnaryOperator<BigDecimal> signed =
                 number -> kind.matches("C[DR]") ? number.abs().negate() : number;
         Optional<BigDecimal> quantity = number(ft1.first(10), ft1.text(10));
-        // Build the key from several fields, because many senders restart the transaction id (FT1-2) at 1 in each
-        // message.
+        // Build the key that identifies the charge from several fields. The transaction id (FT1-2) alone is not unique,
+        // because many senders restart it at 1 in each message.
         String key = ft1.text(2).isEmpty()
                 ? context.messageScopedKey(SegmentGroup.of(ft1))
                 : String.join("|", context.sender(), ft1.text(2), ft1.text(4), kind, ft1.text(7));
@@ -76,7 +76,10 @@ final class DftMapper {
                         "value", DecimalNode.valueOf(signed.apply(amount.multiply(times))), "currency", currency));
     }
 
-    /** Parses an amount. An invalid one rejects the message, because money is never omitted or guessed. */
+    /**
+     * Parses a monetary amount. If the amount is invalid, the whole message is rejected, because amounts must never be
+     * omitted or guessed.
+     */
     private static Optional<BigDecimal> number(Value field, String text) {
         return Optional.of(text)
                 .filter(amount -> !amount.isEmpty())

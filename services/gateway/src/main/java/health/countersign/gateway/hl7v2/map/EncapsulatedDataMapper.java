@@ -23,7 +23,10 @@ import java.util.stream.Stream;
  * segments.
  */
 final class EncapsulatedDataMapper {
-    /** Content types by the magic bytes at the start of a file. */
+    /**
+     * Detects a document's content type. The key is the magic bytes at the start of a file, and the value is its MIME
+     * type.
+     */
     private static final Map<String, String> SIGNATURES = Map.of(
             "%PDF-", "application/pdf",
             "\u0089PNG", "image/png",
@@ -66,7 +69,8 @@ final class EncapsulatedDataMapper {
     }
 
     /**
-     * Returns the data in base64, possibly with embedded padding. A continuation part may consist of the data alone.
+     * Returns the base64 data of an ED value; '=' may appear in the middle. If a document spans several OBX segments,
+     * the later ones may omit the other ED components.
      */
     private static String data(Value value) {
         List<Value> parts = value.parts();
@@ -83,8 +87,9 @@ final class EncapsulatedDataMapper {
     }
 
     /**
-     * Returns whether this OBX data continues the previous document. Data that starts with a file's magic bytes never
-     * does. Other data does if the previous document starts with magic bytes or ends in the middle of a base64 group.
+     * Returns whether an OBX segment's data is the next part of the previous document. Data that starts with a known
+     * file signature (magic bytes) always begins a new document. Other data is a continuation in two cases: the
+     * previous document starts with a known signature, or its base64 length is not a multiple of four.
      */
     private static boolean continues(DocumentParts last, String data) {
         return signature(data).isEmpty()

@@ -74,8 +74,8 @@ final class FhirJsonBuilder {
     }
 
     /**
-     * Replaces the matching items of an array with the given items, at the position of the first match or else at the
-     * end. Duplicates are removed.
+     * Replaces the matching items of an array with the given items. The new items go to the position of the first
+     * match, or to the end if nothing matches. Duplicates are removed.
      */
     static void replace(ObjectNode parent, String path, Predicate<JsonNode> replaced, List<? extends JsonNode> items) {
         List<JsonNode> old = get(parent, path).valueStream().toList();

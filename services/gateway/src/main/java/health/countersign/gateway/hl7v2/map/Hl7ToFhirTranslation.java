@@ -60,7 +60,8 @@ public record Hl7ToFhirTranslation(List<PatientUpdate> subjects, List<Hl7Error> 
                                 .map(group -> subject(context, group))
                                 .toList();
                 };
-        // EVN-4 is the event reason. Its table is user-defined, and NEWREG is a code that Countersign defines.
+        // Check whether the event reason (EVN-4) declares a new registration. HL7 leaves these codes to the user, and
+        // Countersign defines NEWREG.
         boolean newRegistration = message.first("EVN")
                 .filter(event -> event.text(4).equals("NEWREG"))
                 .isPresent();

@@ -24,8 +24,8 @@ record IdentifierMapper(SenderDefaults defaults, Segment header) {
     private static final String TYPES = CodeMappingTables.HL7 + "v2-0203";
 
     /**
-     * The identifier types (HL7 table 0203) that an organization assigns to a single patient. Other types, such as a
-     * family number, may be shared by several patients.
+     * The identifier types (HL7 table 0203) that identify exactly one patient within an organization. Other types, such
+     * as a family number, may be shared by several patients.
      */
     private static final Set<String> OWN_TYPES = Set.of("", "MR", "PI", "PT", "PN", "MRN", "MRT");
 
@@ -110,8 +110,8 @@ record IdentifierMapper(SenderDefaults defaults, Segment header) {
     }
 
     /**
-     * Returns whether two identifiers are the same. Their values must be equal. If both have a system, the systems must
-     * be equal too; otherwise their types must not differ.
+     * Returns whether two FHIR identifiers match. Their values must be equal. If both have a system, the systems must
+     * be equal too. If a system is missing, the types are compared instead, and a missing type matches any type.
      */
     static boolean same(JsonNode one, JsonNode other) {
         if (!one.path("value").asText().equals(other.path("value").asText())) {

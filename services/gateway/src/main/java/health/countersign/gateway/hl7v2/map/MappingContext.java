@@ -14,7 +14,8 @@ import java.util.stream.Stream;
 /**
  * The data that the mappers share while they translate one HL7 v2 message. Not thread-safe.
  *
- * @param keys how many times each resource key (the string from which a resource's id is derived) has been used
+ * @param keys counts repeated items. The map's key is the string from which a resource's id is derived, and the value
+ *     is how often that string has occurred.
  */
 record MappingContext(Hl7Message message, DataTypeMapper types, Map<String, Integer> keys) {
 
@@ -22,19 +23,25 @@ record MappingContext(Hl7Message message, DataTypeMapper types, Map<String, Inte
         return types.identifiers();
     }
 
-    /** Applies the mappings in {@code fields.txt} for these segments to the resource update. */
+    /**
+     * Copies fields from the HL7 v2 segments into the FHIR resource update, as the mapping table {@code fields.txt}
+     * specifies.
+     */
     ResourceUpdate fill(ResourceUpdate entry, SegmentGroup group) {
         return TableDrivenFieldMapper.fill(entry, group, types);
     }
 
-    /** Returns the sending application and facility, which qualify identifiers that name no authority. */
+    /**
+     * Returns the message's sending application and facility. They serve as the namespace of identifiers that have no
+     * assigning authority.
+     */
     String sender() {
         return message.header().text(3) + "|" + message.header().text(4);
     }
 
     /**
-     * Returns a string from which to derive the id of a resource whose segments have no identifier. It recurs only if
-     * the same message is sent again.
+     * Returns a key from which a resource's id is derived if its segments contain no identifier. The key is unique to
+     * this message, so it repeats only if the same message is resent.
      */
     String messageScopedKey(SegmentGroup group) {
         String content = group.segments().stream().map(Segment::content).collect(Collectors.joining("\r"));
@@ -43,8 +50,8 @@ record MappingContext(Hl7Message message, DataTypeMapper types, Map<String, Inte
     }
 
     /**
-     * Makes a resource's key unique within the message, by appending a counter from its second use on. An item that a
-     * message contains twice thus becomes two resources.
+     * Returns a unique version of the key from which a resource's id is derived. If the key already occurred in this
+     * message, a counter is appended. An item that appears twice in a message thus becomes two resources.
      */
     String uniqueKey(String key) {
         int count = keys.merge(key, 1, Integer::sum);

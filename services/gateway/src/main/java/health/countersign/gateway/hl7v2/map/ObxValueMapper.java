@@ -162,8 +162,8 @@ final class ObxValueMapper {
     }
 
     /**
-     * Maps a reference range and always retains its text. FHIR's limits are inclusive, so {@code >59} yields no limit
-     * and {@code >=60} yields one.
+     * Maps a lab result's reference range to FHIR. The original text is always retained. FHIR's limits are inclusive,
+     * so {@code >=60} becomes a lower limit, but {@code >59} stays text only.
      */
     private ObjectNode range(String text) {
         Matcher both = RANGE.matcher(text);

@@ -29,8 +29,8 @@ final class OrderMapper {
     }
 
     /**
-     * Returns an update that only identifies the order's ServiceRequest, so that other resources can reference it.
-     * Empty if the order has no order number.
+     * Returns a stub for the order's ServiceRequest, so that other resources can reference it. The stub only identifies
+     * the ServiceRequest. Returns empty if the order has no order number.
      */
     static Optional<ResourceUpdate> referenced(MappingContext context, SegmentGroup order) {
         List<ObjectNode> identifiers = identifiers(context, order);

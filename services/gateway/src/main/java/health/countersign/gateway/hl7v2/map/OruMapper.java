@@ -18,7 +18,8 @@ record OruMapper(MappingContext context, Optional<ObjectNode> visit) {
     private static final Set<String> ONLY_STATUS = Set.of("U", "D", "W");
 
     /**
-     * Returns a mapper for the next patient in the message, and resets the counters that distinguish repeated items.
+     * Returns a mapper for the next patient in the HL7 v2 message. It resets the counters that give repeated results
+     * distinct resource ids.
      */
     static OruMapper of(MappingContext context, Optional<ObjectNode> visit) {
         context.keys().clear();
@@ -35,8 +36,9 @@ record OruMapper(MappingContext context, Optional<ObjectNode> visit) {
     }
 
     /**
-     * Maps observations that belong to no report, such as a weight at admission. {@code owner} identifies their visit
-     * or order and is used to derive their ids.
+     * Maps the OBX segments that belong to no report, such as a weight at admission.
+     *
+     * @param owner identifies the visit or order that they belong to; the Observation ids are derived from it
      */
     List<ResourceUpdate> standaloneObservations(SegmentGroup group, String owner) {
         group.all(OBX).stream()
@@ -108,8 +110,8 @@ record OruMapper(MappingContext context, Optional<ObjectNode> visit) {
     }
 
     /**
-     * Returns the string that identifies an order when resource ids are derived. It uses the filler order number,
-     * otherwise the placer order number, otherwise the observation time.
+     * Returns a key that identifies an order; resource ids are derived from it. The key uses the first of these that is
+     * present: the filler order number, the placer order number or the observation time.
      */
     private String key(SegmentGroup order) {
         return Stream.of(order.value("OBR", 3), order.value("ORC", 3), order.value("OBR", 2), order.value("ORC", 2))
@@ -134,8 +136,8 @@ record OruMapper(MappingContext context, Optional<ObjectNode> visit) {
     }
 
     /**
-     * Groups each OBX with its notes, excluding documents. Consecutive OBX segments that hold lines of one text form
-     * one group.
+     * Returns one segment group per result: an OBX with its notes (NTE). Consecutive OBX segments that hold lines of
+     * the same text form one result. Embedded documents are left out.
      */
     private static List<SegmentGroup> results(SegmentGroup order) {
         List<List<Segment>> results = new ArrayList<>();
@@ -167,8 +169,8 @@ record OruMapper(MappingContext context, Optional<ObjectNode> visit) {
     }
 
     /**
-     * Maps one result to an Observation, which is identified by its order, code and OBX-4. The result replaces the
-     * whole stored Observation, unless the OBX changes only the status.
+     * Maps one OBX result to an Observation. The Observation is identified by its order, its code and the sub-id
+     * (OBX-4). It replaces any stored version completely, unless the OBX changes only the status.
      */
     private ResourceUpdate observation(SegmentGroup result, String order, List<Segment> obr) {
         Segment obx = result.head();

@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The updates that a message contains for one patient.
+ * The updates that an HL7 v2 message contains for one patient.
  *
  * @param patient the Patient update; all its identifiers have a system, and the first is the primary one
- * @param role what the message may do to the Patient
+ * @param role whether the message is allowed to create or update the Patient
  * @param entries the updates of other resources, in order
  * @param former the patient who is merged into this one
  */
@@ -32,7 +32,10 @@ public record PatientUpdate(
         MENTIONS,
         /** The message updates the stored Patient that has its identifier, but never creates one. */
         AMENDS,
-        /** The message never changes the Patient. It waits until a Patient with its identifier is stored. */
+        /**
+         * The message neither creates nor updates the Patient. Its delivery is delayed until a Patient with the same
+         * identifier exists.
+         */
         NEEDS;
 
         /** Returns whether the message's PID segment updates a stored Patient. */
@@ -47,8 +50,8 @@ public record PatientUpdate(
     }
 
     /**
-     * Returns the identifiers by which to search for the Patient: the first one, and any other medical record numbers
-     * or similar ids that are not placeholders.
+     * Returns the identifiers by which to search for the stored Patient. The message's first identifier is always
+     * included. So are any other medical record numbers and similar ids, except for placeholders such as 000000000.
      */
     public List<ObjectNode> lookupIdentifiers() {
         List<ObjectNode> all = patient.identifiers();

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Translates PID, and the merging and unlinking of patients. */
+/** Translates PID segments into FHIR Patient updates. It also translates the messages that merge or unlink patients. */
 final class PidMapper {
     private static final String LINK = "link";
 
@@ -25,7 +25,7 @@ final class PidMapper {
                     if (pid.text(30).equals("N") && pid.text(29).isEmpty()) {
                         patient.remove("deceasedDateTime");
                     }
-                    // FHIR allows only one type of a choice element, so retain the more specific one.
+                    // FHIR allows only one form of deceased[x], so prefer deceasedDateTime to deceasedBoolean.
                     if (patient.has("deceasedDateTime")) {
                         patient.remove("deceasedBoolean");
                     }

@@ -23,7 +23,8 @@ final class Pv1Mapper {
     private Pv1Mapper() {}
 
     /**
-     * Returns the visit that a message refers to, by the visit number in PV1-19 or else the account number in PID-18.
+     * Returns a stub for the Encounter that an HL7 v2 message refers to. The Encounter is identified by the visit
+     * number (PV1-19) or, if that is missing, by the account number (PID-18).
      */
     static Optional<ResourceUpdate> referenced(MappingContext context, SegmentGroup group) {
         return group.value("PV1", 19)
@@ -69,8 +70,8 @@ final class Pv1Mapper {
     }
 
     /**
-     * Sets the Encounter's status from the ADT trigger event. Only A13 (cancel discharge) reopens a finished visit, and
-     * an update leaves a canceled visit canceled.
+     * Sets the Encounter's status from the ADT trigger event. A finished Encounter is reopened only by A13 (cancel
+     * discharge). A canceled Encounter stays canceled when an update event arrives.
      */
     private static void updateStatus(ObjectNode encounter, String event, boolean planned) {
         if (event.equals("A13")) {
@@ -119,8 +120,8 @@ final class Pv1Mapper {
     }
 
     /**
-     * Returns one resource update for each segment that has a code in the given field. For DG1 and PR1, a description
-     * in the next field is enough.
+     * Returns one FHIR resource update for each segment that has a code in the given field. A DG1 or PR1 segment
+     * without a code is also mapped if the following field has a description.
      */
     private static List<ResourceUpdate> mapSegments(
             MappingContext context,

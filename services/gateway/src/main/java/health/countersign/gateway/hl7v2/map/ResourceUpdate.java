@@ -10,8 +10,8 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * A message's update of one resource: how to find the resource among a patient's, and the edits that produce its next
- * version.
+ * The update that an HL7 v2 message makes to one FHIR resource. It describes how to find the resource among the
+ * patient's stored resources, and which edits to apply.
  */
 public final class ResourceUpdate {
     /**
@@ -29,10 +29,10 @@ public final class ResourceUpdate {
     /**
      * Creates an update without edits.
      *
-     * @param key distinguishes the resource from the patient's other resources of its type; the id of a new resource is
-     *     derived from it
-     * @param numbers the business identifiers by which the resource is found, regardless of its author; if empty, it is
-     *     found by its id
+     * @param key distinguishes the resource from the patient's other resources of its type. The id of a new resource is
+     *     derived from it.
+     * @param numbers the business identifiers for finding the stored resource, whichever organization wrote it. If the
+     *     list is empty, the resource is found by its id.
      */
     ResourceUpdate(String type, String key, List<ObjectNode> numbers) {
         this.type = type;
@@ -62,7 +62,10 @@ public final class ResourceUpdate {
         return edits.isEmpty();
     }
 
-    /** Returns the placeholder that references use until the resource has an id. */
+    /**
+     * Returns a temporary reference to this resource. Other resources from the same message use it until this resource
+     * has an id.
+     */
     public String placeholder() {
         return PLACEHOLDER + (type.equals("Patient") ? type : type + " " + key);
     }
@@ -76,8 +79,8 @@ public final class ResourceUpdate {
     }
 
     /**
-     * Returns whether a resource has one of this update's identifiers. Orders that share an identifier are
-     * distinguished by their codes.
+     * Returns whether this update applies to the given stored resource. The two must share an identifier. If both have
+     * a code, the codes must also match, because several orders can share an identifier.
      */
     public boolean matches(JsonNode resource) {
         return Stream.concat(resource.path("identifier").valueStream(), Stream.of(resource.path("masterIdentifier")))
@@ -100,7 +103,10 @@ public final class ResourceUpdate {
         return next;
     }
 
-    /** Restricts matching to resources with the given code. An empty string matches any code. */
+    /**
+     * Restricts this update to stored resources whose {@code code} element has the given code. An empty string matches
+     * any code.
+     */
     ResourceUpdate withCode(String wanted) {
         code = wanted;
         return this;
@@ -132,7 +138,10 @@ public final class ResourceUpdate {
                 identifiers.stream().filter(identifier -> !identifier.isEmpty()).toList()));
     }
 
-    /** Rejects the message if it provides no value for the element. */
+    /**
+     * Requires that this update sets the FHIR element at {@code path}. Otherwise the HL7 v2 message is rejected, with
+     * the given error location and text.
+     */
     ResourceUpdate require(String path, String location, String text) {
         if (FhirJsonBuilder.get(create(), path).isMissingNode()) {
             throw new InvalidMessageException(Hl7Error.Code.MISSING, location, text);

@@ -6,12 +6,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * An endpoint's configuration for information that its senders' messages omit.
+ * The defaults of an HL7 v2 endpoint, for information that incoming messages omit.
  *
  * @param zone the zone of timestamps without an offset, if MSH-7 has none either
- * @param systems the FHIR system URI for each name of an assigning authority or local coding system
+ * @param systems maps the name of an assigning authority or local coding system to its FHIR system URI
  * @param organization the organization that runs this gateway
- * @param bills whether the organization writes charges instead of patients and clinical data
+ * @param bills whether the organization is a billing office, which writes charges instead of patients and clinical data
  */
 public record SenderDefaults(ZoneId zone, Map<String, URI> systems, String organization, boolean bills) {
     public SenderDefaults {

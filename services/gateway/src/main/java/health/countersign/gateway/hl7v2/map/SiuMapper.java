@@ -107,7 +107,10 @@ final class SiuMapper {
                 .filter(minutes -> minutes > 0);
     }
 
-    /** Returns the stored appointment's duration in minutes, so that it retains its length when it is rescheduled. */
+    /**
+     * Returns the duration of a stored Appointment in minutes. It is used to keep the duration unchanged when the
+     * appointment is rescheduled.
+     */
     private static Optional<Long> minutes(JsonNode appointment) {
         return appointment.has(START) && appointment.has(END)
                 ? Optional.of(Duration.between(

@@ -21,8 +21,8 @@ final class TableDrivenFieldMapper {
     private TableDrivenFieldMapper() {}
 
     /**
-     * Adds edits to a resource update by applying the {@code fields.txt} mappings for its resource type to the
-     * segments.
+     * Copies fields from the HL7 v2 segments into the FHIR resource update. It uses the rows of the mapping table
+     * {@code fields.txt} for the resource's type.
      */
     static ResourceUpdate fill(ResourceUpdate entry, SegmentGroup group, DataTypeMapper types) {
         for (List<String> row : ROWS.get(entry.type())) {

@@ -14,8 +14,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Converts HL7 v2 timestamps to FHIR, which requires seconds and an offset whenever hours are given. A date remains a
- * date.
+ * Converts HL7 v2 timestamps to FHIR. Seconds and a UTC offset are added to a time that lacks them, because FHIR
+ * requires both. A date without a time remains a date.
  */
 final class TimestampMapper {
     private static final Pattern TIME = Pattern.compile("(\\d{4})(?:-?(\\d\\d)(?:-?(\\d\\d)"

@@ -14,8 +14,8 @@ import java.util.Set;
  */
 public record Acknowledgment(Hl7Message message, Optional<Hl7Error> error, List<Hl7Error> warnings) {
     /**
-     * The maximum size of an acknowledgment. Many senders make a single read of at most 4,096 bytes and treat the
-     * result as complete. MLLP framing takes 3 of those bytes.
+     * The maximum size of an acknowledgment, in bytes. Many senders read at most 4,096 bytes, once, and assume that
+     * they have the whole acknowledgment. That limit includes 3 bytes of MLLP framing.
      */
     private static final int MAX_BYTES = 4_000;
 
@@ -38,9 +38,9 @@ public record Acknowledgment(Hl7Message message, Optional<Hl7Error> error, List<
     }
 
     /**
-     * Encodes the acknowledgment, without an MLLP frame.
+     * Encodes the acknowledgment, without an MLLP frame. Warnings that would exceed the size limit are omitted.
      *
-     * @param batchSize the number of acknowledgments that share the size limit; warnings that do not fit are omitted
+     * @param batchSize the number of acknowledgments that are sent together; the size limit is divided among them
      */
     public Buffer bytes(String controlId, Instant time, int batchSize) {
         String text = header(controlId, time).toString()

@@ -14,13 +14,13 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Determines the character set of a message: the one that MSH-18 names, otherwise UTF-8 if the bytes are valid UTF-8,
- * otherwise the default.
+ * Determines the character set of an HL7 v2 message. It uses the one that MSH-18 names. If there is none, it uses UTF-8
+ * for bytes that are valid UTF-8, and the endpoint's default for other bytes.
  */
 final class CharsetDetector {
     /**
-     * The Java character set for each name in HL7 table 0211 that Java does not know. 8859/1 maps to Windows-1252,
-     * because senders that declare it often send those characters too.
+     * Maps the character set names of HL7 table 0211 that Java does not know to Java's names. 8859/1 maps to
+     * Windows-1252, because senders that declare 8859/1 often send Windows-1252 characters.
      */
     private static final Map<String, String> NAMES = Map.of(
             "8859/1", "windows-1252",
@@ -38,8 +38,8 @@ final class CharsetDetector {
     private CharsetDetector() {}
 
     /**
-     * Returns the character set for the name declared in MSH-18, or empty if the bytes are not valid in it. An unknown
-     * name is accepted only if the bytes are pure ASCII.
+     * Returns the character set that MSH-18 declares. Returns empty if the message's bytes are not valid in that
+     * character set. An unknown character set name is accepted only if the bytes are pure ASCII.
      */
     static Optional<Charset> of(String declared, byte[] bytes, Charset fallback) {
         String name = declared.toUpperCase(Locale.ROOT);
@@ -56,7 +56,10 @@ final class CharsetDetector {
         }
     }
 
-    /** Decodes the bytes of a hexadecimal escape sequence, which may be the only non-ASCII bytes in their message. */
+    /**
+     * Decodes the bytes of an HL7 v2 hexadecimal escape sequence. It uses {@code fallback} if they are invalid in the
+     * message's character set. That can happen because the rest of the message may be pure ASCII.
+     */
     static String read(byte[] bytes, Charset charset, Charset fallback) {
         return new String(bytes, canDecode(charset, bytes) ? charset : fallback);
     }

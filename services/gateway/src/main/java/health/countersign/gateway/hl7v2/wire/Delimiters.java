@@ -12,8 +12,8 @@ record Delimiters(char field, char component, char repetition, char escape, char
     private static final char NONE = '\uFFFF';
 
     /**
-     * Reads the delimiters from a string that starts with a header. Empty if they are missing, repeated, or
-     * indistinguishable from data.
+     * Reads the delimiters from the start of a header segment such as MSH. Returns empty if the delimiters are missing,
+     * are not distinct, or could be mistaken for data.
      */
     static Optional<Delimiters> of(String header) {
         int end = header.length() < 5 ? -1 : header.indexOf(header.charAt(3), 4);

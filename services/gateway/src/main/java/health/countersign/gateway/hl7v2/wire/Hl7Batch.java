@@ -7,9 +7,10 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * The messages of one frame or file, each with its original bytes.
+ * The HL7 v2 messages of one MLLP frame or file, each with its original bytes.
  *
- * @param wrapped whether they are acknowledged as a batch, because they arrived as one or there are several
+ * @param wrapped whether the acknowledgments are sent as an HL7 batch. This is true if the messages arrived as a batch,
+ *     or if there are several.
  */
 public record Hl7Batch(List<Buffer> messages, boolean wrapped) {
     private static final String BYTE_ORDER_MARK = "\u00EF\u00BB\u00BF";
@@ -41,8 +42,8 @@ public record Hl7Batch(List<Buffer> messages, boolean wrapped) {
     }
 
     /**
-     * Returns whether a piece of the input is only a batch or file header or trailer. If stray segments follow such a
-     * line, the piece is instead acknowledged as an invalid message.
+     * Returns whether a piece of the input is a single batch or file header or trailer (BHS, BTS, FHS or FTS). Returns
+     * false if other segments follow that line. The piece is then treated as an invalid message.
      */
     private static boolean isEnvelope(String piece) {
         String text = trim(piece);

@@ -13,9 +13,9 @@ import java.util.Optional;
 /**
  * An HL7 v2 message, split into segments.
  *
- * @param segments the segments, starting with MSH; the MSH is empty if the bytes are not a message
- * @param charset the character set in which the message was read and is acknowledged
- * @param unreadable an error that makes everything but the header unreliable
+ * @param segments the segments, starting with MSH; the MSH is empty if the bytes are not an HL7 v2 message
+ * @param charset the character set of the message, which its acknowledgment also uses
+ * @param unreadable the parse error, if any; if it is present, only the MSH segment can be trusted
  */
 public record Hl7Message(List<Segment> segments, Charset charset, Optional<Hl7Error> unreadable) {
     private static final int MAX_SEGMENTS = 20_000;

@@ -18,8 +18,8 @@ public final class SegmentBuilder {
     private final List<String> fields = new ArrayList<>();
 
     /**
-     * The value to subtract from an HL7 field number to get its index in {@code fields}. It differs for header segments
-     * such as MSH, where the first separator is itself field 1.
+     * The offset between an HL7 field number and its index in {@code fields}: the index is the number minus this
+     * offset. Header segments such as MSH have a different offset, because their field 1 is the separator itself.
      */
     private final int shift;
 

@@ -6,8 +6,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Splits message text into segments, which end with CR, LF or both. A line break that is not followed by a segment is
- * part of a value, as in a report that was pasted into a field.
+ * Splits the text of an HL7 v2 message into segments. A segment ends with CR, LF or both. If no segment name follows a
+ * line break, the break is kept as part of a field's value. This happens when a report is pasted into a field.
  */
 final class SegmentSplitter {
     private static final Pattern BREAK = Pattern.compile("[\\r\\n]\\s*+");
@@ -38,9 +38,9 @@ final class SegmentSplitter {
     }
 
     /**
-     * Returns whether a segment, or the end of the text, starts at the given index.
+     * Returns whether a new segment starts at the given index. Also returns true at the end of the text.
      *
-     * @param segmentBreak whether the line break before the index is this message's segment terminator
+     * @param segmentBreak whether the line break before the index is the kind that this message uses between segments
      */
     private static boolean startsSegment(String text, int at, char field, boolean segmentBreak) {
         if (at + 3 > text.length()) {
@@ -54,7 +54,9 @@ final class SegmentSplitter {
                 : known && segmentBreak && (next == '\r' || next == '\n');
     }
 
-    /** Adds a line. An ADD segment is appended to the previous segment. */
+    /**
+     * Adds a line to the list of segments. An ADD (continuation) segment is instead appended to the previous segment.
+     */
     private static void add(List<StringBuilder> lines, String line, char field) {
         if (!lines.isEmpty() && line.startsWith("ADD" + field)) {
             lines.get(lines.size() - 1).append(line, 4, line.length());

@@ -37,7 +37,11 @@ public record Envelope(Delimiters delimiters, Segment isa, Segment gs) {
             this.guide = guide;
         }
 
-        /** Returns the transaction set at the given zero-based index of its group. */
+        /**
+         * Creates an X12 transaction set with the given body.
+         *
+         * @param index the set's zero-based position in its functional group
+         */
         public Content content(int index, List<Segment> body) {
             String number = String.format(Locale.ROOT, "%04d", index + 1);
             return new Content(Segment.of("ST", set, number, this == REMITTANCE ? "" : guide), body);

@@ -10,15 +10,16 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * One interchange, normalized to the standard syntax. The input file may be in any common encoding, have line breaks or
- * be wrapped at a column, and its ISA may have lost its padding.
+ * One X12 interchange, normalized to the standard syntax. Normalization handles all common character encodings, extra
+ * line breaks, lines wrapped at a fixed width, and an ISA segment without padding.
  *
  * @param text the normalized text, with {@link #NO_REPETITION} in ISA11
  */
 public record InterchangeNormalizer(Delimiters delimiters, String text) {
     /**
-     * The placeholder that replaces the repetition separator (ISA11), so that the parser finds no repetitions. No
-     * element of an 837 repeats. Some senders put a letter into ISA11, or use the separator in names.
+     * A character that replaces the repetition separator (ISA11), so that the parser never splits an element into
+     * repetitions. This is safe, because no element of an 837 repeats. It is needed because some senders put a letter
+     * in ISA11, or use the separator in names.
      */
     private static final char NO_REPETITION = '\u0007';
 
@@ -55,7 +56,10 @@ public record InterchangeNormalizer(Delimiters delimiters, String text) {
         return texts;
     }
 
-    /** Adds the normalized interchange to {@code texts} and returns the index after its end. */
+    /**
+     * Reads one X12 interchange from the file's text, normalizes it and adds it to {@code texts}. Returns the index in
+     * the file's text at which the interchange ends.
+     */
     private static int read(String all, Matcher header, List<InterchangeNormalizer> texts) {
         String[] fields = header.group(2).replace("\n", "").split(Pattern.quote(header.group(1)), -1);
         Delimiters delimiters = delimiters(header, fields[REPETITION]);

@@ -23,8 +23,8 @@ public final class InterchangeReader {
     private static final Set<String> ENVELOPE = Set.of("ISA", "GS", "ST", "SE", "GE", "IEA");
 
     /**
-     * The logger of the StAEDI parser. Its level is raised, because StAEDI would otherwise print its schemas to
-     * standard error. This field prevents garbage collection of the logger, which would reset the level.
+     * The logger of the StAEDI parser. Its level is raised to stop StAEDI from printing its schemas to standard error.
+     * The logger is held in a field, because its level would be lost if it were garbage collected.
      */
     private static final Logger LIBRARY = Logger.getLogger("io.xlate.edi");
 
@@ -144,7 +144,7 @@ public final class InterchangeReader {
         if (errors.contains(EDIStreamValidationError.CONTROL_REFERENCE_MISMATCH)) {
             envelopeErrors.add(new EnvelopeError(
                     numberCode,
-                    "%s is '%s', which does not match the control number in the corresponding header segment."
+                    ("The control number in %s is '%s', which does not match the one in the corresponding" + " header segment.")
                             .formatted(trailer.name(2), trailer.get(2))));
         }
         return List.copyOf(envelopeErrors);
