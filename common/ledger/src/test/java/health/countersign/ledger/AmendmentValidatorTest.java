@@ -42,9 +42,9 @@ class AmendmentValidatorTest {
     void rejectsAmendmentOfAnotherDocument() {
         TestEpoch rival = FIRST.next(FIRST.amend().without(HOSPITAL_B).agreed());
 
-        assertThat(violation(FIRST, SECOND.amend())).contains("is not the successor to version 1");
-        assertThat(violation(SECOND, FIRST.amend())).contains("is not the successor to version 2");
-        assertThat(violation(SECOND, rival.amend())).contains("is not the successor to version 2");
+        assertThat(violation(FIRST, SECOND.amend())).contains("is not based on version 1");
+        assertThat(violation(SECOND, FIRST.amend())).contains("is not based on version 2");
+        assertThat(violation(SECOND, rival.amend())).contains("is not based on version 2");
     }
 
     @Test
@@ -108,7 +108,7 @@ class AmendmentValidatorTest {
     @Test
     void rejectsContactForMemberWithoutNewKeys() {
         assertThat(violation(SECOND, SECOND.amend().withContact(CLINIC)))
-                .contains("neither joining nor rotating its keys");
+                .contains("unless that organization is joining or rotating its keys");
     }
 
     @Test

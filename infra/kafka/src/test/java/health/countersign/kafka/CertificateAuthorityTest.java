@@ -21,8 +21,8 @@ class CertificateAuthorityTest {
         Files.delete(directory.resolve("ca.pem"));
 
         assertThatThrownBy(() -> CertificateAuthority.in(directory, InstantSource.system()))
-                .hasRootCauseMessage(key + ": ca.pem is missing next to this key; restore it, or remove the key to"
-                        + " create a new certificate authority");
+                .hasRootCauseMessage(key + ": ca.pem is missing from the directory of this key file; restore ca.pem,"
+                        + " or delete the key file to create a new certificate authority");
 
         assertThat(key).hasContent(before);
     }

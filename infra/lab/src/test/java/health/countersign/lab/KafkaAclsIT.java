@@ -95,12 +95,12 @@ class KafkaAclsIT {
 
     @Test
     void aclsFollowAmendments() throws Exception {
-        assertThat(grant(Map.of(), first.epoch().members())).contains("ACLs are granted to the founders");
+        assertThat(grant(Map.of(), first.epoch().members())).contains("Granting ACLs to the founding members");
 
         Amendment joining = third.amendment();
         append(new AmendmentSigned(second.amendment()), new EpochEntered(second.witness(0, HOSPITAL_A)));
         append(new AmendmentSigned(second.signed(joining.withSignatures(List.of()), HOSPITAL_A)));
-        assertThat(grant(Map.of(), first.epoch().members())).doesNotContain("founders");
+        assertThat(grant(Map.of(), first.epoch().members())).doesNotContain("founding members");
 
         append(new AmendmentSigned(joining));
         grant(
@@ -133,7 +133,7 @@ class KafkaAclsIT {
                 .all()
                 .get();
 
-        assertThat(grant(Map.of(), third.epoch().members())).contains("The ACLs of hospice were not revoked");
+        assertThat(grant(Map.of(), third.epoch().members())).contains("The ACLs of hospice were left in place");
     }
 
     private void aclsAreRestoredFromSavedAmendments() throws Exception {
@@ -141,7 +141,7 @@ class KafkaAclsIT {
         Amendment unsigned = third.amendment().withSignatures(List.of());
 
         assertThat(run(saveAmendments(second.amendment(), unsigned))).isEqualTo(ExitCode.USAGE);
-        assertThat(commandResult.text()).contains("is not a valid successor to consortium version 2");
+        assertThat(commandResult.text()).contains("cannot be applied to version 2 of the consortium agreement");
         grant(
                 saveAmendments(second.amendment(), third.amendment()),
                 third.epoch().members());

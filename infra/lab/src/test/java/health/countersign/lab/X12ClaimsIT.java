@@ -225,7 +225,8 @@ class X12ClaimsIT {
         String later = visit("hospital-a", patient, "2026-03-09T15:00:00-05:00", PRACTICE);
 
         submit(claim("S", "1", "100", ""));
-        JsonObject waiting = awaitReason("S", "visit-ambiguous: The patient has 2 visits");
+        JsonObject waiting =
+                awaitReason("S", "visit-ambiguous: The claim is ambiguous, because the patient has 2 visits");
         String named = waiting.getString("reason").replaceAll(".*(Encounter/\\w+) starting 2026-03-09T15.*", "$1");
         Buffer corrected = Buffer.buffer(Files.readString(claim("S", "1", "100", "NTE*ADD*VISIT " + named + "~")));
         client(GATEWAY)

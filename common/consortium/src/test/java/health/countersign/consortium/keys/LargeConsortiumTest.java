@@ -100,8 +100,8 @@ class LargeConsortiumTest {
     @Test
     void rejectsUnusablePartnerLists() {
         Map.of(
-                        ids("office-001"), "hospital-001 could not create any card",
-                        ids(), "hospital-001 could not create any card",
+                        ids("office-001"), "hospital-001 would be unable to create cards",
+                        ids(), "hospital-001 would be unable to create cards",
                         ids("hospital-002", "nobody"), "nobody is not a consortium member",
                         ids("hospital-001", "hospital-002"), "among its own partners")
                 .forEach((partners, message) -> {
@@ -126,7 +126,7 @@ class LargeConsortiumTest {
                 "embedded");
 
         assertThatThrownBy(() -> document(all))
-                .hasMessageContainingAll("33 batch signers", "exceed the limit of 32", COMMITTEE);
+                .hasMessageContainingAll("33 batch signers", "the limit is 32", COMMITTEE);
     }
 
     @Test
@@ -160,7 +160,7 @@ class LargeConsortiumTest {
 
         assertThatThrownBy(builder::build)
                 .isInstanceOf(FoundingException.class)
-                .hasMessageContainingAll("a-hospice could not create any card", "--partners");
+                .hasMessageContainingAll("a-hospice would be unable to create cards", "--partners");
         builder.useDefaultPartners();
         ConsortiumDocument next = builder.build().document();
         assertThat(next.sealPolicy()).isEqualTo(many.sealPolicy());

@@ -209,7 +209,8 @@ public class FeedTest extends NightlyExportFixture {
 
         assertThat(driver.send(
                         sender, List.of(entry(urn(), "POST", "Patient", "identifier=urn:mrn|88001", MONDAY.get(0)))))
-                .containsExactly("403 forbidden The token has no scope to read this resource type.");
+                .containsExactly("403 forbidden The access token does not have a scope that allows reading this"
+                        + " resource type.");
     }
 
     @Test

@@ -120,7 +120,7 @@ class StoreSettingsTest {
         "URL, jdbc:postgresql://db.example/v?password=secret, must not contain a user or a password",
         "SCHEMA, Clinic; DROP, must contain only lowercase letters",
         "READERS, 0, must be between 1 and 100",
-        "TIMEOUTS_LOCK, 10ms, every timeout must be at least 1s",
+        "TIMEOUTS_LOCK, 10ms, every database timeout must be at least 1s",
         "TIMEOUTS_SOCKET, 30s, must be longer than the 'statement' and 'lock' timeouts",
         "MIGRATOR_USER, clinic, name a different database user than 'user'"
     })

@@ -167,7 +167,9 @@ class InvariantCheckerTest {
         assertThat(InvariantChecker.check(folder)).singleElement().satisfies(violation -> {
             assertThat(violation.invariant()).isEqualTo("I11");
             assertThat(violation.message())
-                    .contains("card c is stalled after LOSE_VIEW: 1 of 2 changes", "correction by clinic, third");
+                    .contains(
+                            "card c stopped accepting changes after the injected data loss LOSE_VIEW: 1 of 2 changes",
+                            "correction by clinic, third");
         });
     }
 

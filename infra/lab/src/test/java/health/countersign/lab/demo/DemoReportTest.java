@@ -42,7 +42,7 @@ class DemoReportTest {
         assertThat(report(importTally, Optional.empty(), GOOD).problems())
                 .containsExactly(
                         "1 entries were refused",
-                        "1 entries were not sent, because they belong on no patient's card",
+                        "1 entries were not sent, because they do not belong to any patient's card",
                         "1 entries were read but have no known outcome");
     }
 
@@ -86,8 +86,8 @@ class DemoReportTest {
                 .isTrue();
         assertThat(report(importTally, Optional.of("c1"), flawed("c0"), flawed("c0"))
                         .problems())
-                .containsExactly("ledger verification failed to detect the change that an attack committed without"
-                        + " enough approvals");
+                .containsExactly("an attack wrote a change to the ledger without enough approvals, and ledger"
+                        + " verification failed to detect it");
     }
 
     private static LedgerReport flawed(String change) {

@@ -64,11 +64,11 @@ class AmendingTest {
     @Test
     void firstAmendmentMustComeFirstAndNeedsAllSignatures() throws IOException {
         for (String change : List.of("--new-keys", "--seal any(role:medical)", "--policy medical=all(role:medical)")) {
-            as("clinic", "amend " + change).is(ExitCode.USAGE, "must first adopt an empty amendment");
+            as("clinic", "amend " + change).is(ExitCode.USAGE, "first amendment must change nothing");
         }
         assertThat(root.resolve("data/organizations/clinic/keys/later.key")).doesNotExist();
         String fingerprint = as("clinic", "amend")
-                .is(ExitCode.OK, "keys and terms (permissions and policies) are unchanged")
+                .is(ExitCode.OK, "their keys, and all permissions and policies are unchanged")
                 .fingerprint();
         Path draft = root.resolve("data/amendment.json");
         String unsigned = Files.readString(draft);
@@ -131,22 +131,23 @@ class AmendingTest {
 
     @Test
     void partnersCanBeAssignedKeptAndRemoved() {
-        as("clinic", "amend --usual-partners").is(ExitCode.USAGE, "must first adopt an empty amendment");
+        as("clinic", "amend --usual-partners").is(ExitCode.USAGE, "first amendment must change nothing");
         enactFirstAmendment();
         as("clinic", "amend --partners clinic=hospital-a")
-                .is(ExitCode.USAGE, "hospital-a, hospital-b could not create any card");
+                .is(ExitCode.USAGE, "hospital-a, hospital-b would be unable to create cards");
         as("clinic", "amend --usual-partners --partners insurer=clinic")
                 .is(
                         ExitCode.USAGE,
-                        "insurer cannot have partners (organizations that share the cards it creates),"
-                                + " because creating a card requires write access");
+                        "insurer cannot have partners (organizations that share its new cards),"
+                                + " because it is not allowed to create cards; creating a card requires write access");
         as("clinic", "amend --usual-partners --no-partners").is(ExitCode.USAGE, "cannot be used with");
 
         String fingerprint = as("clinic", "amend --usual-partners --partners clinic=hospital-b,hospital-a")
                 .is(
                         ExitCode.OK,
                         "clinic shares new cards with hospital-a, hospital-b"
-                                + " (together they cannot write and approve these sections: billing, ",
+                                + " (this member and its partners cannot write and approve changes to these sections:"
+                                + " billing, ",
                         "hospital-a shares new cards with billing-office, hospital-b, insurer, instead of all members")
                 .fingerprint();
         agree("@data/amendment.json", fingerprint, "clinic", "insurer", "hospital-a");
@@ -156,9 +157,12 @@ class AmendingTest {
                         .text())
                 .doesNotContain("partner", "shares");
         as("clinic", "amend --remove hospital-a").is(ExitCode.OK, "clinic shares new cards with hospital-b (");
-        as("clinic", "amend --remove hospital-b").is(ExitCode.USAGE, "hospital-a could not create any card");
+        as("clinic", "amend --remove hospital-b")
+                .is(ExitCode.USAGE, "hospital-a would be unable to create cards");
         as("clinic", "amend --no-partners")
-                .is(ExitCode.OK, "All partner lists (which limit who shares a member's new cards) are removed");
+                .is(
+                        ExitCode.OK,
+                        "All partner lists (the organizations with which each member shares new cards) are removed");
     }
 
     @Test
@@ -218,7 +222,8 @@ class AmendingTest {
         String agree = "agree @data/amendment.json --fingerprint " + fingerprint;
 
         as("clinic", agree).is(ExitCode.USAGE, "do not sign it unless you created that key");
-        as("clinic", agree + " --offline @elsewhere").is(ExitCode.OK, "signed with your new key only");
+        as("clinic", agree + " --offline @elsewhere")
+                .is(ExitCode.OK, "signed, but only with your new recovery key");
         agree("@data/amendment.json", fingerprint, "insurer", "hospital-a", "hospital-b");
         as("billing-office", "agree")
                 .is(ExitCode.NO, "Signed without the old recovery key: clinic", "Missing: billing-office");
@@ -313,14 +318,14 @@ class AmendingTest {
         var before = directory.wrappingKeys();
 
         stubStatus("clinic", 2, 2_000);
-        run(destroy + " --yes").is(ExitCode.NO, "some lanes have not reached consortium version 3");
+        run(destroy + " --yes").is(ExitCode.NO, "consortium version 3 is not yet in effect on all lanes");
         stubStatus("clinic", 3, 900);
         run(destroy + " --yes").is(ExitCode.NO, "made with the old keys are still pending");
         stubStatus("insurer", 3, 2_000);
         run(destroy + " --yes").is(ExitCode.USAGE, "does not belong to clinic");
         stubStatus("clinic", 3, 2_000);
         run(destroy)
-                .is(ExitCode.NO, "can no longer read old proposals", "back up your database", "destroy-replaced --yes");
+                .is(ExitCode.NO, "can no longer read old proposals", "Back up your database", "destroy-replaced --yes");
         assertThat(directory.wrappingKeys()).hasSize(3).isEqualTo(before);
         run(destroy + " --yes").is(ExitCode.OK, "destroyed 1 replaced wrapping key", "restart your service");
 

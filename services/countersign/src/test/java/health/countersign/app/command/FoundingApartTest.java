@@ -142,7 +142,10 @@ class FoundingApartTest {
                 .fingerprint();
 
         sign("ward", forged)
-                .is(ExitCode.USAGE, "the draft does not include your current member file; send " + member("ward"));
+                .is(
+                        ExitCode.USAGE,
+                        "the draft of the consortium does not include your organization's current details;"
+                                + " send your member file " + member("ward"));
     }
 
     @Test
@@ -202,9 +205,10 @@ class FoundingApartTest {
         Path signed = signInTurn();
         Files.delete(member("ward"));
 
-        prepare("ward", "ward", "medical").is(ExitCode.USAGE, "restore <id>.member.json");
-        sign("ward", signed).is(ExitCode.USAGE, "restore <id>.member.json");
-        run("finish", root.resolve("ward"), signed).is(ExitCode.USAGE, "restore <id>.member.json");
+        String remedy = "restore the file named <organization id>.member.json";
+        prepare("ward", "ward", "medical").is(ExitCode.USAGE, remedy);
+        sign("ward", signed).is(ExitCode.USAGE, remedy);
+        run("finish", root.resolve("ward"), signed).is(ExitCode.USAGE, remedy);
     }
 
     @Test
@@ -235,7 +239,7 @@ class FoundingApartTest {
         assertThat(run("draft", customTerms, member("ward")).ok().text()).contains("with 1 lanes");
         run("draft", customTerms).is(ExitCode.USAGE, "the member file of founder ward is missing");
         run("draft", customTerms, member("ward"), member("desk"))
-                .is(ExitCode.USAGE, "the agreement, which lists no founder desk");
+                .is(ExitCode.USAGE, "the agreement has no founder desk");
         run("draft", defaultTerms, member("lab")).is(ExitCode.USAGE, "more than one member file was given for lab");
         run("draft", defaultTerms, member("payer")).is(ExitCode.USAGE, "cannot be satisfied");
         run("draft", defaultTerms, member("typo"))

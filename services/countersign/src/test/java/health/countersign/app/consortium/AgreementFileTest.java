@@ -106,7 +106,7 @@ class AgreementFileTest {
 
         assertThatThrownBy(() -> ConsortiumSettingsWriter.openOrCreate(files, agreement))
                 .isInstanceOf(CommandFailure.class)
-                .hasMessageContaining("lab could not create any card");
+                .hasMessageContaining("lab would be unable to create cards");
         assertThat(files.directory()).isEmptyDirectory();
     }
 

@@ -231,7 +231,8 @@ class ConsortiumSettingsWriterTest {
         assertThatThrownBy(() -> ConsortiumSettingsWriter.openOrCreate(
                         files, Agreement.localExample().withLanes(1)))
                 .isInstanceOf(CommandFailure.class)
-                .hasMessageContainingAll("no consortium.json", "organizations, offline", "restore consortium.json from")
+                .hasMessageContainingAll(
+                        "consortium.json is missing", "organizations, offline", "restore consortium.json from")
                 .hasMessageContaining(files.organization(new OrganizationId("billing-office"))
                         .resolve("consortium.json")
                         .toString());

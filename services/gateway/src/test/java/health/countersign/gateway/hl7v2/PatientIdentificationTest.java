@@ -134,7 +134,10 @@ class PatientIdentificationTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"REFUSE^Odile||19840517|F, hospital-b: not this one", "Unknown^Kilo||19000101|U, A placeholder"})
+    @CsvSource({
+        "REFUSE^Odile||19840517|F, hospital-b: not this one",
+        "Unknown^Kilo||19000101|U, real name with a placeholder name"
+    })
     void deliversVisitAndResultsDespiteARefusedDemographicUpdate(String person, String cause) throws IOException {
         fixture.deliver(message("ADT^A31", ODILE));
         String update = message("ADT^A01", person, VISIT);

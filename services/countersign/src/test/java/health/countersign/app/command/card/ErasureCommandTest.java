@@ -80,7 +80,7 @@ class ErasureCommandTest {
                                 "second: not erased yet",
                                 "approve erasure c2",
                                 "third: NOT ERASED",
-                                "not available to this organization"));
+                                "a linked card that this organization cannot access"));
     }
 
     @Test
