@@ -34,7 +34,7 @@ public final class BatchValidator {
     }
 
     /** The result of validating one change of a batch. The change is valid if there is no violation. */
-    public record ChangeVerdict(EndorsedChange change, Optional<BatchCondition> violation) {
+    public record ChangeVerdict(EndorsedChange change, Optional<BatchValidityRule> violation) {
         public boolean isValid() {
             return violation.isEmpty();
         }
@@ -69,7 +69,7 @@ public final class BatchValidator {
             if (count == 1 || isGroup(batch.changes(), first, count)) {
                 verdicts.addAll(validateGroup(batch, first, count, state));
             } else {
-                verdicts.add(new ChangeVerdict(batch.changes().get(first), Optional.of(BatchCondition.GROUP)));
+                verdicts.add(new ChangeVerdict(batch.changes().get(first), Optional.of(BatchValidityRule.GROUP)));
             }
         }
         return verdicts;
@@ -87,12 +87,12 @@ public final class BatchValidator {
         List<EndorsedChange> changes = batch.changes().subList(first, first + count);
         MutableLaneState tentative = count == 1 ? state : new MutableLaneState(state);
         for (int index = 0; index < count; index++) {
-            Optional<BatchCondition> violation = violation(batch, first + index, tentative);
+            Optional<BatchValidityRule> violation = violation(batch, first + index, tentative);
             if (violation.isPresent()) {
                 EndorsedChange failed = changes.get(index);
                 return changes.stream()
                         .map(each -> new ChangeVerdict(
-                                each, each.equals(failed) ? violation : Optional.of(BatchCondition.GROUP)))
+                                each, each.equals(failed) ? violation : Optional.of(BatchValidityRule.GROUP)))
                         .toList();
             }
             tentative.apply(changes.get(index).proposal());
@@ -109,21 +109,21 @@ public final class BatchValidator {
      * Returns the conditions that the batch itself violates, such as its position in the lane. Does not validate the
      * individual changes.
      */
-    public List<BatchCondition> placementViolations(Batch batch, LaneState state) {
-        List<BatchCondition> violated = new ArrayList<>();
-        check(violated, batch.consortium().equals(document.version()), BatchCondition.CONSORTIUM);
-        check(violated, batch.lane() == state.lane(), BatchCondition.LANE);
-        check(violated, batch.seq() == state.seq() + 1, BatchCondition.SEQUENCE);
-        check(violated, batch.parent().equals(state.head()), BatchCondition.PARENT);
-        check(violated, withinLimits(batch), BatchCondition.LIMITS);
-        check(violated, batch.late().stream().allMatch(this::hasValidSignature), BatchCondition.ANSWERS);
+    public List<BatchValidityRule> placementViolations(Batch batch, LaneState state) {
+        List<BatchValidityRule> violated = new ArrayList<>();
+        check(violated, batch.consortium().equals(document.version()), BatchValidityRule.CONSORTIUM);
+        check(violated, batch.lane() == state.lane(), BatchValidityRule.LANE);
+        check(violated, batch.seq() == state.seq() + 1, BatchValidityRule.SEQUENCE);
+        check(violated, batch.parent().equals(state.head()), BatchValidityRule.PARENT);
+        check(violated, withinLimits(batch), BatchValidityRule.LIMITS);
+        check(violated, batch.late().stream().allMatch(this::hasValidSignature), BatchValidityRule.ANSWERS);
         boolean numbered =
                 epoch.allows(ProtocolFeature.NUMBERS) && !batch.changes().isEmpty();
-        check(violated, batch.numbers().isEmpty() != numbered, BatchCondition.NUMBERS);
+        check(violated, batch.numbers().isEmpty() != numbered, BatchValidityRule.NUMBERS);
         return violated;
     }
 
-    private static void check(List<BatchCondition> violated, boolean holds, BatchCondition condition) {
+    private static void check(List<BatchValidityRule> violated, boolean holds, BatchValidityRule condition) {
         if (!holds) {
             violated.add(condition);
         }
@@ -136,7 +136,7 @@ public final class BatchValidator {
         return fits && changes <= Batch.MAX_CHANGES && CanonicalJson.bytes(batch.tree()).length <= Batch.MAX_BYTES;
     }
 
-    private Optional<BatchCondition> violation(Batch batch, int index, LaneState state) {
+    private Optional<BatchValidityRule> violation(Batch batch, int index, LaneState state) {
         EndorsedChange change = batch.changes().get(index);
         return membershipViolation(change.header(), state)
                 .or(() -> continuityViolation(change, state))
@@ -146,30 +146,30 @@ public final class BatchValidator {
                                         .get(index)
                                         .equals(state.next(change.header().card()))
                         ? Optional.empty()
-                        : Optional.of(BatchCondition.NUMBERS));
+                        : Optional.of(BatchValidityRule.NUMBERS));
     }
 
     /**
      * Checks that the consortium's rules allow a change in this lane, using only the change's header. Returns the first
      * violated condition, or empty if there is none.
      */
-    public Optional<BatchCondition> membershipViolation(Header header, LaneState state) {
+    public Optional<BatchValidityRule> membershipViolation(Header header, LaneState state) {
         if (epoch.at(header.consortium()).isEmpty()) {
-            return Optional.of(BatchCondition.CONSORTIUM);
+            return Optional.of(BatchValidityRule.CONSORTIUM);
         }
         if (header.card().lane(document.lanes()) != state.lane()) {
-            return Optional.of(BatchCondition.LANE);
+            return Optional.of(BatchValidityRule.LANE);
         }
         if (!policies.matchesPolicy(header)) {
-            return Optional.of(BatchCondition.POLICY);
+            return Optional.of(BatchValidityRule.POLICY);
         }
         if (!document.writes(header.author(), header.section()) || !epoch.isParty(header.parties(), header.author())) {
-            return Optional.of(BatchCondition.AUTHOR);
+            return Optional.of(BatchValidityRule.AUTHOR);
         }
         if (header.handover().isPresent() && !mayHandOver(header)) {
-            return Optional.of(BatchCondition.PARTIES);
+            return Optional.of(BatchValidityRule.PARTIES);
         }
-        return usesEnabledFeatures(header) ? Optional.empty() : Optional.of(BatchCondition.FORM);
+        return usesEnabledFeatures(header) ? Optional.empty() : Optional.of(BatchValidityRule.FORM);
     }
 
     /**
@@ -198,45 +198,45 @@ public final class BatchValidator {
      * Checks whether a change can follow the changes that are already in the lane. Returns the violated condition, or
      * empty if there is none. Signatures, approvals and refusals are not checked.
      */
-    public Optional<BatchCondition> continuityViolation(EndorsedChange change, LaneState state) {
+    public Optional<BatchValidityRule> continuityViolation(EndorsedChange change, LaneState state) {
         Header header = change.header();
         CardId card = header.card();
         if (state.committed(change.id())) {
-            return Optional.of(BatchCondition.REPEATED);
+            return Optional.of(BatchValidityRule.REPEATED);
         }
         if (!header.touches().stream()
                 .allMatch(touch -> state.current(card, touch.key()).equals(touch.base()))) {
-            return Optional.of(BatchCondition.BASES);
+            return Optional.of(BatchValidityRule.BASES);
         }
         if (!header.requires().stream().allMatch(state::committed)) {
-            return Optional.of(BatchCondition.REQUIREMENTS);
+            return Optional.of(BatchValidityRule.REQUIREMENTS);
         }
         Optional<Parties> parties = header.opensCard() ? Optional.of(header.parties()) : state.parties(card);
         if (parties.isEmpty() || (header.opensCard() && header.section() != Section.IDENTITY)) {
-            return Optional.of(BatchCondition.CARD);
+            return Optional.of(BatchValidityRule.CARD);
         }
         if (!parties.get().equals(header.parties())) {
-            return Optional.of(BatchCondition.PARTIES);
+            return Optional.of(BatchValidityRule.PARTIES);
         }
         TouchKey keys = TouchKey.structural(card, TouchKey.keys(header.section()));
         return header.startsSection() || state.current(card, keys).isPresent()
                 ? Optional.empty()
-                : Optional.of(BatchCondition.SECTION_KEYS);
+                : Optional.of(BatchValidityRule.SECTION_KEYS);
     }
 
-    private Optional<BatchCondition> signatureViolation(EndorsedChange change) {
+    private Optional<BatchValidityRule> signatureViolation(EndorsedChange change) {
         Header header = change.header();
         if (!hasAuthorSignature(change.proposal())) {
-            return Optional.of(BatchCondition.AUTHOR_SIGNATURE);
+            return Optional.of(BatchValidityRule.AUTHOR_SIGNATURE);
         }
         Set<OrganizationId> responders = new HashSet<>();
         if (!Stream.<ReviewResponse>concat(change.approvals().stream(), change.refusals().stream())
                 .allMatch(response -> responders.add(response.organization()) && isValidResponse(response, header))) {
-            return Optional.of(BatchCondition.ANSWERS);
+            return Optional.of(BatchValidityRule.ANSWERS);
         }
         Set<OrganizationId> approving =
                 change.approvals().stream().map(ReviewResponse::organization).collect(Collectors.toSet());
-        return isEndorsed(header, approving) ? Optional.empty() : Optional.of(BatchCondition.QUORUM);
+        return isEndorsed(header, approving) ? Optional.empty() : Optional.of(BatchValidityRule.QUORUM);
     }
 
     /** Returns whether the author's signature is valid. */

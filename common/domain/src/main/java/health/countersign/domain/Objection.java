@@ -21,7 +21,7 @@ public record Objection(
     }
 
     /** A violated condition. It applies to the given change, or to the whole batch if no change is given. */
-    public record Violation(Optional<ChangeId> change, BatchCondition condition) {
+    public record Violation(Optional<ChangeId> change, BatchValidityRule condition) {
         Object tree() {
             return JsonTrees.object("change", change.map(ChangeId::hex).orElse(null), "condition", condition.wire());
         }
@@ -30,7 +30,7 @@ public record Objection(
             return StrictObjectReader.read(
                     tree,
                     fields -> new Violation(
-                            fields.optional("change", ChangeId::new), fields.value("condition", BatchCondition::of)));
+                            fields.optional("change", ChangeId::new), fields.value("condition", BatchValidityRule::of)));
         }
     }
 

@@ -62,7 +62,7 @@ public sealed interface Rejection {
     }
 
     /** The change cannot be sealed. Too many organizations objected that it violates the given condition. */
-    record Unsealable(BatchCondition condition, List<OrganizationId> objecting) implements Rejection {
+    record Unsealable(BatchValidityRule condition, List<OrganizationId> objecting) implements Rejection {
         public Unsealable {
             objecting = List.copyOf(objecting);
         }
@@ -105,7 +105,7 @@ public sealed interface Rejection {
             case "requirement-rejected" -> new RequirementRejected(fields.value("requirement", ChangeId::new));
             case "unsealable" ->
                 new Unsealable(
-                        fields.value("condition", BatchCondition::of), fields.values("objecting", OrganizationId::new));
+                        fields.value("condition", BatchValidityRule::of), fields.values("objecting", OrganizationId::new));
             case "consortium-changed" -> new ConsortiumChanged(fields.integer("version"));
             default -> throw fields.malformed("code", "unknown rejection code");
         });

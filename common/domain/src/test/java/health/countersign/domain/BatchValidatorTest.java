@@ -43,14 +43,14 @@ class BatchValidatorTest {
     void rejectsBatchThatDoesNotContinueLane() {
         Batch good = batch(opening);
         assertThat(conditions(new Batch(good.consortium(), lane, 2, GENESIS, 1, good.changes(), List.of())))
-                .containsExactly(BatchCondition.SEQUENCE);
+                .containsExactly(BatchValidityRule.SEQUENCE);
         assertThat(conditions(new Batch(good.consortium(), lane, 1, "bb".repeat(32), 1, good.changes(), List.of())))
-                .containsExactly(BatchCondition.PARENT);
+                .containsExactly(BatchValidityRule.PARENT);
         assertThat(conditions(new Batch(good.consortium(), lane, 1, GENESIS, 1, List.of(), List.of())))
-                .containsExactly(BatchCondition.LIMITS);
+                .containsExactly(BatchValidityRule.LIMITS);
         assertThat(conditions(
                         new Batch(new ConsortiumVersion("laptop", 2), lane, 1, GENESIS, 1, good.changes(), List.of())))
-                .containsExactly(BatchCondition.CONSORTIUM);
+                .containsExactly(BatchValidityRule.CONSORTIUM);
     }
 
     @Test
@@ -59,7 +59,7 @@ class BatchValidatorTest {
                 new EndorsedChange(opening.proposal(), opening.approvals().subList(0, 1), List.of());
 
         assertThat(validator.violations(batch(bare), state))
-                .containsExactly(new Objection.Violation(Optional.of(opening.id()), BatchCondition.QUORUM));
+                .containsExactly(new Objection.Violation(Optional.of(opening.id()), BatchValidityRule.QUORUM));
     }
 
     @Test
@@ -74,7 +74,7 @@ class BatchValidatorTest {
                         approval.remarks(),
                         ConsortiumFixture.sign(mallory, approval.signedBytes(fixture.document.version()))));
 
-        assertThat(conditions(batch(forged))).containsExactly(BatchCondition.ANSWERS);
+        assertThat(conditions(batch(forged))).containsExactly(BatchValidityRule.ANSWERS);
     }
 
     @Test
@@ -85,9 +85,9 @@ class BatchValidatorTest {
         own.add(approval(opening.proposal(), ConsortiumFixture.HOSPITAL_A, ReviewScope.CONTENT));
 
         assertThat(conditions(batch(new EndorsedChange(opening.proposal(), twice, List.of()))))
-                .containsExactly(BatchCondition.ANSWERS);
+                .containsExactly(BatchValidityRule.ANSWERS);
         assertThat(conditions(batch(new EndorsedChange(opening.proposal(), own, List.of()))))
-                .containsExactly(BatchCondition.ANSWERS);
+                .containsExactly(BatchValidityRule.ANSWERS);
     }
 
     @Test
@@ -95,7 +95,7 @@ class BatchValidatorTest {
         EndorsedChange unread =
                 with(opening, approval -> approval(opening.proposal(), approval.organization(), ReviewScope.HEADER));
 
-        assertThat(conditions(batch(unread))).containsExactly(BatchCondition.ANSWERS);
+        assertThat(conditions(batch(unread))).containsExactly(BatchValidityRule.ANSWERS);
     }
 
     @Test
@@ -118,7 +118,7 @@ class BatchValidatorTest {
                                 .orElseThrow()
                                 .signature()));
 
-        assertThat(conditions(batch(swapped))).containsExactly(BatchCondition.ANSWERS);
+        assertThat(conditions(batch(swapped))).containsExactly(BatchValidityRule.ANSWERS);
     }
 
     @Test
@@ -136,15 +136,15 @@ class BatchValidatorTest {
                         Optional.empty(),
                         Optional.empty(),
                         Optional.empty(),
-                        Optional.of(BatchCondition.BASES),
-                        Optional.of(BatchCondition.BASES));
+                        Optional.of(BatchValidityRule.BASES),
+                        Optional.of(BatchValidityRule.BASES));
     }
 
     @Test
     void rejectsAlreadyCommittedChange() {
         state.apply(opening.proposal());
 
-        assertThat(conditions(batch(opening))).containsExactly(BatchCondition.REPEATED);
+        assertThat(conditions(batch(opening))).containsExactly(BatchValidityRule.REPEATED);
     }
 
     @Test
@@ -155,14 +155,14 @@ class BatchValidatorTest {
         requiring.put("requires", List.of("cd".repeat(32)));
 
         assertThat(conditions(batch(opening, start, endorsed(Header.of(requiring)))))
-                .containsExactly(BatchCondition.REQUIREMENTS);
+                .containsExactly(BatchValidityRule.REQUIREMENTS);
     }
 
     @Test
     void rejectsWriteToUnopenedCardOrSectionWithoutKeys() {
-        assertThat(conditions(batch(endorsed(start())))).containsExactly(BatchCondition.CARD);
+        assertThat(conditions(batch(endorsed(start())))).containsExactly(BatchValidityRule.CARD);
         assertThat(conditions(batch(opening, endorsed(entry(ConsortiumFixture.CLINIC, Optional.empty())))))
-                .containsExactly(BatchCondition.SECTION_KEYS);
+                .containsExactly(BatchValidityRule.SECTION_KEYS);
     }
 
     @Test
@@ -178,9 +178,9 @@ class BatchValidatorTest {
         Header policy = header(
                 Section.IDENTITY, ConsortiumFixture.HOSPITAL_A, "any(clinic)", Parties.ALL, touch(TouchKey.CARD));
 
-        assertThat(conditions(batch(endorsed(outsiders)))).containsExactly(BatchCondition.AUTHOR);
-        assertThat(conditions(batch(endorsed(byInsurer)))).containsExactly(BatchCondition.AUTHOR);
-        assertThat(conditions(batch(endorsed(policy)))).containsExactly(BatchCondition.POLICY);
+        assertThat(conditions(batch(endorsed(outsiders)))).containsExactly(BatchValidityRule.AUTHOR);
+        assertThat(conditions(batch(endorsed(byInsurer)))).containsExactly(BatchValidityRule.AUTHOR);
+        assertThat(conditions(batch(endorsed(policy)))).containsExactly(BatchValidityRule.POLICY);
     }
 
     @Test
@@ -189,7 +189,7 @@ class BatchValidatorTest {
                 opening.header(), ConsortiumFixture.sign(ConsortiumFixture.generateKeyPair(), new byte[] {1}));
 
         assertThat(conditions(batch(new EndorsedChange(forged, opening.approvals(), List.of()))))
-                .containsExactly(BatchCondition.AUTHOR_SIGNATURE);
+                .containsExactly(BatchValidityRule.AUTHOR_SIGNATURE);
     }
 
     @Test
@@ -201,7 +201,7 @@ class BatchValidatorTest {
                 Parties.of(List.of(ConsortiumFixture.HOSPITAL_A, ConsortiumFixture.CLINIC, ConsortiumFixture.INSURER)),
                 touch(TouchKey.keys(Section.MEDICAL)));
 
-        assertThat(conditions(batch(opening, endorsed(narrowed)))).containsExactly(BatchCondition.PARTIES);
+        assertThat(conditions(batch(opening, endorsed(narrowed)))).containsExactly(BatchValidityRule.PARTIES);
     }
 
     /**
@@ -226,7 +226,7 @@ class BatchValidatorTest {
 
         assertThat(new BatchValidator(Epoch.first(document), ConsortiumFixture::verifies)
                         .violations(batch(read, unread), state))
-                .containsExactly(new Objection.Violation(Optional.of(unread.id()), BatchCondition.QUORUM));
+                .containsExactly(new Objection.Violation(Optional.of(unread.id()), BatchValidityRule.QUORUM));
     }
 
     @Test
@@ -240,7 +240,7 @@ class BatchValidatorTest {
                 new Batch(fixture.document.version(), other.lane(), 1, GENESIS, 1, List.of(opening), List.of());
 
         assertThat(validator.violations(misplaced, other))
-                .containsExactly(new Objection.Violation(Optional.of(opening.id()), BatchCondition.LANE));
+                .containsExactly(new Objection.Violation(Optional.of(opening.id()), BatchValidityRule.LANE));
     }
 
     @Test
@@ -258,7 +258,7 @@ class BatchValidatorTest {
                 .isEmpty();
     }
 
-    private List<BatchCondition> conditions(Batch batch) {
+    private List<BatchValidityRule> conditions(Batch batch) {
         return validator.violations(batch, state).stream()
                 .map(Objection.Violation::condition)
                 .toList();

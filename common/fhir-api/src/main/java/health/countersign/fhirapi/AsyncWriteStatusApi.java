@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.fhirapi.plan.BundleResponseEntryBuilder;
-import health.countersign.fhirapi.response.BundleWriter;
+import health.countersign.fhirapi.response.ResultBundleBuilder;
 import health.countersign.fhirapi.response.FhirResponseBuilder;
 import health.countersign.fhirapi.write.ChangeOutcome;
 import health.countersign.fhirapi.write.FhirWriter;
@@ -88,7 +88,7 @@ record AsyncWriteStatusApi(StoreExecutor store, FhirRequestParser requests, Fhir
             return Future.succeededFuture(
                     new ApiResponse(202, Map.of("x-progress", progress, "retry-after", "2"), Buffer.buffer()));
         }
-        BundleWriter bundle = new BundleWriter(baseUrl, "batch-response");
+        ResultBundleBuilder bundle = new ResultBundleBuilder(baseUrl, "batch-response");
         BundleResponseEntryBuilder responses = new BundleResponseEntryBuilder(baseUrl);
         if (outcome instanceof ChangeOutcome.Failed failed) {
             bundle.add(BundleResponseEntryBuilder.refused(failed.problem()));

@@ -25,7 +25,7 @@ import java.util.Optional;
 
 /** The FHIR R4 endpoints under {@code /fhir}. */
 public final class FhirApi {
-    private final BaseProfileValidation validation = new BaseProfileValidation();
+    private final BaseDefinitionValidator validation = new BaseDefinitionValidator();
     private final SharedApiDependencies member;
     private final FhirSettings settings;
     private final FhirRequestParser requests;

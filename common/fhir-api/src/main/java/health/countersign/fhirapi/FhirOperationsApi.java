@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 
 /** The endpoints for FHIR operations. Parameters can be in the URL, in a form, or in a Parameters resource. */
 record FhirOperationsApi(
-        StoreExecutor store, FhirRequestParser requests, FhirReadApi reads, BaseProfileValidation validation) {
+        StoreExecutor store, FhirRequestParser requests, FhirReadApi reads, BaseDefinitionValidator validation) {
     private static final String PARAMETERS = "Parameters";
     private static final String TYPE = "resourceType";
     private static final String DEFINITIONS = "http://hl7.org/fhir/StructureDefinition/";

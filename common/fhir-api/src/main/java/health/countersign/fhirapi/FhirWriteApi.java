@@ -14,7 +14,7 @@ import health.countersign.fhirapi.plan.BundleResponseEntryBuilder;
 import health.countersign.fhirapi.plan.ConditionalWriteSearch;
 import health.countersign.fhirapi.plan.EntryDecision;
 import health.countersign.fhirapi.plan.PatchToUpdateConverter;
-import health.countersign.fhirapi.response.BundleWriter;
+import health.countersign.fhirapi.response.ResultBundleBuilder;
 import health.countersign.fhirapi.response.FhirResponseBuilder;
 import health.countersign.fhirapi.write.BundleExecutor;
 import health.countersign.fhirapi.write.BundleExecutor.Completion;
@@ -51,7 +51,7 @@ record FhirWriteApi(
         FhirWriter writer,
         FhirReadApi reads,
         AccessAuditor auditor,
-        BaseProfileValidation validation,
+        BaseDefinitionValidator validation,
         InstantSource clock,
         AttachmentExtractor attachments) {
     /** The maximum number of attempts to process a write request that conflicts with concurrent requests. */
@@ -240,7 +240,7 @@ record FhirWriteApi(
         if (result.bundle().kind() == Kind.SINGLE) {
             return single(context, response(result, 0), minimal, outages);
         }
-        BundleWriter bundle = new BundleWriter(
+        ResultBundleBuilder bundle = new ResultBundleBuilder(
                 result.bundle().sender().baseUrl(),
                 result.bundle().isTransaction() ? "transaction-response" : "batch-response");
         for (int index = 0; index < result.bundle().entries().size(); index++) {

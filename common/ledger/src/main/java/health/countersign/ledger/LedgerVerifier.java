@@ -2,7 +2,7 @@ package health.countersign.ledger;
 
 import health.countersign.domain.Amendment;
 import health.countersign.domain.Batch;
-import health.countersign.domain.BatchCondition;
+import health.countersign.domain.BatchValidityRule;
 import health.countersign.domain.BatchValidator.ChangeVerdict;
 import health.countersign.domain.Consortium;
 import health.countersign.domain.LaneState;
@@ -134,14 +134,14 @@ public final class LedgerVerifier {
             throw UnsupportedTransactionException.early();
         }
         if (!epochs.admits(state, amendment)) {
-            return failed(tx, seq, LedgerViolation.of(BatchCondition.AMENDMENT));
+            return failed(tx, seq, LedgerViolation.of(BatchValidityRule.AMENDMENT));
         }
         if (!ProtocolFeature.supportedNames().containsAll(amendment.forms())) {
             throw UnsupportedTransactionException.unknownFeature();
         }
         LaneSpendingCondition next = LaneSpendingCondition.of(amendment.document());
         if (!tx.outputs().get(0).condition().equals(next.condition())) {
-            return failed(tx, seq, LedgerViolation.of(BatchCondition.LOCK));
+            return failed(tx, seq, LedgerViolation.of(BatchValidityRule.LOCK));
         }
         Optional<LedgerViolation> violation =
                 outputViolation(tx, lock, next).or(() -> placementViolation(Batch.of(tx.metadata()), state));
@@ -179,7 +179,7 @@ public final class LedgerVerifier {
             Transaction tx, LaneSpendingCondition spent, LaneSpendingCondition next) {
         return tx.outputs().get(0).condition().equals(next.condition())
                 ? DeclaredKeysCheck.violation(tx, List.of(Output.of(spent.condition())))
-                : Optional.of(LedgerViolation.of(BatchCondition.LOCK));
+                : Optional.of(LedgerViolation.of(BatchValidityRule.LOCK));
     }
 
     private TransactionVerdict verifyBatch(Transaction tx, MutableLaneState state) {

@@ -88,6 +88,6 @@ public sealed interface SpendingCondition {
      *     are more than 64 keys
      */
     static SpendingCondition of(Object details) {
-        return new ConditionReader().read(details, 0);
+        return new SpendingConditionParser().read(details, 0);
     }
 }

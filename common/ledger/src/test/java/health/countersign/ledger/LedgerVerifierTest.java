@@ -7,7 +7,7 @@ import static health.countersign.ledger.LedgerConsortiumFixture.INSURER;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import health.countersign.domain.BatchCondition;
+import health.countersign.domain.BatchValidityRule;
 import health.countersign.domain.BatchValidator;
 import health.countersign.domain.CardId;
 import health.countersign.domain.EndorsedChange;
@@ -74,7 +74,7 @@ class LedgerVerifierTest {
         assertThat(verdict.isValid()).isFalse();
         assertThat(verdict.changes())
                 .extracting(BatchValidator.ChangeVerdict::violation)
-                .containsExactly(Optional.of(BatchCondition.QUORUM), Optional.empty());
+                .containsExactly(Optional.of(BatchValidityRule.QUORUM), Optional.empty());
         assertThat(TransactionVerdict.violation(verdict.changes().get(0))
                         .orElseThrow()
                         .code())
@@ -98,8 +98,8 @@ class LedgerVerifierTest {
     @Test
     void rejectsMisnumberedOrEmptyBatch() {
         assertThat(verify(sealed(2, consortium.opening(card))).violation())
-                .contains(LedgerViolation.of(BatchCondition.SEQUENCE));
-        assertThat(verify(sealed(1)).violation()).contains(LedgerViolation.of(BatchCondition.LIMITS));
+                .contains(LedgerViolation.of(BatchValidityRule.SEQUENCE));
+        assertThat(verify(sealed(1)).violation()).contains(LedgerViolation.of(BatchValidityRule.LIMITS));
     }
 
     @Test
@@ -108,7 +108,7 @@ class LedgerVerifierTest {
                 new LedgerConsortiumFixture("mallory").transactions().lock().condition();
 
         assertThat(verify(transaction(batch(), own, agreedCondition().keys())).violation())
-                .contains(LedgerViolation.of(BatchCondition.LOCK));
+                .contains(LedgerViolation.of(BatchValidityRule.LOCK));
     }
 
     @Test

@@ -3,7 +3,7 @@ package health.countersign.member;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
-import health.countersign.consortium.keys.Agreement;
+import health.countersign.consortium.keys.FoundingAgreement;
 import health.countersign.consortium.keys.LocalConsortiumCreator;
 import health.countersign.consortium.keys.LocalConsortiumCreator.FoundingResult;
 import health.countersign.consortium.keys.OrganizationKeys;
@@ -30,7 +30,7 @@ import health.countersign.domain.Role;
 import health.countersign.ledger.Ed25519;
 import health.countersign.member.card.ParsedEntryCache;
 import health.countersign.member.identity.LocalMember;
-import health.countersign.member.reviewer.OutcomeRetentionPolicy;
+import health.countersign.member.reviewer.StaleProposalExpiryPolicy;
 import health.countersign.member.reviewer.Reviewer;
 import health.countersign.member.submit.ProposalSigner;
 import health.countersign.member.submit.Resubmitter;
@@ -173,7 +173,7 @@ public final class InMemoryConsortium implements AutoCloseable {
         this.directory = directory;
         this.stores = stores;
         founding = new LocalConsortiumCreator(directory.resolve("consortium"), ED25519);
-        foundingResult = founding.found(Agreement.localExample());
+        foundingResult = founding.found(FoundingAgreement.localExample());
         for (var organization : foundingResult.consortium().document().organizations()) {
             build(organization.id());
         }
@@ -189,7 +189,7 @@ public final class InMemoryConsortium implements AutoCloseable {
                 Database.open(stores.apply(id)),
                 new ProposalSigner(self, resources, InstantSource.fixed(NOW), () -> Instant.EPOCH),
                 new Reviewer(
-                        self, rules, resources, new OutcomeRetentionPolicy(Duration.ZERO), InstantSource.fixed(NOW)));
+                        self, rules, resources, new StaleProposalExpiryPolicy(Duration.ZERO), InstantSource.fixed(NOW)));
         nodes.put(id.value(), node);
         return node;
     }
@@ -228,7 +228,7 @@ public final class InMemoryConsortium implements AutoCloseable {
                 before.lanes(),
                 List.copyOf(next.values()),
                 before.sections(),
-                Agreement.majority(next.keySet()),
+                FoundingAgreement.majority(next.keySet()),
                 before.ledger(),
                 Map.of());
         Amendment amendment =

@@ -11,7 +11,7 @@ import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.member.submit.CardHandoverRequestParser;
 import health.countersign.member.submit.ErasedDataCheckMode;
 import health.countersign.member.submit.Submission;
-import health.countersign.member.submit.SubmissionReader;
+import health.countersign.member.submit.SubmissionRequestParser;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.http.ApiResponse;
 import health.countersign.platform.http.BearerAuthHandler;
@@ -125,9 +125,9 @@ record SubmitApi(
         }
     }
 
-    private static ChangeRequest read(byte[] body, Function<SubmissionReader, Submission> submission) {
+    private static ChangeRequest read(byte[] body, Function<SubmissionRequestParser, Submission> submission) {
         try {
-            SubmissionReader reader = SubmissionReader.of(body);
+            SubmissionRequestParser reader = SubmissionRequestParser.of(body);
             return new ChangeRequest(submission.apply(reader), reader.repeat());
         } catch (IllegalArgumentException e) {
             throw new MalformedException("", "the request body contains a malformed value");

@@ -4,7 +4,7 @@ import health.countersign.member.api.ApiScopes;
 import health.countersign.member.audit.AccessAuditor;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.runtime.StoreExecutor;
-import health.countersign.member.view.ChangeTracer;
+import health.countersign.member.view.SubmittedChangeFinder;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.http.BearerAuthHandler;
 import health.countersign.platform.http.CorsHandler;
@@ -18,7 +18,7 @@ import java.util.Optional;
  * Handles {@code GET /v1/trace/{anything}}, which finds submitted changes by any identifier and reports their status.
  * The response contains patient data, so it is audited as a read.
  */
-record TraceApi(LocalMember self, StoreExecutor store, ChangeTracer tracer, AccessAuditor auditor) {
+record TraceApi(LocalMember self, StoreExecutor store, SubmittedChangeFinder tracer, AccessAuditor auditor) {
     private static final String PATH = "/v1/trace/:anything";
     private static final int MAX_LENGTH = 500;
 
@@ -52,7 +52,7 @@ record TraceApi(LocalMember self, StoreExecutor store, ChangeTracer tracer, Acce
      * Returns the audit log description of a lookup. If nothing was found, it includes the search string, because
      * nothing else records what was searched for.
      */
-    private static String auditDescription(String text, ChangeTracer.TraceResult traceResult) {
+    private static String auditDescription(String text, SubmittedChangeFinder.TraceResult traceResult) {
         return traceResult.cards().isEmpty() ? "trace " + text : "trace";
     }
 }

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class ApiContractTest {
     private static final String JSON = "application/json";
 
-    private final OpenApiContractValidator contract = new OpenApiContractValidator(MemberApi.document());
+    private final OpenApiContractValidator contract = new OpenApiContractValidator(MemberApiRouter.document());
     private final JsonObject history = json("""
                 {card: ?, organization: 'hospital-a', parties: ['hospital-a'], flags: [], changes: [],
                  proposals: []}

@@ -10,7 +10,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.CardId;
 import health.countersign.domain.MalformedException;
-import health.countersign.member.submit.SubmissionReader;
+import health.countersign.member.submit.SubmissionRequestParser;
 import health.countersign.platform.http.OpenApiContractValidator;
 import health.countersign.platform.http.ProblemException;
 import io.vertx.core.json.JsonObject;
@@ -56,7 +56,7 @@ class SubmissionSchemaTest {
             "{\"x\":null}",
             "{\"x\":%s}".formatted(BASE64));
 
-    private final OpenApiContractValidator contract = new OpenApiContractValidator(MemberApi.document());
+    private final OpenApiContractValidator contract = new OpenApiContractValidator(MemberApiRouter.document());
 
     @Test
     void changeIsAcceptedExactlyWhenItMatchesSchema() throws Exception {
@@ -75,7 +75,7 @@ class SubmissionSchemaTest {
                 .isEmpty();
     }
 
-    private List<String> disagreements(String schema, ObjectNode valid, Consumer<SubmissionReader> read)
+    private List<String> disagreements(String schema, ObjectNode valid, Consumer<SubmissionRequestParser> read)
             throws Exception {
         assertThat(contract.findViolation(schema, new JsonObject(valid.toString())))
                 .isEmpty();
@@ -98,9 +98,9 @@ class SubmissionSchemaTest {
      * Returns the HTTP status with which the service would respond to a body. With 422, the body was parsed but
      * rejected for its meaning, so the schema may accept or reject it.
      */
-    private static int status(JsonNode body, Consumer<SubmissionReader> read) {
+    private static int status(JsonNode body, Consumer<SubmissionRequestParser> read) {
         try {
-            SubmissionReader reader = SubmissionReader.of(body.toString().getBytes(UTF_8));
+            SubmissionRequestParser reader = SubmissionRequestParser.of(body.toString().getBytes(UTF_8));
             read.accept(reader);
             reader.repeat();
             return 202;

@@ -25,7 +25,7 @@ import health.countersign.member.identity.LocalMember;
 import health.countersign.member.keyrecovery.KeyRecoveryService;
 import health.countersign.member.link.ConsentCopier;
 import health.countersign.member.reviewer.ClockTickResponder;
-import health.countersign.member.reviewer.OutcomeRetentionPolicy;
+import health.countersign.member.reviewer.StaleProposalExpiryPolicy;
 import health.countersign.member.reviewer.ReviewHandler;
 import health.countersign.member.reviewer.Reviewer;
 import health.countersign.member.runtime.ChangeUpdateNotifier;
@@ -33,7 +33,7 @@ import health.countersign.member.runtime.MemberServiceDependencies;
 import health.countersign.member.runtime.PeriodicTaskScheduler;
 import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.member.seal.LaneStateProvider;
-import health.countersign.member.seal.SealHandler;
+import health.countersign.member.seal.BatchSealingHandler;
 import health.countersign.member.submit.ProposalSigner;
 import health.countersign.member.submit.ResubmissionScheduler;
 import health.countersign.member.submit.Resubmitter;
@@ -42,7 +42,7 @@ import health.countersign.member.submit.Submitter;
 import health.countersign.member.view.EpochListener;
 import health.countersign.member.view.FindingCatalog;
 import health.countersign.member.view.LedgerFollowerService;
-import health.countersign.member.view.LostOutcomeHandler;
+import health.countersign.member.view.StaleProposalExpirer;
 import health.countersign.member.view.OutcomeHandler;
 import health.countersign.member.view.ProposalStatusRenderer;
 import health.countersign.member.view.ReadModelReadiness;
@@ -59,7 +59,7 @@ import health.countersign.platform.log.RecordBatch;
 import health.countersign.platform.log.Topic;
 import health.countersign.platform.log.TopicLane;
 import health.countersign.restapi.CertificateExpiryReporter;
-import health.countersign.restapi.MemberApi;
+import health.countersign.restapi.MemberApiRouter;
 import health.countersign.rules.RuleSet;
 import health.countersign.server.page.RecordPage;
 import health.countersign.store.Database;
@@ -109,16 +109,16 @@ public final class MemberServiceRuntime {
     private final Dependencies dependencies;
     private final StoreExecutor store;
     private final ReviewHandler reviews;
-    private final SealHandler seals;
+    private final BatchSealingHandler seals;
     private final ClockTickResponder clockTicks;
     private final OutcomeHandler outcomes;
-    private final LostOutcomeHandler lostOutcomes;
+    private final StaleProposalExpirer lostOutcomes;
     private final LedgerFollowerService follower;
     private final Submitter submitter;
     private final ResubmissionScheduler resubmissionScheduler;
     private final DuplicateCardLinker joiner;
     private final Retransmitter retransmitter;
-    private final MemberApi api;
+    private final MemberApiRouter api;
     private final FhirApi fhir;
     private final ChangeUpdateNotifier waiters;
     private final PeriodicTaskScheduler periodicTasks;
@@ -144,10 +144,10 @@ public final class MemberServiceRuntime {
                 new MemberServiceDependencies(vertx, store, log, dependencies.ledger(), waiters, dependencies.clock());
         ParsedEntryCache resources = new ParsedEntryCache();
         ProposalSigner signer = new ProposalSigner(self, resources, dependencies.clock(), log::brokerTime);
-        OutcomeRetentionPolicy retention = new OutcomeRetentionPolicy(dependencies.outcomeRetention());
+        StaleProposalExpiryPolicy retention = new StaleProposalExpiryPolicy(dependencies.outcomeRetention());
         this.reviewer = new Reviewer(self, rules, resources, retention, dependencies.clock());
         this.clockTicks = new ClockTickResponder(self.id(), log);
-        this.lostOutcomes = new LostOutcomeHandler(self, memberContext, clockTicks, retention);
+        this.lostOutcomes = new StaleProposalExpirer(self, memberContext, clockTicks, retention);
         this.periodicTasks = new PeriodicTaskScheduler(vertx);
         this.readiness = new ReadModelReadiness(vertx, store, self.id());
         this.startupOffsets = new StartupEndOffsets(log, self.document().lanes());
@@ -155,7 +155,7 @@ public final class MemberServiceRuntime {
         this.receipts = new ErasureCompletionHandler(self, store, log, files);
         this.keys = new KeyRecoveryService(self, memberContext, reviewer, receipts::onReceipt);
         LaneStateProvider lanes = new LaneStateProvider(store, self.document().lanes());
-        this.seals = new SealHandler(self, store, lanes, log);
+        this.seals = new BatchSealingHandler(self, store, lanes, log);
         this.follower = new LedgerFollowerService(self, memberContext, lanes, seals);
         this.reviews = new ReviewHandler(self, reviewer, store, log, waiters, follower::catchUp);
         this.amendments = new AmendmentHandler(vertx, self, store, log, seals);
@@ -191,12 +191,12 @@ public final class MemberServiceRuntime {
                 new AccessAuditor(store, dependencies.clock()));
     }
 
-    private MemberApi restApi(SharedApiDependencies context) {
-        MemberApi.RemoteClients remote = new MemberApi.RemoteClients(
+    private MemberApiRouter restApi(SharedApiDependencies context) {
+        MemberApiRouter.RemoteClients remote = new MemberApiRouter.RemoteClients(
                 new RemoteAuditLogClient(vertx, outbound(), ApiScopes.READS),
                 new RemoteEmergencyAccessClient(vertx, outbound(), ApiScopes.EMERGENCY),
                 new PatientQueryClient(vertx, outbound(), ApiScopes.EMERGENCY));
-        return new MemberApi(context, remote, dependencies.ledger(), amendments, dependencies.certificates());
+        return new MemberApiRouter(context, remote, dependencies.ledger(), amendments, dependencies.certificates());
     }
 
     /**
@@ -258,7 +258,7 @@ public final class MemberServiceRuntime {
      * Mounts the routes that need no token: the web pages, the capability documents and the token endpoint discovery.
      */
     public void mountOpen(Router router, Optional<SmartConfiguration> smart) {
-        MemberApi.mountPage(router);
+        MemberApiRouter.mountPage(router);
         api.mountOpen(router);
         fhir.mountOpen(router, smart);
         new RecordPage(self.id(), smart).mount(router);

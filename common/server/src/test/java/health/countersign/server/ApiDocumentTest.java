@@ -6,7 +6,7 @@ import health.countersign.member.api.SharedApiDependencies;
 import health.countersign.member.api.SubmissionPipeline;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.platform.http.ApiRoutes;
-import health.countersign.restapi.MemberApi;
+import health.countersign.restapi.MemberApiRouter;
 import io.vertx.core.Vertx;
 import io.vertx.ext.web.Router;
 import io.vertx.junit5.VertxExtension;
@@ -18,17 +18,17 @@ class ApiDocumentTest {
     @Test
     void theDocumentHasEveryRouteAndNoOther(Vertx vertx) {
         Router router = Router.router(vertx);
-        MemberApi api = api(null);
+        MemberApiRouter api = api(null);
         api.mountOpen(router);
         api.mount(router);
 
-        assertThat(ApiRoutes.documented(MemberApi.document())).isEqualTo(ApiRoutes.mounted(router));
+        assertThat(ApiRoutes.documented(MemberApiRouter.document())).isEqualTo(ApiRoutes.mounted(router));
     }
 
     /** Returns an API with just enough dependencies to mount its routes. */
-    static MemberApi api(LocalMember self) {
+    static MemberApiRouter api(LocalMember self) {
         SubmissionPipeline pipeline = new SubmissionPipeline(null, null);
         SharedApiDependencies context = new SharedApiDependencies(self, null, pipeline, null, null, null, null, null);
-        return new MemberApi(context, new MemberApi.RemoteClients(null, null, null), null, null, null);
+        return new MemberApiRouter(context, new MemberApiRouter.RemoteClients(null, null, null), null, null, null);
     }
 }

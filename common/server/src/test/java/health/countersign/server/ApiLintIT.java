@@ -1,7 +1,7 @@
 package health.countersign.server;
 
 import health.countersign.platform.http.ApiLinter;
-import health.countersign.restapi.MemberApi;
+import health.countersign.restapi.MemberApiRouter;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -12,6 +12,6 @@ class ApiLintIT {
 
     @Test
     void apiDocumentPassesLinter() throws Exception {
-        ApiLinter.assertValid(MemberApi.document(), directory);
+        ApiLinter.assertValid(MemberApiRouter.document(), directory);
     }
 }

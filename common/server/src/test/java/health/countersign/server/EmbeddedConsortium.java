@@ -3,7 +3,7 @@ package health.countersign.server;
 import static health.countersign.processes.Eventually.await;
 import static health.countersign.processes.Eventually.until;
 
-import health.countersign.consortium.keys.Agreement;
+import health.countersign.consortium.keys.FoundingAgreement;
 import health.countersign.consortium.keys.Founder;
 import health.countersign.consortium.keys.LocalConsortiumCreator;
 import health.countersign.consortium.keys.LocalConsortiumCreator.FoundingResult;
@@ -39,7 +39,7 @@ import health.countersign.platform.operations.ManagementServer;
 import health.countersign.platform.operations.ManagementSettings;
 import health.countersign.platform.operations.WallClock;
 import health.countersign.platform.settings.Settings;
-import health.countersign.restapi.MemberApi;
+import health.countersign.restapi.MemberApiRouter;
 import health.countersign.rules.RuleSet;
 import health.countersign.rules.RuleSettings;
 import health.countersign.rules.rule.SharedRuleCatalog;
@@ -118,14 +118,14 @@ final class EmbeddedConsortium {
         this.stores = stores;
         Ed25519 ed25519 = Ed25519.preferred();
         this.founding = new LocalConsortiumCreator(directory.resolve("consortium"), ed25519);
-        this.foundingResult = founding.found(Agreement.localExample());
+        this.foundingResult = founding.found(FoundingAgreement.localExample());
         this.issuer = LocalTokenIssuer.loadOrCreate(directory.resolve("issuer.key"), ISSUER, WallClock.system());
         issuer.publish(directory.resolve("jwks.json"));
         this.node = await(EmbeddedLedgerNode.start(vertx, LedgerSettings.in(directory.resolve("ledger")), ed25519));
         this.ledger = new BigchainDbLedger(
                 vertx, BigchainDbSettings.of(new BigchainDbSettings.Node(node.uri(), node.eventsUri())));
         this.client = ContractCheckingClientFactory.create(
-                vertx, new PoolOptions().setHttp1MaxSize(4_000), MemberApi.document());
+                vertx, new PoolOptions().setHttp1MaxSize(4_000), MemberApiRouter.document());
         startBroker("broker");
         for (Transaction genesis : foundingResult.genesis()) {
             await(ledger.post(genesis));
@@ -146,7 +146,7 @@ final class EmbeddedConsortium {
         VerticleDependencies platform =
                 new VerticleDependencies(WallClock.system(), metrics, new HealthCheckRegistry(metrics));
         validator = await(vertx.deployVerticle(new ValidatorVerticle(validator(), platform)));
-        for (Founder founder : Agreement.localExample().founders()) {
+        for (Founder founder : FoundingAgreement.localExample().founders()) {
             start(founder.id().value());
         }
         return this;

@@ -4,7 +4,7 @@ import static health.countersign.processes.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.platform.http.OpenApiContractValidator;
-import health.countersign.restapi.MemberApi;
+import health.countersign.restapi.MemberApiRouter;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonObject;
@@ -39,7 +39,7 @@ class QueryParametersIT extends MemberApiTestBase {
     void rejectsExactlyTheValuesThatSchemaRejects() throws Exception {
         String card = open(patient);
         String change = section("hospital-a", card, "identity").getJsonObject(0).getString("version");
-        OpenApiContractValidator contract = new OpenApiContractValidator(MemberApi.document());
+        OpenApiContractValidator contract = new OpenApiContractValidator(MemberApiRouter.document());
         List<String> disagreements = new ArrayList<>();
 
         for (Map.Entry<String, List<JsonObject>> query : contract.queries().entrySet()) {

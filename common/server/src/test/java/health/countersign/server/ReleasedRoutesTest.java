@@ -1,6 +1,6 @@
 package health.countersign.server;
 
-import health.countersign.consortium.keys.Agreement;
+import health.countersign.consortium.keys.FoundingAgreement;
 import health.countersign.consortium.keys.LocalConsortiumCreator;
 import health.countersign.domain.OrganizationId;
 import health.countersign.fhirapi.FhirApi;
@@ -10,7 +10,7 @@ import health.countersign.member.identity.LocalMember;
 import health.countersign.platform.ReleasedApiBaseline;
 import health.countersign.platform.http.ApiRoutes;
 import health.countersign.platform.settings.Settings;
-import health.countersign.restapi.MemberApi;
+import health.countersign.restapi.MemberApiRouter;
 import io.vertx.core.Vertx;
 import io.vertx.ext.web.Router;
 import io.vertx.junit5.VertxExtension;
@@ -30,7 +30,7 @@ class ReleasedRoutesTest {
     @Test
     void everyRouteOfReleasedVersionsIsStillThere(Vertx vertx) throws Exception {
         Router router = Router.router(vertx);
-        MemberApi api = ApiDocumentTest.api(hospital());
+        MemberApiRouter api = ApiDocumentTest.api(hospital());
         api.mountOpen(router);
         api.mount(router);
         FhirApi fhir = new FhirApi(api.context(), Settings.of(FhirSettings.class, Map.of()));
@@ -44,7 +44,7 @@ class ReleasedRoutesTest {
         OrganizationId id = new OrganizationId("hospital-a");
         Ed25519 ed25519 = Ed25519.preferred();
         LocalConsortiumCreator founding = new LocalConsortiumCreator(directory, ed25519);
-        var consortium = founding.found(Agreement.localExample()).consortium();
+        var consortium = founding.found(FoundingAgreement.localExample()).consortium();
         return new LocalMember(id, founding.keys(id).ring(), consortium, ed25519);
     }
 }

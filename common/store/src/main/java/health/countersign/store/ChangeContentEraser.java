@@ -94,7 +94,7 @@ public record ChangeContentEraser(SqlSession session) {
                 .flatMap(summary -> proposals.find(summary.change()).stream())
                 .filter(stored -> stored.header().erasure().isEmpty() && erasures.cover(stored.header()))
                 .toList();
-        new PreErasureProcessor(session).record(erasure, covered);
+        new ErasureTombstoneWriter(session).record(erasure, covered);
         covered.forEach(this::markErased);
         session.update(DELETE_FILES, card.value());
         STATEMENTS.values().forEach(statement -> session.update(statement, card.value()));

@@ -40,7 +40,7 @@ record StoreUpgrader(DatabaseDialect engine) {
         }
         return inTransaction(session -> {
             new AuditLogContinuityCheck(session).begin(storeState, allowNewAuditLog);
-            new PreErasureProcessor(session).catchUp();
+            new ErasureTombstoneWriter(session).catchUp();
             StoreMetadata meta = new StoreMetadata(session);
             if (meta.get(GENERATION).isEmpty()) {
                 new InitialSyncTracker(session).begin();

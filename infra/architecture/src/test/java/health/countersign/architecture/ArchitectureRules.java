@@ -294,7 +294,7 @@ final class ArchitectureRules {
     private static DescribedPredicate<JavaClass> mustNotBlock() {
         Set<String> blocking = Set.of(
                 ROOT_PACKAGE + "platform.log.EventConsumer$RebalanceListener",
-                ROOT_PACKAGE + "validator.stream.LocalStateValidator",
+                ROOT_PACKAGE + "validator.stream.LocalStateFreshnessCheck",
                 ROOT_PACKAGE + "store.Database");
         return describe("must not block", type -> !blocking.contains(type.getName()));
     }

@@ -17,7 +17,7 @@ import health.countersign.platform.operations.WallClock;
 import health.countersign.platform.settings.Settings;
 import health.countersign.processes.LongRunning;
 import health.countersign.validator.MemberSigningFixture;
-import health.countersign.validator.stream.LaneStreams;
+import health.countersign.validator.stream.LaneStreamsRunner;
 import health.countersign.validator.stream.StreamsSettings;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.vertx.core.Future;
@@ -101,7 +101,7 @@ class CertificateIT {
         CertificateAuthority authority = brokers.cluster().authority();
         authority.issue(validator, Duration.ofSeconds(-1));
         try (LogCapture logCapture = new LogCapture()) {
-            LaneStreams lanes = await(LaneStreams.start(
+            LaneStreamsRunner lanes = await(LaneStreamsRunner.start(
                     brokers.vertx(),
                     () -> ServicesIT.topology(new MemberSigningFixture(ThreeBrokerClusterExtension.LANES)),
                     Settings.of(StreamsSettings.class, Map.of("directory", directory.toString())),

@@ -27,7 +27,7 @@ import health.countersign.platform.settings.Settings;
 import health.countersign.validator.MemberSigningFixture;
 import health.countersign.validator.stream.BatchPacingSettings;
 import health.countersign.validator.stream.LaneMetrics;
-import health.countersign.validator.stream.LaneStreams;
+import health.countersign.validator.stream.LaneStreamsRunner;
 import health.countersign.validator.stream.StreamsSettings;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.vertx.core.Future;
@@ -102,7 +102,7 @@ class ServicesIT {
     }
 
     private void startValidator(ThreeBrokerClusterExtension brokers) {
-        LaneStreams validator = await(LaneStreams.start(
+        LaneStreamsRunner validator = await(LaneStreamsRunner.start(
                 brokers.vertx(),
                 () -> topology(members),
                 Settings.of(StreamsSettings.class, Map.of("directory", directory.toString())),

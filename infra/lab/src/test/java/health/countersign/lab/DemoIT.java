@@ -8,7 +8,7 @@ import health.countersign.app.command.CommandResult;
 import health.countersign.app.consortium.ConsortiumDirectoryLayout;
 import health.countersign.app.consortium.DirectoryTokenIssuer;
 import health.countersign.app.consortium.LocalTokenScopes;
-import health.countersign.app.verify.LedgerVerification;
+import health.countersign.app.verify.LedgerLanesVerifier;
 import health.countersign.client.Response;
 import health.countersign.domain.OrganizationId;
 import health.countersign.lab.attack.ConsortiumClients;
@@ -112,7 +112,7 @@ class DemoIT {
 
     /** Returns the invalid transactions and changes that the attacks left on the ledger, as the verifier finds them. */
     private static Set<String> foundByAuditor(ConsortiumClients clients) {
-        return new LedgerVerification(clients.vertx(), clients.consortium(), clients.ledger(), Ed25519.preferred())
+        return new LedgerLanesVerifier(clients.vertx(), clients.consortium(), clients.ledger(), Ed25519.preferred())
                 .run(stage -> {}).await().flaws().stream()
                         .map(violation -> violation.transaction() + " "
                                 + violation.change().orElse("all"))

@@ -7,7 +7,7 @@ import health.countersign.app.consortium.ConsortiumDirectoryLayout;
 import health.countersign.app.consortium.DirectoryTokenIssuer;
 import health.countersign.app.consortium.LocalTokenScopes;
 import health.countersign.app.verify.LedgerReport;
-import health.countersign.app.verify.LedgerVerification;
+import health.countersign.app.verify.LedgerLanesVerifier;
 import health.countersign.client.Change;
 import health.countersign.client.ChangeEvent;
 import health.countersign.client.EventStream;
@@ -176,7 +176,7 @@ class KilledProgramIT {
     }
 
     private static LedgerReport audit(ConsortiumClients clients) {
-        return new LedgerVerification(clients.vertx(), clients.consortium(), clients.ledger(), Ed25519.preferred())
+        return new LedgerLanesVerifier(clients.vertx(), clients.consortium(), clients.ledger(), Ed25519.preferred())
                 .run(stage -> {})
                 .await();
     }

@@ -8,7 +8,7 @@ import health.countersign.app.command.CommandResult;
 import health.countersign.app.console.LogConfigurator;
 import health.countersign.app.consortium.ConsortiumDirectoryLayout;
 import health.countersign.app.proof.IndependentVerifier;
-import health.countersign.consortium.keys.Agreement;
+import health.countersign.consortium.keys.FoundingAgreement;
 import health.countersign.domain.OrganizationId;
 import health.countersign.lab.attack.ConsortiumClients;
 import health.countersign.lab.demo.DemoSession;
@@ -38,7 +38,7 @@ class ManyOrganizationsIT {
     void onlyPartiesSeeAChangeAmongSeventyOrganizations() throws Exception {
         LogConfigurator.quiet(false);
         ConsortiumDirectoryLayout files = new ConsortiumDirectoryLayout(directory.resolve("data"));
-        Agreement agreement = Agreement.withDefaults("many", Agreement.trial(70).founders(), "embedded")
+        FoundingAgreement agreement = FoundingAgreement.withDefaults("many", FoundingAgreement.trial(70).founders(), "embedded")
                 .withLanes(1);
         Path pack = directory.resolve("card.zip");
         try (LocalConsortium local = ConsortiumFixtures.startLocal(files, agreement);

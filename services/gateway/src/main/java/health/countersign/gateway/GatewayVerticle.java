@@ -4,7 +4,7 @@ import health.countersign.gateway.delivery.DeliveryScheduler;
 import health.countersign.gateway.delivery.MemberServiceConnection;
 import health.countersign.gateway.delivery.MessageFormat;
 import health.countersign.gateway.delivery.MessageReceiver;
-import health.countersign.gateway.hl7v2.Hl7Format;
+import health.countersign.gateway.hl7v2.Hl7MessageHandler;
 import health.countersign.gateway.hl7v2.MllpServer;
 import health.countersign.gateway.hl7v2.feed.MllpSender;
 import health.countersign.gateway.hl7v2.feed.OutboundFeed;
@@ -14,7 +14,7 @@ import health.countersign.gateway.journal.Journal;
 import health.countersign.gateway.x12.ClaimFolderPoller;
 import health.countersign.gateway.x12.ClaimIntake;
 import health.countersign.gateway.x12.ClaimsApi;
-import health.countersign.gateway.x12.X12Format;
+import health.countersign.gateway.x12.X12ClaimHandler;
 import health.countersign.platform.VerticleDependencies;
 import health.countersign.platform.auth.Authenticator;
 import health.countersign.platform.http.BearerAuthHandler;
@@ -89,7 +89,7 @@ public final class GatewayVerticle extends VerticleBase {
         Router router = HttpServerFactory.router(vertx, settings.http());
         router.route("/v1/*").handler(new BearerAuthHandler(authenticator));
         new MessagesApi(settings.organization(), journal, receiver, service).mount(router);
-        formats.add(new X12Format(settings.x12(), service));
+        formats.add(new X12ClaimHandler(settings.x12(), service));
         Future<?> listening =
                 Future.join(startEndpoints(formats, receiver), startFeeds(formats, journal, service, receiver));
         scheduler.start();
@@ -114,7 +114,7 @@ public final class GatewayVerticle extends VerticleBase {
     private Future<Void> startEndpoints(List<MessageFormat> formats, MessageReceiver receiver) {
         List<Future<?>> endpoints = new ArrayList<>();
         settings.mllp().forEach((name, endpoint) -> {
-            Hl7Format format = new Hl7Format(vertx, name, endpoint, settings.organization(), platform.clock());
+            Hl7MessageHandler format = new Hl7MessageHandler(vertx, name, endpoint, settings.organization(), platform.clock());
             formats.add(format);
             MllpServer mllp = new MllpServer(vertx, endpoint, format, receiver);
             endpoints.add(mllp.start().andThen(listening -> {

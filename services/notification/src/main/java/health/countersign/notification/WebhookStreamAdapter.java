@@ -7,7 +7,7 @@ import health.countersign.notification.cursor.CursorExpiredException;
 import health.countersign.notification.cursor.InvalidCursorException;
 import health.countersign.notification.cursor.SubscriptionPosition;
 import health.countersign.notification.stream.CloudEventBuilder;
-import health.countersign.notification.stream.Filter;
+import health.countersign.notification.stream.NotificationFilter;
 import health.countersign.notification.stream.SubscriberIdentity;
 import health.countersign.notification.stream.Subscription;
 import health.countersign.notification.stream.SubscriptionDependencies;
@@ -150,7 +150,7 @@ record WebhookStreamAdapter(Vertx vertx, SubscriptionDependencies streams) imple
         }
 
         void begin(SubscriptionPosition from) {
-            Filter filter = streams.filters().of(subscriber.filter());
+            NotificationFilter filter = streams.filters().of(subscriber.filter());
             Subscription.Request request = new Subscription.Request(filter, from, false, Optional.empty());
             subscription = new Subscription(
                     vertx, streams.withAddress(subscriber.address()), subscriber.organization(), request, this);

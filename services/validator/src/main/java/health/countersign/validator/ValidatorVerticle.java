@@ -9,10 +9,10 @@ import health.countersign.platform.VerticleDependencies;
 import health.countersign.platform.log.EventLog;
 import health.countersign.platform.log.Topics;
 import health.countersign.validator.stream.LaneMetrics;
-import health.countersign.validator.stream.LaneStreams;
+import health.countersign.validator.stream.LaneStreamsRunner;
 import health.countersign.validator.stream.LaneTopology;
 import health.countersign.validator.writer.LedgerWriter;
-import health.countersign.validator.writer.VerifiedLanes;
+import health.countersign.validator.writer.VerifiedLaneLoader;
 import io.micrometer.core.instrument.Gauge;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
@@ -31,7 +31,7 @@ public final class ValidatorVerticle extends VerticleBase {
     private EventLog log;
     private BigchainDbLedger ledger;
     private LedgerWriter writer;
-    private Future<LaneStreams> lanes = Future.failedFuture("waiting for the validator to catch up with the ledger");
+    private Future<LaneStreamsRunner> lanes = Future.failedFuture("waiting for the validator to catch up with the ledger");
     private boolean stopped;
 
     public ValidatorVerticle(ValidatorSettings settings, VerticleDependencies platform) {
@@ -54,7 +54,7 @@ public final class ValidatorVerticle extends VerticleBase {
         ledger = new BigchainDbLedger(vertx, settings.ledger().settings());
         LaneMetrics metrics = new LaneMetrics(platform.metrics());
         Path lanesDirectory = settings.streams().directory().resolve("lanes");
-        return vertx.executeBlocking(() -> VerifiedLanes.open(consortium, verifier, lanesDirectory))
+        return vertx.executeBlocking(() -> VerifiedLaneLoader.open(consortium, verifier, lanesDirectory))
                 .compose(verifiedLanes -> {
                     writer = new LedgerWriter(vertx, log, ledger, verifiedLanes, platform.clock());
                     registerMonitoring(consortium.lanes().get(0));
@@ -67,7 +67,7 @@ public final class ValidatorVerticle extends VerticleBase {
                             .addRequired(
                                     "lanes",
                                     "The validator is not processing its lanes.",
-                                    () -> lanes.compose(LaneStreams::running));
+                                    () -> lanes.compose(LaneStreamsRunner::running));
                     started.caughtUp().onSuccess(read -> startLanes(consortium, verifier, metrics));
                     return null;
                 });
@@ -79,7 +79,7 @@ public final class ValidatorVerticle extends VerticleBase {
      */
     private void startLanes(Consortium consortium, CachingSignatureVerifier verifier, LaneMetrics metrics) {
         if (!stopped) {
-            lanes = LaneStreams.start(
+            lanes = LaneStreamsRunner.start(
                     vertx,
                     () -> LaneTopology.of(
                             consortium, verifier, settings.pace(), metrics, writer::lane, writer.epochs()),
@@ -115,7 +115,7 @@ public final class ValidatorVerticle extends VerticleBase {
     @Override
     public Future<?> stop() {
         stopped = true;
-        Future<Void> lanesClosed = lanes.compose(LaneStreams::close, neverStarted -> Future.succeededFuture());
+        Future<Void> lanesClosed = lanes.compose(LaneStreamsRunner::close, neverStarted -> Future.succeededFuture());
         Future<?> writerClosed = writer == null ? Future.succeededFuture() : writer.close(lanesClosed);
         return Future.join(lanesClosed, writerClosed)
                 .eventually(() -> log == null ? Future.succeededFuture() : log.close())

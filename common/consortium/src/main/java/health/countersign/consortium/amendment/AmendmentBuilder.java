@@ -2,8 +2,8 @@ package health.countersign.consortium.amendment;
 
 import health.countersign.consortium.founding.FoundingException;
 import health.countersign.consortium.founding.MemberFile;
-import health.countersign.consortium.keys.Agreement;
-import health.countersign.consortium.keys.BatchSignerDefaults;
+import health.countersign.consortium.keys.FoundingAgreement;
+import health.countersign.consortium.keys.DefaultSealPolicy;
 import health.countersign.consortium.keys.DefaultCardPartiesAssigner;
 import health.countersign.consortium.keys.Founder;
 import health.countersign.domain.Amendment;
@@ -226,12 +226,12 @@ public final class AmendmentBuilder {
      */
     private EndorsementPolicy defaultSealPolicy() {
         EndorsementPolicy old = before.document().sealPolicy();
-        if (before.members().size() > BatchSignerDefaults.MAX_SIGNERS
-                || !old.equals(Agreement.majority(before.members()))) {
+        if (before.members().size() > DefaultSealPolicy.MAX_SIGNERS
+                || !old.equals(FoundingAgreement.majority(before.members()))) {
             return old;
         }
         // Sort new members last as candidates for signing batches, because their services are not running yet.
-        return BatchSignerDefaults.policyFor(members.values().stream()
+        return DefaultSealPolicy.policyFor(members.values().stream()
                 .sorted(Comparator.comparing(
                         member -> before.document().organization(member.id()).isEmpty()))
                 .map(Founder::of)

@@ -1,7 +1,7 @@
 package health.countersign.consortium.founding;
 
-import health.countersign.consortium.keys.Agreement;
-import health.countersign.consortium.keys.BatchSignerDefaults;
+import health.countersign.consortium.keys.FoundingAgreement;
+import health.countersign.consortium.keys.DefaultSealPolicy;
 import health.countersign.consortium.keys.Founder;
 import health.countersign.domain.ConsortiumDocument;
 import health.countersign.domain.EndorsementPolicy;
@@ -33,7 +33,7 @@ public final class AgreementFileReader {
     }
 
     /** Reads the definition of a new consortium from a file. Error messages include the location in the file. */
-    public static Agreement read(Path file) {
+    public static FoundingAgreement read(Path file) {
         try {
             return new AgreementFileReader(file).agreement(ConsortiumExchangeFileCodec.tree(file));
         } catch (MalformedException | MalformedJsonException malformed) {
@@ -41,20 +41,20 @@ public final class AgreementFileReader {
         }
     }
 
-    private Agreement agreement(Object tree) {
+    private FoundingAgreement agreement(Object tree) {
         StrictObjectReader fields = StrictObjectReader.of(tree);
         String id = fields.string("id");
         List<Founder> founders = fields.list("founders", AgreementFileReader::founder);
         if (founders.isEmpty()) {
             throw new FoundingException(file + " must list at least one founder");
         }
-        Agreement agreement = new Agreement(
+        FoundingAgreement agreement = new FoundingAgreement(
                 id,
                 founders,
                 fields.object("sections", this::sections),
                 fields.has("seal")
                         ? parsePolicy("/seal", fields.string("seal"))
-                        : BatchSignerDefaults.policyFor(founders),
+                        : DefaultSealPolicy.policyFor(founders),
                 fields.index("lanes", MAX_LANES),
                 fields.string("ledger"),
                 fields.optionalObject("partners", ConsortiumDocument::partners));

@@ -1,6 +1,6 @@
 package health.countersign.consortium.founding;
 
-import health.countersign.consortium.keys.Agreement;
+import health.countersign.consortium.keys.FoundingAgreement;
 import health.countersign.consortium.keys.ConsortiumDraft;
 import health.countersign.consortium.keys.Founder;
 import health.countersign.domain.CanonicalJson;
@@ -41,7 +41,7 @@ public record FoundingFile(List<MemberFile> members, ConsortiumDraft draft) {
     }
 
     /** Creates an unsigned founding file. The members must be exactly the founders that the agreement lists. */
-    public static FoundingFile of(Agreement agreement, List<MemberFile> members, Optional<LedgerChain> chain) {
+    public static FoundingFile of(FoundingAgreement agreement, List<MemberFile> members, Optional<LedgerChain> chain) {
         requireFounders(agreement, members);
         List<MemberFile> sorted = members.stream()
                 .sorted(Comparator.comparing(member -> member.organization().id()))
@@ -54,7 +54,7 @@ public record FoundingFile(List<MemberFile> members, ConsortiumDraft draft) {
         }
     }
 
-    private static void requireFounders(Agreement agreement, List<MemberFile> members) {
+    private static void requireFounders(FoundingAgreement agreement, List<MemberFile> members) {
         Set<OrganizationId> seen = new HashSet<>();
         for (MemberFile member : members) {
             Founder founder = member.founder();

@@ -58,7 +58,7 @@ public record LocalConsortiumCreator(Path directory, Ed25519 ed25519) {
      *
      * @throws java.nio.file.FileAlreadyExistsException if keys already exist
      */
-    public FoundingResult found(Agreement agreement) throws IOException {
+    public FoundingResult found(FoundingAgreement agreement) throws IOException {
         List<Organization> organizations = new ArrayList<>();
         Map<OrganizationId, OrganizationKeys> keys = new TreeMap<>();
         for (Founder founder : agreement.founders()) {

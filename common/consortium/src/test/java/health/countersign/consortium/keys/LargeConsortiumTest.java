@@ -78,11 +78,11 @@ class LargeConsortiumTest {
 
     @Test
     void assignsEnoughPartnersForCustomPolicy() {
-        Agreement defaults = defaultAgreement(35);
+        FoundingAgreement defaults = defaultAgreement(35);
         SectionAccessRules identity = defaults.sections().get(Section.IDENTITY);
         SectionAccessRules strict = new SectionAccessRules(
                 identity.writers(), identity.readers(), PolicyParser.parse("all(insurer-005, 2 of (role:medical))"));
-        Agreement custom = new Agreement(
+        FoundingAgreement custom = new FoundingAgreement(
                 "own", defaults.founders(), Map.of(Section.IDENTITY, strict), defaults.sealPolicy(), 1, "embedded");
 
         assertThat(document(custom).partners().get(FIRST))
@@ -105,7 +105,7 @@ class LargeConsortiumTest {
                         ids("hospital-002", "nobody"), "nobody is not a consortium member",
                         ids("hospital-001", "hospital-002"), "among its own partners")
                 .forEach((partners, message) -> {
-                    Agreement trial = Agreement.trial(5);
+                    FoundingAgreement trial = FoundingAgreement.trial(5);
                     Map<OrganizationId, List<OrganizationId>> lists =
                             new HashMap<>(trial.partners().orElseThrow());
                     lists.put(FIRST, partners);
@@ -116,12 +116,12 @@ class LargeConsortiumTest {
 
     @Test
     void rejectsTooManySignersAndSuggestsCommittee() {
-        Agreement defaults = defaultAgreement(33);
-        Agreement all = new Agreement(
+        FoundingAgreement defaults = defaultAgreement(33);
+        FoundingAgreement all = new FoundingAgreement(
                 "all",
                 defaults.founders(),
                 defaults.sections(),
-                Agreement.majority(defaults.founders().stream().map(Founder::id).toList()),
+                FoundingAgreement.majority(defaults.founders().stream().map(Founder::id).toList()),
                 1,
                 "embedded");
 
@@ -131,13 +131,13 @@ class LargeConsortiumTest {
 
     @Test
     void rejectsOversizedDocumentAndReportsHowManyMembersFit() {
-        List<Founder> founders = Agreement.trial(20).founders().stream()
+        List<Founder> founders = FoundingAgreement.trial(20).founders().stream()
                 .map(each -> new Founder(each.id(), "n".repeat(8_000), each.roles()))
                 .toList();
 
-        assertThatThrownBy(() -> document(Agreement.withDefaults("wordy", founders, "embedded")))
+        assertThatThrownBy(() -> document(FoundingAgreement.withDefaults("wordy", founders, "embedded")))
                 .hasMessageContainingAll("can never be amended", "about 18 of these 20 members fit");
-        assertThat(amended(Agreement.withDefaults("wordy", founders.subList(2, 20), "embedded"))
+        assertThat(amended(FoundingAgreement.withDefaults("wordy", founders.subList(2, 20), "embedded"))
                         .version())
                 .isEqualTo(2);
     }
@@ -153,7 +153,7 @@ class LargeConsortiumTest {
 
     @Test
     void amendmentKeepsSignersAndPartnersAndRequiresPartnersForNewMember() throws IOException {
-        Agreement many = Agreement.trial(130);
+        FoundingAgreement many = FoundingAgreement.trial(130);
         Epoch epoch = amended(many);
         AmendmentBuilder builder = new AmendmentBuilder(epoch);
         builder.add(newcomer());
@@ -179,17 +179,17 @@ class LargeConsortiumTest {
         return MemberFile.read(file, ed25519);
     }
 
-    private Epoch amended(Agreement agreement) {
+    private Epoch amended(FoundingAgreement agreement) {
         Epoch first = Epoch.first(document(agreement));
         Amendment amendment = new AmendmentBuilder(first).build();
         return first.next(amendment);
     }
 
-    private static Agreement defaultAgreement(int members) {
-        return Agreement.withDefaults("many", Agreement.trial(members).founders(), "embedded");
+    private static FoundingAgreement defaultAgreement(int members) {
+        return FoundingAgreement.withDefaults("many", FoundingAgreement.trial(members).founders(), "embedded");
     }
 
-    private ConsortiumDocument document(Agreement agreement) {
+    private ConsortiumDocument document(FoundingAgreement agreement) {
         return agreement.document(
                 agreement.founders().stream().map(this::member).toList());
     }
@@ -215,8 +215,8 @@ class LargeConsortiumTest {
         return Stream.of(ids).map(OrganizationId::new).toList();
     }
 
-    private static Agreement withPartners(Agreement a, Map<OrganizationId, List<OrganizationId>> partners) {
-        return new Agreement(
+    private static FoundingAgreement withPartners(FoundingAgreement a, Map<OrganizationId, List<OrganizationId>> partners) {
+        return new FoundingAgreement(
                 a.id(), a.founders(), a.sections(), a.sealPolicy(), a.lanes(), a.ledger(), Optional.of(partners));
     }
 }

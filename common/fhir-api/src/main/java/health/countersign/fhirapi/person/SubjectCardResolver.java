@@ -9,7 +9,7 @@ import health.countersign.fhir.value.FhirReference.Kind;
 import health.countersign.fhir.value.FieldPath;
 import health.countersign.fhir.value.FoundReference;
 import health.countersign.fhirapi.person.SubjectPatientFinder.Candidate;
-import health.countersign.fhirapi.response.CardReferenceCache;
+import health.countersign.fhirapi.response.CardReferenceResolver;
 import health.countersign.platform.http.ProblemException;
 import health.countersign.rules.rule.ReferenceRules;
 import health.countersign.store.entry.ResourceRepository;
@@ -180,7 +180,7 @@ public final class SubjectCardResolver {
         String name = subject.path("display").asText("").strip();
         List<String> identifiers = Stream.concat(
                         SubjectPatientFinder.identifiers(subject.path("identifier")),
-                        CardReferenceCache.identifier(text).stream())
+                        CardReferenceResolver.identifier(text).stream())
                 .toList();
         Optional<CardId> referenced = find(reference);
         Optional<CardId> found = identifiers.stream()

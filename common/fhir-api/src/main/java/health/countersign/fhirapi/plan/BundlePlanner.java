@@ -15,7 +15,7 @@ import java.util.function.Predicate;
 public final class BundlePlanner {
     private final ResourceRepository resources;
     private final Sender sender;
-    private final EntryMatcher matcher;
+    private final StoredResourceMatcher matcher;
     private final BundlePlanningWorkspace plans;
     private final EntryIdentityResolver identification;
     private final EntryWriteDecider decisions;
@@ -28,7 +28,7 @@ public final class BundlePlanner {
     public BundlePlanner(SqlSession session, BundleRequest bundle, Predicate<String> writable) {
         this.resources = new ResourceRepository(session);
         this.sender = bundle.sender();
-        this.matcher = new EntryMatcher(session, sender.caller().organization(), writable);
+        this.matcher = new StoredResourceMatcher(session, sender.caller().organization(), writable);
         this.plans = new BundlePlanningWorkspace(resources, bundle);
         ResourceToEntryConverter reader = new ResourceToEntryConverter(session, sender);
         this.identification = new EntryIdentityResolver(session, bundle, plans, reader, matcher);

@@ -33,7 +33,7 @@ final class BundleReferenceResolver {
             if (!entry.fullUrl().isEmpty()) {
                 byFullUrl.putIfAbsent(entry.fullUrl(), index);
             }
-            paths.computeIfAbsent(SourceId.normalize(entry.type() + "/" + entry.sentId()), path -> new ArrayList<>())
+            paths.computeIfAbsent(SourceResourceIdentity.normalize(entry.type() + "/" + entry.sentId()), path -> new ArrayList<>())
                     .add(index);
         }
     }
@@ -41,7 +41,7 @@ final class BundleReferenceResolver {
     /** Returns the index of the Bundle entry that a reference points to. */
     Optional<Integer> indexOf(Entry from, String reference) {
         return Optional.ofNullable(byFullUrl.get(absolute(from, reference)))
-                .or(() -> byPath(from, SourceId.normalize(reference)));
+                .or(() -> byPath(from, SourceResourceIdentity.normalize(reference)));
     }
 
     /**
@@ -69,7 +69,7 @@ final class BundleReferenceResolver {
     Optional<String> findImported(Entry from, String reference) {
         String address = absolute(from, reference);
         String id = address.substring(address.lastIndexOf('/') + 1);
-        String localId = FhirReference.isUuid(id) ? id : SourceId.uuid(address);
+        String localId = FhirReference.isUuid(id) ? id : SourceResourceIdentity.uuid(address);
         Optional<StoredResource> known = address.startsWith("urn:oid:")
                 ? resources.findByName(localId).stream().findFirst()
                 : FhirReference.of(address)
@@ -101,7 +101,7 @@ final class BundleReferenceResolver {
     /** Makes a relative reference absolute, using the base URL in the referencing entry's {@code fullUrl}. */
     private static String absolute(Entry from, String reference) {
         String server = reference.contains(":") ? "" : server(from).orElse("");
-        return SourceId.normalize(server + reference);
+        return SourceResourceIdentity.normalize(server + reference);
     }
 
     /** Returns the base URL of the server from which an entry comes, with a trailing slash. */

@@ -100,8 +100,8 @@ public record BundleRequest(Sender sender, Kind kind, String fingerprint, List<E
          * request gets the same id.
          */
         private Entry withDefaultId(String seed) {
-            return sentId.isEmpty() && !SourceId.isGlobalUrl(fullUrl)
-                    ? new Entry(fullUrl, SourceId.uuid(seed), method, url, ifNoneExist, ifMatch, resource, rejection)
+            return sentId.isEmpty() && !SourceResourceIdentity.isGlobalUrl(fullUrl)
+                    ? new Entry(fullUrl, SourceResourceIdentity.uuid(seed), method, url, ifNoneExist, ifMatch, resource, rejection)
                     : this;
         }
 
@@ -220,7 +220,7 @@ public record BundleRequest(Sender sender, Kind kind, String fingerprint, List<E
         String url = request.path("url").textValue();
         String relative = url.startsWith(baseUrl + "/") ? url.substring(baseUrl.length()) : url;
         return new Entry(
-                SourceId.normalize(entry.path("fullUrl").asText()),
+                SourceResourceIdentity.normalize(entry.path("fullUrl").asText()),
                 entry.path("resource").path("id").asText(),
                 request.path("method").textValue(),
                 relative.startsWith("/") ? relative.substring(1) : relative,

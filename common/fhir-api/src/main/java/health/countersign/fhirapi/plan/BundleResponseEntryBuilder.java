@@ -37,7 +37,7 @@ public record BundleResponseEntryBuilder(String baseUrl, boolean shared) {
      */
     public ObjectNode written(WrittenVersion written, Entry request) {
         ObjectNode entry = written(written);
-        SourceId source = SourceId.of(request);
+        SourceResourceIdentity source = SourceResourceIdentity.of(request);
         if (written.created()
                 && !source.isGlobal()
                 && !written.resource().name().equals(source.sent())) {

@@ -2,7 +2,7 @@ package health.countersign.fhirapi.plan;
 
 import health.countersign.fhirapi.plan.BundleCardResolver.Item;
 import health.countersign.fhirapi.plan.BundleRequest.Sender;
-import health.countersign.fhirapi.plan.EntryMatcher.EntryLocation;
+import health.countersign.fhirapi.plan.StoredResourceMatcher.EntryLocation;
 import health.countersign.store.entry.ResourceRepository;
 import java.util.Map;
 import java.util.Optional;
@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
  */
 final class EntryCardAssigner {
     private final BundlePlanningWorkspace plans;
-    private final EntryMatcher matcher;
+    private final StoredResourceMatcher matcher;
     private final BundleCardResolver cards;
 
     /**
@@ -24,7 +24,7 @@ final class EntryCardAssigner {
      * @param plans the entries, after the first planning phase has matched them to stored resources
      */
     EntryCardAssigner(
-            ResourceRepository resources, Sender sender, BundlePlanningWorkspace plans, EntryMatcher matcher) {
+            ResourceRepository resources, Sender sender, BundlePlanningWorkspace plans, StoredResourceMatcher matcher) {
         this.plans = plans;
         this.matcher = matcher;
         this.cards = BundleCardResolver.of(resources, items(plans), plans::findStored, sender.card());

@@ -26,7 +26,7 @@ final class EntryIdentityResolver {
     private final BundlePlanningWorkspace plans;
     private final ResourceRepository resources;
     private final ResourceToEntryConverter reader;
-    private final EntryMatcher matcher;
+    private final StoredResourceMatcher matcher;
     private final PatientCardFinder people;
     private final BundleReferenceResolver links;
     private final BundleConditionEvaluator conditions;
@@ -38,7 +38,7 @@ final class EntryIdentityResolver {
             BundleRequest bundle,
             BundlePlanningWorkspace plans,
             ResourceToEntryConverter reader,
-            EntryMatcher matcher) {
+            StoredResourceMatcher matcher) {
         this.plans = plans;
         this.resources = new ResourceRepository(session);
         this.reader = reader;
@@ -106,7 +106,7 @@ final class EntryIdentityResolver {
         UnsupportedInteractionCheck.requireSupported(entry.type());
         guard.checkTarget(entry);
         if (entry.condition().isPresent()) {
-            entryPlan.name = SourceId.of(entry).id();
+            entryPlan.name = SourceResourceIdentity.of(entry).id();
             if (!conditions.referencesOtherEntries(entry)) {
                 match(entryPlan);
             }
@@ -114,7 +114,7 @@ final class EntryIdentityResolver {
             entryPlan.name = entry.urlId();
             entryPlan.known = resources.find(entry.type(), entryPlan.name);
         } else {
-            entryPlan.name = SourceId.of(entry).id();
+            entryPlan.name = SourceResourceIdentity.of(entry).id();
         }
     }
 

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.CardId;
 import health.countersign.fhirapi.plan.BundleCardResolver.Item;
 import health.countersign.fhirapi.plan.BundleRequest.Entry;
-import health.countersign.fhirapi.plan.EntryMatcher.EntryLocation;
+import health.countersign.fhirapi.plan.StoredResourceMatcher.EntryLocation;
 import health.countersign.store.entry.StoredResource;
 import java.time.Instant;
 import java.util.Optional;

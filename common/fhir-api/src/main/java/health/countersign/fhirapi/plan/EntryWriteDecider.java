@@ -5,7 +5,7 @@ import health.countersign.domain.OrganizationId;
 import health.countersign.fhirapi.person.ReferenceCanonicalizer;
 import health.countersign.fhirapi.person.ReferenceCanonicalizer.Target;
 import health.countersign.fhirapi.plan.BundleRequest.Sender;
-import health.countersign.fhirapi.plan.EntryMatcher.EntryLocation;
+import health.countersign.fhirapi.plan.StoredResourceMatcher.EntryLocation;
 import health.countersign.fhirapi.response.FhirResourceRenderer;
 import health.countersign.fhirapi.response.RenderedResource;
 import health.countersign.fhirapi.search.ResourceAccessPolicy;

@@ -48,7 +48,7 @@ final class LegacyEntryMatcher {
      * Returns the stored resources that could be earlier versions of a Bundle entry. A resource qualifies if it has
      * equal content, the same identifier and code, or the same id and date.
      */
-    Stream<StoredResource> candidates(SourceId source, JsonNode entry) {
+    Stream<StoredResource> candidates(SourceResourceIdentity source, JsonNode entry) {
         Stream<StoredResource> same =
                 byContent.getOrDefault(ResourceNormalizer.withoutReferences(entry), List.of()).stream();
         Stream<StoredResource> numbered = identifiers(entry)

@@ -60,7 +60,7 @@ public final class PatientCardFinder {
      * @throws health.countersign.platform.http.ProblemException if the card cannot be determined yet
      */
     public Optional<CardId> card(Entry entry, JsonNode patient) {
-        SourceId source = SourceId.of(entry);
+        SourceResourceIdentity source = SourceResourceIdentity.of(entry);
         List<PatientKey> ids = Stream.of(source.id(), source.alternativeId(self, 1), source.sent())
                 .filter(id -> !id.isEmpty())
                 .distinct()
@@ -121,7 +121,7 @@ public final class PatientCardFinder {
      * UUID is enough, unless the demographics show that it was reused for someone else. The same plain id in an
      * imported file needs more support from the demographics.
      */
-    private boolean isSamePerson(SourceId source, JsonNode patient, KnownPatient known) {
+    private boolean isSamePerson(SourceResourceIdentity source, JsonNode patient, KnownPatient known) {
         JsonNode stored = known.tree();
         boolean named = List.of(source.id(), source.alternativeId(self, 1), source.sent())
                 .contains(known.id());
@@ -139,7 +139,7 @@ public final class PatientCardFinder {
      * Rejects the request if an earlier attempt to create this patient's card is waiting to be resubmitted. Creating
      * another card would produce a duplicate.
      */
-    private void requireDecided(SourceId source, JsonNode patient, List<PatientKey> keys) {
+    private void requireDecided(SourceResourceIdentity source, JsonNode patient, List<PatientKey> keys) {
         boolean pending = cards(keys, key -> index.all(key, Optional.empty(), MAX_CARDS))
                 .flatMap(card -> new PendingEntryTable(session).ended(card, Section.IDENTITY).stream())
                 .map(PendingEntry::change)

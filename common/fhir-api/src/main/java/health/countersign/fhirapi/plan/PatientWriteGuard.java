@@ -6,7 +6,7 @@ import health.countersign.fhir.value.FhirReference;
 import health.countersign.fhirapi.person.SubjectPatientFinder;
 import health.countersign.fhirapi.plan.BundleRequest.Entry;
 import health.countersign.fhirapi.plan.BundleRequest.Sender;
-import health.countersign.fhirapi.response.CardReferenceCache;
+import health.countersign.fhirapi.response.CardReferenceResolver;
 import health.countersign.fhirapi.response.FhirResourceRenderer;
 import health.countersign.fhirapi.search.ResourceAccessPolicy;
 import health.countersign.platform.auth.Caller;
@@ -103,7 +103,7 @@ final class PatientWriteGuard {
                 .collect(Collectors.toSet());
         Predicate<String> isOwnTarget = text -> acceptedTargets.contains(text)
                 || isOwn(resolver.apply(FhirReference.of(text)))
-                || CardReferenceCache.identifier(text)
+                || CardReferenceResolver.identifier(text)
                         .filter(ownIdentifiers::contains)
                         .isPresent();
         require(subjects(resource)

@@ -38,15 +38,15 @@ public final class FhirResourceRenderer {
     private static final String UUIDS = "urn:ietf:rfc:4122";
 
     private final ResourceRepository resources;
-    private final Map<CardId, CardReferenceCache> links = new HashMap<>();
+    private final Map<CardId, CardReferenceResolver> links = new HashMap<>();
     private final Map<CardId, Map<String, String>> replaced = new HashMap<>();
 
     public FhirResourceRenderer(ResourceRepository resources) {
         this.resources = resources;
     }
 
-    public CardReferenceCache links(CardId card) {
-        return links.computeIfAbsent(card, id -> new CardReferenceCache(resources, id));
+    public CardReferenceResolver links(CardId card) {
+        return links.computeIfAbsent(card, id -> new CardReferenceResolver(resources, id));
     }
 
     /** Renders the current version of a resource. */
@@ -147,7 +147,7 @@ public final class FhirResourceRenderer {
     }
 
     private static void rewriteReference(
-            JsonEditor edits, JsonNode tree, FoundReference found, CardReferenceCache links) {
+            JsonEditor edits, JsonNode tree, FoundReference found, CardReferenceResolver links) {
         FhirReference reference = found.reference();
         JsonNode holder = tree.at(JsonPointer.compile(found.pointer()));
         String text = holder.path(REFERENCE).asText();
@@ -160,7 +160,7 @@ public final class FhirResourceRenderer {
             return;
         }
         switch (reference.kind()) {
-            case CONDITIONAL -> rewriteAsIdentifier(edits, found, holder, CardReferenceCache.identifier(text));
+            case CONDITIONAL -> rewriteAsIdentifier(edits, found, holder, CardReferenceResolver.identifier(text));
             case LOCAL -> {
                 if (reference.type().isEmpty()) {
                     rewriteAsIdentifier(edits, found, holder, Optional.of(UUIDS + "|" + reference.id()));

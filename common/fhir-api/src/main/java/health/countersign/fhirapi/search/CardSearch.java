@@ -3,7 +3,7 @@ package health.countersign.fhirapi.search;
 import health.countersign.domain.CardId;
 import health.countersign.fhir.search.Criterion;
 import health.countersign.fhir.search.GlobalIndexKeyBuilder.Range;
-import health.countersign.fhir.search.PatientIndexKeyBuilder;
+import health.countersign.fhir.search.CardIndexKeyBuilder;
 import health.countersign.fhirapi.search.ResourceSearch.Match;
 import health.countersign.fhirapi.search.ResourceSearch.SearchResult;
 import health.countersign.store.entry.ResourceRepository;
@@ -22,7 +22,7 @@ record CardSearch(ResourceRepository resources, String type) {
     /** Returns a superset of the resources on the card that match all criteria. */
     List<StoredResource> candidates(CardId card, List<Criterion> criteria) {
         return criteria.stream()
-                .flatMap(criterion -> PatientIndexKeyBuilder.of(card.value(), type, criterion).stream())
+                .flatMap(criterion -> CardIndexKeyBuilder.of(card.value(), type, criterion).stream())
                 .findFirst()
                 .filter(ranges -> resources.hasKeys(card, type))
                 .map(ranges -> resources.findInRanges(ranges, Integer.MAX_VALUE))
@@ -43,7 +43,7 @@ record CardSearch(ResourceRepository resources, String type) {
             return Optional.of(toResult(card, order, page, resources.ofCard(card, type, after, limit)));
         }
         return order.singleKey()
-                .flatMap(key -> PatientIndexKeyBuilder.sortRange(card.value(), type, key.parameter())
+                .flatMap(key -> CardIndexKeyBuilder.sortRange(card.value(), type, key.parameter())
                         .filter(range -> resources.hasKeys(card, type))
                         .map(range -> sorted(range, key.descending(), order, page)))
                 .filter(rows -> rows.size() == limit)

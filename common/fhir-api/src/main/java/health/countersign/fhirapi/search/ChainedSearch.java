@@ -6,7 +6,7 @@ import health.countersign.fhir.search.Criterion;
 import health.countersign.fhir.search.GlobalIndexKeyBuilder;
 import health.countersign.fhir.search.SearchFilter;
 import health.countersign.fhir.search.SearchParameter;
-import health.countersign.fhirapi.response.CardReferenceCache;
+import health.countersign.fhirapi.response.CardReferenceResolver;
 import health.countersign.store.entry.LinkedCardFinder;
 import health.countersign.store.entry.ResourceRepository;
 import health.countersign.store.entry.StoredResource;
@@ -43,7 +43,7 @@ final class ChainedSearch {
     private final ResourceAccessPolicy access;
     private final SearchVisibility visibility;
     private final SearchPredicateFactory conditions;
-    private final Map<CardId, CardReferenceCache> links = new HashMap<>();
+    private final Map<CardId, CardReferenceResolver> links = new HashMap<>();
     private final Map<CardId, Set<CardId>> joined = new HashMap<>();
     private final Set<CardId> evaluated = new HashSet<>();
     private final Set<CardId> referencedCards = new HashSet<>();
@@ -270,8 +270,8 @@ final class ChainedSearch {
     }
 
     private Stream<StoredResource> targets(StoredResource source, SearchParameter reference) {
-        CardReferenceCache onCard =
-                links.computeIfAbsent(source.card(), card -> new CardReferenceCache(resources, card));
+        CardReferenceResolver onCard =
+                links.computeIfAbsent(source.card(), card -> new CardReferenceResolver(resources, card));
         return source.search().of(reference.name()).stream().flatMap(text -> onCard.find(text).stream());
     }
 

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.fhir.ResourceSubsetter;
-import health.countersign.fhirapi.response.BundleWriter;
+import health.countersign.fhirapi.response.ResultBundleBuilder;
 import health.countersign.fhirapi.response.FhirResourceRenderer;
 import health.countersign.fhirapi.response.OperationOutcomeIssue;
 import health.countersign.fhirapi.response.RenderedResource;
@@ -136,7 +136,7 @@ public final class FhirReader {
     public Page history(String type, String name, PageRequest page, String parameters) {
         StoredResource resource = requireResource(type, name);
         List<Content> versions = resources.versions(resource);
-        BundleWriter bundle = new BundleWriter(baseUrl, "history");
+        ResultBundleBuilder bundle = new ResultBundleBuilder(baseUrl, "history");
         Query query = new Query(type + "/" + name + "/_history?", parameters, List.of(), "history");
         bundle.link("self", query.self());
         bundle.total(versions.size());
@@ -234,7 +234,7 @@ public final class FhirReader {
     }
 
     private Page page(SearchResult searchResult, PageRequest request, Query query, List<SearchWarning> warnings) {
-        BundleWriter bundle = new BundleWriter(baseUrl, "searchset");
+        ResultBundleBuilder bundle = new ResultBundleBuilder(baseUrl, "searchset");
         ResourceSubsetter included = request.subset().forIncludes();
         Set<CardId> cards = new LinkedHashSet<>(searchResult.disclosedCards());
         List<StoredResource> page = new ArrayList<>();

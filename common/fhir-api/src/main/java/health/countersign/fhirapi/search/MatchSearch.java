@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.CardId;
 import health.countersign.fhir.identity.MatchGrade;
 import health.countersign.fhir.identity.PatientMatch;
-import health.countersign.fhirapi.response.BundleWriter;
+import health.countersign.fhirapi.response.ResultBundleBuilder;
 import health.countersign.fhirapi.response.FhirResourceRenderer;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.PersonMatchFinder;
@@ -46,7 +46,7 @@ public record MatchSearch(SqlSession session, SearchVisibility visibility, Strin
     private FhirReader.Page page(List<Person> people, int count, List<SearchWarning> warnings) {
         List<Person> shown = people.stream().limit(count).toList();
         FhirResourceRenderer renderer = new FhirResourceRenderer(new ResourceRepository(session));
-        BundleWriter bundle = new BundleWriter(baseUrl, "searchset");
+        ResultBundleBuilder bundle = new ResultBundleBuilder(baseUrl, "searchset");
         bundle.link("self", "Patient/$match");
         bundle.total(people.size());
         shown.forEach(

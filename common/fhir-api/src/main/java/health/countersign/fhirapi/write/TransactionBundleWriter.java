@@ -17,7 +17,7 @@ record TransactionBundleWriter(
             return Future.succeededFuture(Completion.DONE);
         }
         Optional<Problem> splitProblem =
-                TransactionSplitCheck.of(groups, bundle.plan().writes(), writer.supportsGroups());
+                TransactionAtomicityCheck.of(groups, bundle.plan().writes(), writer.supportsGroups());
         if (splitProblem.isPresent()) {
             return Future.failedFuture(splitProblem.get().exception());
         }

@@ -243,15 +243,15 @@ public class FeedTest extends NightlyExportFixture {
         String potassium = MONDAY.get(2).replace("\"code\"", order);
         String sodium = potassium.replace("Potassium", "Sodium").replace("k1", "n1");
         send(A, posts(IdScheme.SERVER, MONDAY.subList(0, 2)));
-        CardId card = driver.card(A, "Encounter", SourceId.uuid(EHR + "Encounter/e1"));
+        CardId card = driver.card(A, "Encounter", SourceResourceIdentity.uuid(EHR + "Encounter/e1"));
         for (String result : List.of(sodium, potassium)) {
             driver.write(
                     A,
                     InMemoryConsortium.change(
                             card,
                             legacyEntry(
-                                    result.replace("Encounter/e1", "Encounter/" + SourceId.uuid(EHR + "Encounter/e1"))
-                                            .replace("Patient/w1", "Patient/" + SourceId.uuid(EHR + "Patient/w1")),
+                                    result.replace("Encounter/e1", "Encounter/" + SourceResourceIdentity.uuid(EHR + "Encounter/e1"))
+                                            .replace("Patient/w1", "Patient/" + SourceResourceIdentity.uuid(EHR + "Patient/w1")),
                                     UUID.randomUUID().toString())));
         }
 

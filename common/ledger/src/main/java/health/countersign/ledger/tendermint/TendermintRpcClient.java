@@ -54,25 +54,25 @@ public final class TendermintRpcClient {
      * creates even without new transactions. Fails with {@link LedgerUnavailable} if the node does not respond, or if
      * the following block does not appear within ten seconds.
      */
-    public Future<BlockProofSource> block(long height) {
+    public Future<InclusionProofBuilder> block(long height) {
         return block(height, ATTEMPTS);
     }
 
-    private Future<BlockProofSource> block(long height, int attempts) {
+    private Future<InclusionProofBuilder> block(long height, int attempts) {
         return fetchBlock(height)
                 .recover(failure -> attempts > 1
                         ? vertx.timer(PAUSE.toMillis()).compose(later -> block(height, attempts - 1))
                         : Future.failedFuture(failure));
     }
 
-    private Future<BlockProofSource> fetchBlock(long height) {
+    private Future<InclusionProofBuilder> fetchBlock(long height) {
         Future<Map<?, ?>> block = get("/block?height=" + height);
         Future<Map<?, ?>> results = get("/block_results?height=" + height);
         Future<Map<?, ?>> commit = get("/commit?height=" + height);
         Future<Map<?, ?>> next = get("/commit?height=" + (height + 1));
         return Future.all(List.of(block, results, commit, next))
                 .compose(all -> vertx.executeBlocking(
-                        () -> parse(() -> new BlockProofSource(
+                        () -> parse(() -> new InclusionProofBuilder(
                                 RpcResponseParser.block(commit.result(), next.result()),
                                 RpcResponseParser.transactions(block.result()),
                                 RpcResponseParser.results(results.result()))),

@@ -16,7 +16,7 @@ import health.countersign.ledger.AmendmentSigningStatus;
 import health.countersign.ledger.AmendmentTracker;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.runtime.StoreExecutor;
-import health.countersign.member.seal.SealHandler;
+import health.countersign.member.seal.BatchSealingHandler;
 import health.countersign.platform.http.Problem;
 import health.countersign.platform.http.Problems;
 import health.countersign.platform.log.EventLog;
@@ -51,7 +51,7 @@ public final class AmendmentHandler {
     private final LocalMember self;
     private final StoreExecutor work;
     private final EventLog log;
-    private final SealHandler seals;
+    private final BatchSealingHandler seals;
     private final AmendmentTracker tracker;
     private final EpochRequestBackoff backoff = new EpochRequestBackoff();
     private Future<EventReader> reader =
@@ -72,7 +72,7 @@ public final class AmendmentHandler {
     private long timer = -1;
     private boolean stopped;
 
-    public AmendmentHandler(Vertx vertx, LocalMember self, StoreExecutor work, EventLog log, SealHandler seals) {
+    public AmendmentHandler(Vertx vertx, LocalMember self, StoreExecutor work, EventLog log, BatchSealingHandler seals) {
         this.vertx = vertx;
         this.self = self;
         this.work = work;

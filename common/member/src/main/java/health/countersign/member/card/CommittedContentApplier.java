@@ -61,7 +61,7 @@ public record CommittedContentApplier(LocalMember self, SqlSession session) {
         }
         ProposalTable proposals = new ProposalTable(session);
         Optional<Bytes> ciphertext = proposals.find(proposal.id()).flatMap(StoredProposal::ciphertext);
-        ContentDecryptionResult result = new ContentReader(self, session).read(proposal.header(), ciphertext);
+        ContentDecryptionResult result = new ChangeContentDecryptor(self, session).read(proposal.header(), ciphertext);
         if (result instanceof ContentDecryptionResult.Opened opened) {
             new EntryTable(session).add(proposal, opened.content());
             proposals.setContentState(proposal.id(), ContentState.OPEN);

@@ -8,7 +8,7 @@ import health.countersign.platform.auth.Caller;
 import health.countersign.platform.auth.FhirAccessLevel;
 import health.countersign.platform.auth.Permission;
 import health.countersign.store.engine.SqlSession;
-import health.countersign.store.entry.MatchIndex;
+import health.countersign.store.entry.PatientSimilarityIndex;
 import java.util.List;
 
 /** Decides whether the sender of a new Patient is warned that the person may already have a card. */
@@ -45,7 +45,7 @@ public record DuplicatePatientWarningPolicy(SqlSession session) {
 
     private boolean matchesStoredPatient(JsonNode resource) {
         return resource.path("resourceType").asText().equals("Patient")
-                && !new MatchIndex(session)
+                && !new PatientSimilarityIndex(session)
                         .find(NormalizedPatientProfile.of(resource))
                         .isEmpty();
     }

@@ -8,7 +8,7 @@ import health.countersign.domain.TouchKey;
 import health.countersign.member.card.ContentDecryptionResult.Opened;
 import health.countersign.member.card.ParsedEntryCache;
 import health.countersign.member.card.RefusalReason;
-import health.countersign.member.card.StoredCard;
+import health.countersign.member.card.StoredCardView;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.rules.CardEntry;
 import health.countersign.rules.ProposedChange;
@@ -53,7 +53,7 @@ record ContentReview(LocalMember self, RuleSet rules, SqlSession session, Parsed
                 names.get(),
                 citations.entries());
         return rules.review(
-                change, StoredCard.underReview(self, session, resources, header.card(), header.dependencies()));
+                change, StoredCardView.underReview(self, session, resources, header.card(), header.dependencies()));
     }
 
     private static List<ReviewFinding> checkSections(Header header, Opened opened) {

@@ -1,6 +1,6 @@
 package health.countersign.member.reviewer;
 
-import health.countersign.domain.BatchCondition;
+import health.countersign.domain.BatchValidityRule;
 import health.countersign.domain.Event.ProposalRejected;
 import health.countersign.domain.Rejection;
 import health.countersign.domain.Rejection.RequirementRejected;
@@ -59,7 +59,7 @@ public final class ProposalFailureClassifier {
     public static boolean reportsLedgerChange(Rejection rejection) {
         return rejection instanceof Rejection.ConsortiumChanged
                 || (rejection instanceof Rejection.Unsealable unsealable
-                        && unsealable.condition() == BatchCondition.PARTIES);
+                        && unsealable.condition() == BatchValidityRule.PARTIES);
     }
 
     private static boolean isOvertaken(SqlSession session, StoredProposal rejected) {

@@ -14,7 +14,7 @@ import health.countersign.ledger.EpochTransactionRules;
 import health.countersign.member.card.CommittedContentApplier;
 import health.countersign.member.card.ConsentAccessEvaluator;
 import health.countersign.member.card.ContentDecryptionResult;
-import health.countersign.member.card.ContentReader;
+import health.countersign.member.card.ChangeContentDecryptor;
 import health.countersign.member.card.ParsedEntryCache;
 import health.countersign.member.card.RefusalReason;
 import health.countersign.member.identity.LocalMember;
@@ -56,7 +56,7 @@ public final class Reviewer {
     private final LocalMember self;
     private final RuleSet ruleSet;
     private final ParsedEntryCache resources;
-    private final OutcomeRetentionPolicy retention;
+    private final StaleProposalExpiryPolicy retention;
     private final InstantSource clock;
     private final DeferredReviewTracker deferred;
     private final AtomicBoolean filesNeeded = new AtomicBoolean();
@@ -70,7 +70,7 @@ public final class Reviewer {
             LocalMember self,
             RuleSet ruleSet,
             ParsedEntryCache resources,
-            OutcomeRetentionPolicy retention,
+            StaleProposalExpiryPolicy retention,
             InstantSource clock) {
         this.self = self;
         this.ruleSet = ruleSet;
@@ -220,7 +220,7 @@ public final class Reviewer {
     }
 
     private Optional<ReviewResponse> readAndReview(SqlSession session, Proposal proposal, Optional<Bytes> ciphertext) {
-        ContentDecryptionResult result = new ContentReader(self, session).read(proposal.header(), ciphertext);
+        ContentDecryptionResult result = new ChangeContentDecryptor(self, session).read(proposal.header(), ciphertext);
         ProposalTable proposals = new ProposalTable(session);
         if (result instanceof ContentDecryptionResult.Waiting) {
             return Optional.empty();

@@ -34,7 +34,7 @@ public final class CardHandoverRequestParser {
      * @throws MalformedException if the body is invalid
      */
     public static Submission read(LocalMember self, CardId card, byte[] body) {
-        StrictObjectReader fields = StrictObjectReader.of(SubmissionReader.read(body));
+        StrictObjectReader fields = StrictObjectReader.of(SubmissionRequestParser.read(body));
         List<OrganizationId> parties = fields.values("parties", OrganizationId::new);
         if (parties.isEmpty()) {
             throw fields.malformed("parties", "'parties' must list at least one organization");

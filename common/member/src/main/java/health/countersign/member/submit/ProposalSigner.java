@@ -21,7 +21,7 @@ import health.countersign.domain.Touch;
 import health.countersign.domain.TouchKey;
 import health.countersign.domain.Wrap;
 import health.countersign.member.card.ParsedEntryCache;
-import health.countersign.member.card.StoredCard;
+import health.countersign.member.card.StoredCardView;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.submit.SectionKeyResolver.ResolvedKeys;
 import health.countersign.platform.http.ProblemException;
@@ -107,7 +107,7 @@ public record ProposalSigner(
 
     private SubmissionDependencyResolver dependencies(SqlSession session, Submission submission) {
         return new SubmissionDependencyResolver(
-                self, session, StoredCard.forAuthor(self, session, resources, submission.card()), submission);
+                self, session, StoredCardView.forAuthor(self, session, resources, submission.card()), submission);
     }
 
     private OutboxRecord propose(

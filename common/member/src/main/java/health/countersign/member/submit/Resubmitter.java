@@ -10,7 +10,7 @@ import health.countersign.domain.TouchKey;
 import health.countersign.member.card.CardHandoverApplier;
 import health.countersign.member.card.ConsentAccessEvaluator;
 import health.countersign.member.card.ContentDecryptionResult;
-import health.countersign.member.card.ContentReader;
+import health.countersign.member.card.ChangeContentDecryptor;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.reviewer.ProposalFailureClassifier;
 import health.countersign.platform.http.ProblemException;
@@ -174,13 +174,13 @@ public record Resubmitter(LocalMember self, ProposalSigner signer, InstantSource
         Header header = stored.header();
         Optional<Duration> repeated = new ResubmissionTable(session).find(last);
         Duration reviewTime = repeated.orElseGet(() -> timeLeft(header));
-        ContentDecryptionResult result = new ContentReader(self, session).read(header, stored.ciphertext());
+        ContentDecryptionResult result = new ChangeContentDecryptor(self, session).read(header, stored.ciphertext());
         if (reviewTime.isNegative()
                 || reviewTime.isZero()
                 || !(result instanceof ContentDecryptionResult.Opened opened)) {
             return Optional.empty();
         }
-        Optional<Map<String, Optional<ChangeId>>> bases = new RebaseResolver(session, header).of(opened);
+        Optional<Map<String, Optional<ChangeId>>> bases = new ResubmissionBaseResolver(session, header).of(opened);
         // Do not resubmit if another change has modified the same data. Likewise, do not resubmit a change of the
         // card's parties if another change has already replaced them.
         if (bases.isEmpty()

@@ -13,7 +13,7 @@ import health.countersign.domain.TouchKey;
 import health.countersign.fhir.value.FhirReference;
 import health.countersign.fhir.value.FoundReference;
 import health.countersign.member.card.ConsentAccessEvaluator;
-import health.countersign.member.card.StoredCard;
+import health.countersign.member.card.StoredCardView;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.platform.http.Problem;
 import health.countersign.platform.http.ProblemException;
@@ -42,7 +42,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Resolves the dependencies of a submission: the versions that it touches, and the changes that it requires. */
-record SubmissionDependencyResolver(LocalMember self, SqlSession session, StoredCard card, Submission submission) {
+record SubmissionDependencyResolver(LocalMember self, SqlSession session, StoredCardView card, Submission submission) {
 
     /**
      * Returns the submission's facts: one-time business events, such as paying a claim. Some are derived from the

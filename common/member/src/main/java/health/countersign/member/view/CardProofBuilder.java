@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
-import health.countersign.member.card.ContentReader;
+import health.countersign.member.card.ChangeContentDecryptor;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.platform.http.Problems;
 import health.countersign.store.content.ContentMerkleTree;
@@ -121,7 +121,7 @@ public record CardProofBuilder(LocalMember self, SqlSession session) {
         ArrayNode leaves = JSON.arrayNode();
         new ProposalTable(session)
                 .find(transactionRef.change())
-                .flatMap(proposal -> new ContentReader(self, session)
+                .flatMap(proposal -> new ChangeContentDecryptor(self, session)
                         .read(proposal.header(), proposal.ciphertext())
                         .opened())
                 .ifPresent(opened -> ContentMerkleTree.of(opened.content(), opened.resources())

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import health.countersign.domain.ChangeId;
 import health.countersign.member.card.ContentDecryptionResult;
-import health.countersign.member.card.ContentReader;
+import health.countersign.member.card.ChangeContentDecryptor;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.store.content.Content;
 import health.countersign.store.engine.SqlSession;
@@ -20,7 +20,7 @@ import java.util.Optional;
 record ChangeEntryReader(LocalMember self, SqlSession session) {
 
     private Optional<Content> content(StoredProposal proposal) {
-        return new ContentReader(self, session)
+        return new ChangeContentDecryptor(self, session)
                 .read(proposal.header(), proposal.ciphertext())
                 .opened()
                 .map(ContentDecryptionResult.Opened::content);

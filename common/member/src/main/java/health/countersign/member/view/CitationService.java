@@ -7,7 +7,7 @@ import health.countersign.domain.DisclosableField;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Section;
 import health.countersign.fhir.value.FhirReference;
-import health.countersign.member.card.ContentReader;
+import health.countersign.member.card.ChangeContentDecryptor;
 import health.countersign.member.card.HistoryAccessPolicy;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.platform.http.Problem;
@@ -113,7 +113,7 @@ public record CitationService(LocalMember self, SqlSession session, CitedContent
     }
 
     private Optional<ContentMerkleTree> open(StoredProposal proposal) {
-        return new ContentReader(self, session)
+        return new ChangeContentDecryptor(self, session)
                 .read(proposal.header(), proposal.ciphertext())
                 .opened()
                 .map(opened -> ContentMerkleTree.of(opened.content(), opened.resources()));

@@ -96,7 +96,7 @@ public record ProposalStatusRenderer(LocalMember self, FindingCatalog catalog) {
      */
     public Optional<Report> withTimeline(SqlSession session, ChangeId change) {
         Optional<Report> report = of(session, change);
-        report.ifPresent(found -> new ChangeTimeline(session).addTo(found.body(), change));
+        report.ifPresent(found -> new ChangeTimelineRenderer(session).addTo(found.body(), change));
         report.filter(found -> found.header().erasure().isPresent())
                 .ifPresent(found -> found.body()
                         .withObjectProperty("erasure")

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import health.countersign.consortium.keys.Agreement;
+import health.countersign.consortium.keys.FoundingAgreement;
 import health.countersign.domain.Amendment;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ProtocolFeature;
@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class EnforceableConsentTest {
 
     private static final Optional<Amendment> AMENDED = Optional.of(new Amendment(
-            Agreement.localExample()
+            FoundingAgreement.localExample()
                     .document(new LedgerConsortiumFixture("laptop")
                             .consortium()
                             .document()

@@ -16,7 +16,7 @@ import health.countersign.member.InMemoryConsortium;
 import health.countersign.member.InMemoryConsortium.MemberNode;
 import health.countersign.member.InMemoryConsortiumTestBase;
 import health.countersign.member.card.ParsedEntryCache;
-import health.countersign.member.reviewer.OutcomeRetentionPolicy;
+import health.countersign.member.reviewer.StaleProposalExpiryPolicy;
 import health.countersign.member.reviewer.Reviewer;
 import health.countersign.member.submit.CardHandoverRequestParser;
 import health.countersign.member.submit.Submission;
@@ -65,7 +65,7 @@ class DeferredReviewTest extends InMemoryConsortiumTestBase {
                 node.self(),
                 RuleSet.of(settings, SharedRuleCatalog.all(settings)),
                 new ParsedEntryCache(),
-                new OutcomeRetentionPolicy(Duration.ZERO),
+                new StaleProposalExpiryPolicy(Duration.ZERO),
                 () -> now);
     }
 

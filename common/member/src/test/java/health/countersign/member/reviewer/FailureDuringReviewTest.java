@@ -84,7 +84,7 @@ class FailureDuringReviewTest extends InMemoryConsortiumTestBase {
                 node.self(),
                 RuleSet.of(RuleSettings.defaults(), List.of(RatedRule.refuse(failing))),
                 new ParsedEntryCache(),
-                new OutcomeRetentionPolicy(Duration.ZERO),
+                new StaleProposalExpiryPolicy(Duration.ZERO),
                 InstantSource.fixed(InMemoryConsortium.NOW));
     }
 }

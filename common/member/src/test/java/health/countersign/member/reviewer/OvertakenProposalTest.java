@@ -6,7 +6,7 @@ import static health.countersign.member.InMemoryConsortium.observation;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import health.countersign.domain.BatchCondition;
+import health.countersign.domain.BatchValidityRule;
 import health.countersign.domain.BatchValidator;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeRef;
@@ -94,7 +94,7 @@ class OvertakenProposalTest extends InMemoryConsortiumTestBase {
                 CardHandoverRequestParser.read(consortium.member("clinic").self(), card, body));
 
         assertThat(consortium.deliver(open)).isEmpty();
-        ProposalSubmitted again = reject(open, new Rejection.Unsealable(BatchCondition.PARTIES, List.of()))
+        ProposalSubmitted again = reject(open, new Rejection.Unsealable(BatchValidityRule.PARTIES, List.of()))
                 .orElseThrow();
 
         assertThat(consortium.deliver(again)).containsOnlyKeys("clinic");

@@ -175,7 +175,7 @@ class ProposalSignerTest extends InMemoryConsortiumTestBase {
         byte[] body =
                 bytes("{\"reason\":\"r\",\"entries\":[ {\"resource\": " + resource + "} ],\"deadlineSeconds\":60}");
 
-        Submission submission = SubmissionReader.of(body).change(card);
+        Submission submission = SubmissionRequestParser.of(body).change(card);
 
         assertThat(submission.entries().get(0).body().array()).isEqualTo(bytes(resource));
         assertThat(submission.section()).isEqualTo(Section.MEDICAL);
@@ -187,7 +187,7 @@ class ProposalSignerTest extends InMemoryConsortiumTestBase {
         byte[] body = bytes("{\"entries\":[{\"resource\":{\"resourceType\":\"Observation\",\"id\":\"a\"}},"
                 + "{\"resource\":{\"resourceType\":\"Claim\",\"id\":\"b\"}}]}");
 
-        assertThat(problem(() -> SubmissionReader.of(body).change(card))).isEqualTo("sections-mixed");
+        assertThat(problem(() -> SubmissionRequestParser.of(body).change(card))).isEqualTo("sections-mixed");
     }
 
     private static Content.Entry allergy(String substance) {

@@ -172,7 +172,7 @@ public final class HttpServerFactory {
         return vertx.createHttpServer(options)
                 .requestHandler(router)
                 .connectionHandler(connection -> {
-                    PauseReadsWhenUnwritable.install(connection);
+                    ReadBackpressureHandler.install(connection);
                     connections.add(connection);
                 })
                 .listen()

@@ -122,7 +122,7 @@ public final class EventLog {
      */
     public Future<EventConsumer> consume(String group, Set<Topic> topics, LaneHandler handler) {
         return runOn(vertx.getOrCreateContext(), () -> {
-            RecordConsumer kafka = consumer(settings.consumer(group));
+            EventDecodingConsumer kafka = consumer(settings.consumer(group));
             notifyOnTruncation(kafka, handler::onTruncated);
             metrics.register(group, topics);
             RecordErrorHandler errorHandler = new RecordErrorHandler(group, metrics, Optional.of(this));
@@ -230,7 +230,7 @@ public final class EventLog {
         metrics.register(name, from.keySet().stream().map(TopicLane::topic).toList());
         RecordErrorHandler errorHandler = new RecordErrorHandler(name, metrics, Optional.empty());
         return runOn(vertx.getOrCreateContext(), () -> {
-            RecordConsumer kafka = consumer(settings.reader());
+            EventDecodingConsumer kafka = consumer(settings.reader());
             EventReader reader = new EventReader(
                     vertx,
                     kafka,
@@ -244,22 +244,22 @@ public final class EventLog {
         });
     }
 
-    private void notifyOnTruncation(RecordConsumer kafka, BiConsumer<TopicLane, Long> listener) {
+    private void notifyOnTruncation(EventDecodingConsumer kafka, BiConsumer<TopicLane, Long> listener) {
         Context context = vertx.getOrCreateContext();
         kafka.resumeAfterTruncation(lost -> context.runOnContext(
                 v -> lost.forEach((partition, end) -> listener.accept(TopicLane.of(partition), end))));
     }
 
-    private RecordConsumer consumer(Map<String, Object> config) {
+    private EventDecodingConsumer consumer(Map<String, Object> config) {
         return fetchCache
-                .<RecordConsumer>map(cache -> new SharedCacheConsumer(config, settings.gather(), cache))
-                .orElseGet(() -> new RecordConsumer(config, settings.gather()));
+                .<EventDecodingConsumer>map(cache -> new SharedCacheConsumer(config, settings.gather(), cache))
+                .orElseGet(() -> new EventDecodingConsumer(config, settings.gather()));
     }
 
     /** Runs a query on a temporary consumer. */
     private <T> Future<T> query(Function<KafkaReadStream<?, ?>, Future<T>> operation) {
         return runOn(vertx.getOrCreateContext(), () -> {
-            var stream = KafkaReadStream.create(vertx, new RecordConsumer(settings.reader(), settings.gather()));
+            var stream = KafkaReadStream.create(vertx, new EventDecodingConsumer(settings.reader(), settings.gather()));
             return operation.apply(stream).eventually(stream::close);
         });
     }

@@ -24,7 +24,7 @@ import org.apache.kafka.common.TopicPartition;
 public final class EventReader {
     private final Context context;
     private final KafkaReadStream<String, FetchedRecord.Decoded> stream;
-    private final RecordConsumer kafka;
+    private final EventDecodingConsumer kafka;
     private final PartitionDispatcher dispatcher;
     /**
      * The lanes that are still catching up. The key is a lane, and the value is its end offset at the time the reader
@@ -38,7 +38,7 @@ public final class EventReader {
 
     EventReader(
             Vertx vertx,
-            RecordConsumer kafka,
+            EventDecodingConsumer kafka,
             Function<TopicLane, PartitionWorker> lanes,
             BrokerAuthorizationMonitor authorizationMonitor) {
         this.context = vertx.getOrCreateContext();
@@ -177,7 +177,7 @@ public final class EventReader {
     }
 
     private void reportProgress(BiConsumer<Set<TopicLane>, Instant> listener) {
-        RecordConsumer.CaughtUpLanes current = kafka.caughtUpLanes();
+        EventDecodingConsumer.CaughtUpLanes current = kafka.caughtUpLanes();
         listener.accept(
                 current.lanes().stream()
                         .filter(dispatcher::isIdle)

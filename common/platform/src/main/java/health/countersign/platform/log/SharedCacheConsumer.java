@@ -21,7 +21,7 @@ import org.apache.kafka.common.errors.TimeoutException;
  * A Kafka consumer that takes the newest records from the process-wide cache and fetches only older ones from Kafka. It
  * pauses the partitions that the cache serves but keeps them assigned, so its consumer group is unaffected.
  */
-final class SharedCacheConsumer extends RecordConsumer {
+final class SharedCacheConsumer extends EventDecodingConsumer {
     /**
      * The maximum time between polls of Kafka while records come from the cache. Without these polls, the consumer
      * would notice a rebalance late.

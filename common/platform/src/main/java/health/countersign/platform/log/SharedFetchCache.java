@@ -156,7 +156,7 @@ final class SharedFetchCache {
     private void run() {
         try {
             while (isNeeded()) {
-                try (RecordConsumer consumer = new RecordConsumer(settings.reader(), settings.gather())) {
+                try (EventDecodingConsumer consumer = new EventDecodingConsumer(settings.reader(), settings.gather())) {
                     read(consumer);
                 } catch (RuntimeException e) {
                     LOG.atInfo()
@@ -195,7 +195,7 @@ final class SharedFetchCache {
         consumers.keySet().forEach(Semaphore::release);
     }
 
-    private void read(RecordConsumer consumer) {
+    private void read(EventDecodingConsumer consumer) {
         Set<TopicPartition> lanes = subscribedLanes();
         while (!lanes.isEmpty()) {
             if (!lanes.equals(consumer.assignment())) {
@@ -215,7 +215,7 @@ final class SharedFetchCache {
         return all;
     }
 
-    private void assign(RecordConsumer consumer, Set<TopicPartition> lanes) {
+    private void assign(EventDecodingConsumer consumer, Set<TopicPartition> lanes) {
         List<TopicPartition> added = new ArrayList<>(lanes);
         added.removeAll(consumer.assignment());
         consumer.assign(lanes);

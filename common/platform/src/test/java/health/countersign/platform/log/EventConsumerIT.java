@@ -131,7 +131,7 @@ class EventConsumerIT {
         AtomicInteger maxQueueSize = new AtomicInteger();
         int count = 30_000;
         fixture.append(topic, 0, 1, 0, count - 1);
-        RecordConsumer kafka = new RecordConsumer(fixture.settings.consumer(group), Duration.ZERO);
+        EventDecodingConsumer kafka = new EventDecodingConsumer(fixture.settings.consumer(group), Duration.ZERO);
         LaneHandler handler = batch -> {
             maxQueueSize.accumulateAndGet(lanes.get(0).queue().size(), Math::max);
             batch.records().forEach(loggedEvents -> handled.add(SampleEvents.number(loggedEvents)));

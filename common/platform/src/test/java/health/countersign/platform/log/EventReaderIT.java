@@ -92,7 +92,7 @@ class EventReaderIT {
 
         List<Integer> polls = new ArrayList<>();
         int records = 0;
-        try (RecordConsumer consumer = new RecordConsumer(fixture.settings.reader(), Duration.ZERO)) {
+        try (EventDecodingConsumer consumer = new EventDecodingConsumer(fixture.settings.reader(), Duration.ZERO)) {
             List<TopicPartition> partitions =
                     lanes.stream().map(TopicLane::partition).toList();
             consumer.assign(partitions);

@@ -123,7 +123,7 @@ class PoisonIT {
         List<Throwable> escalated = new CopyOnWriteArrayList<>();
         List<Throwable> failed = new CopyOnWriteArrayList<>();
         Thread reader = new Thread(() -> {
-            try (var kafka = new RecordConsumer(fixture.settings.reader(), Duration.ZERO, (topic, value) -> {
+            try (var kafka = new EventDecodingConsumer(fixture.settings.reader(), Duration.ZERO, (topic, value) -> {
                 throw new OutOfMemoryError("planted");
             })) {
                 kafka.assign(List.of(new TopicPartition(Topic.PROPOSALS.wire(), 3)));

@@ -1,7 +1,7 @@
 package health.countersign.platform.log;
 
 import health.countersign.domain.Amendment;
-import health.countersign.domain.BatchCondition;
+import health.countersign.domain.BatchValidityRule;
 import health.countersign.domain.BatchDraftId;
 import health.countersign.domain.Bytes;
 import health.countersign.domain.CardId;
@@ -183,7 +183,7 @@ final class SampleEvents {
     }
 
     private static Objection objection() {
-        Objection.Violation violation = new Objection.Violation(Optional.of(CHANGE), BatchCondition.QUORUM);
+        Objection.Violation violation = new Objection.Violation(Optional.of(CHANGE), BatchValidityRule.QUORUM);
         return new Objection(batch(), CLINIC, List.of(violation), signature(6));
     }
 

@@ -16,13 +16,13 @@ import java.util.stream.Stream;
 public final class LinkedCardGroup {
     private final ResourceRepository resources;
     private final CardId start;
-    private final LinkGraph graph;
+    private final EffectiveLinkResolver graph;
     private final SortedSet<CardId> cards;
 
     LinkedCardGroup(ResourceRepository resources, CardId card) {
         this.resources = resources;
         this.start = card;
-        this.graph = new LinkGraph(resources, card);
+        this.graph = new EffectiveLinkResolver(resources, card);
         this.cards = graph.person(card);
     }
 

@@ -27,7 +27,7 @@ public record PersonMatchFinder(SqlSession session) {
         LinkedCardFinder links = new LinkedCardFinder(session);
         Set<CardId> seen = new HashSet<>();
         List<Person> people = new ArrayList<>();
-        for (MatchIndex.Hit hit : new MatchIndex(session).find(wanted)) {
+        for (PatientSimilarityIndex.Hit hit : new PatientSimilarityIndex(session).find(wanted)) {
             if (!seen.contains(hit.patient().card())) {
                 Set<CardId> cards = links.of(hit.patient().card());
                 seen.addAll(cards);

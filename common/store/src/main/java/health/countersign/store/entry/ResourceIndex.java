@@ -8,7 +8,7 @@ import health.countersign.domain.Digest;
 import health.countersign.domain.OrganizationId;
 import health.countersign.fhir.search.GlobalIndexKeyBuilder;
 import health.countersign.fhir.search.IndexedSearchValues;
-import health.countersign.fhir.search.PatientIndexKeyBuilder;
+import health.countersign.fhir.search.CardIndexKeyBuilder;
 import health.countersign.fhir.value.FhirReference;
 import health.countersign.rules.resource.FhirJson;
 import health.countersign.store.engine.SqlSession;
@@ -48,7 +48,7 @@ public record ResourceIndex(SqlSession session, OrganizationId self) {
 
     /** Indexes an entry that has just become the current version. */
     public void put(CardId card, EntryVersion entry) {
-        MatchIndex matches = new MatchIndex(session);
+        PatientSimilarityIndex matches = new PatientSimilarityIndex(session);
         patient(card, entry).map(StoredResource::version).ifPresent(matches::remove);
         index(card, entry);
         patient(card, entry).ifPresent(matches::add);
@@ -96,7 +96,7 @@ public record ResourceIndex(SqlSession session, OrganizationId self) {
     private static Stream<String> keys(CardId card, String type, IndexedSearchValues values) {
         return Stream.of(
                         GlobalIndexKeyBuilder.of(type, values),
-                        PatientIndexKeyBuilder.of(card.value(), type, values),
+                        CardIndexKeyBuilder.of(card.value(), type, values),
                         GlobalIndexKeyBuilder.crossCard(values))
                 .flatMap(keys -> keys);
     }
@@ -193,7 +193,7 @@ public record ResourceIndex(SqlSession session, OrganizationId self) {
 
     /**
      * Upgrades a batch of the index rows that an earlier version of this program wrote. Adds the global id, and the
-     * values and keys of all search parameters. Afterwards, adds the Patients to the {@link MatchIndex}.
+     * values and keys of all search parameters. Afterwards, adds the Patients to the {@link PatientSimilarityIndex}.
      *
      * @return whether there may be more
      */
@@ -218,7 +218,7 @@ public record ResourceIndex(SqlSession session, OrganizationId self) {
         session.updateEach(
                 "UPDATE resources SET everywhere = ?, search = ?, on_card = 1, edition = 1 WHERE ord = ? AND place = ?",
                 rows);
-        return batch.size() == BATCH_SIZE || new MatchIndex(session).catchUp();
+        return batch.size() == BATCH_SIZE || new PatientSimilarityIndex(session).catchUp();
     }
 
     /** Identifies an entry by its card, type and id. */

@@ -44,8 +44,8 @@ public abstract class MatchIndexContract extends PatientIndexContract {
     void indexesThePatientsOfAnEarlierReleaseAndDropsThoseThatItRemoved() {
         store(INES, TOMAS, INES, TOMAS);
         run(session -> {
-            new MatchIndex(session).remove(new StoredResource.Version(1, 0));
-            new MatchIndex(session).remove(new StoredResource.Version(3, 0));
+            new PatientSimilarityIndex(session).remove(new StoredResource.Version(1, 0));
+            new PatientSimilarityIndex(session).remove(new StoredResource.Version(3, 0));
             session.update("UPDATE resources SET match_indexed = 0 WHERE ord IN (1, 3)");
             session.update("DELETE FROM resources WHERE ord = 4");
         });
@@ -59,7 +59,7 @@ public abstract class MatchIndexContract extends PatientIndexContract {
     @Test
     void skipsAKeyThatTooManyPatientsShareButStillFindsThePerson() {
         JsonNode wanted = patient("Ines", "Okafor", "1970-01-01");
-        store(IntStream.rangeClosed(0, MatchIndex.MAX_PATIENTS_PER_KEY)
+        store(IntStream.rangeClosed(0, PatientSimilarityIndex.MAX_PATIENTS_PER_KEY)
                 .mapToObj(number -> number == 0 ? wanted : patient("Unknown", "Unknown", "1970-01-01"))
                 .toArray(JsonNode[]::new));
 
@@ -72,7 +72,7 @@ public abstract class MatchIndexContract extends PatientIndexContract {
     }
 
     private Set<StoredResource.Version> candidates(JsonNode patient) {
-        return database.read(session -> new MatchIndex(session).candidates(NormalizedPatientProfile.of(patient)));
+        return database.read(session -> new PatientSimilarityIndex(session).candidates(NormalizedPatientProfile.of(patient)));
     }
 
     private List<Pair> page(Optional<Pair> after, int limit) {

@@ -36,11 +36,11 @@ class MatchIndexScaleTest {
         IntSummaryStatistics compared = new IntSummaryStatistics();
         try (Database database =
                 Database.open(StoreSettings.sqlite(directory.resolve("view.db"), Durability.PROCESS))) {
-            TestStoreFactory.run(database, session -> addKeys(new MatchIndex(session), patients));
+            TestStoreFactory.run(database, session -> addKeys(new PatientSimilarityIndex(session), patients));
 
             for (int number = 0; number < PATIENTS; number += 100) {
                 NormalizedPatientProfile wanted = NormalizedPatientProfile.of(patients.get(number));
-                Set<Version> candidates = database.read(session -> new MatchIndex(session).candidates(wanted));
+                Set<Version> candidates = database.read(session -> new PatientSimilarityIndex(session).candidates(wanted));
                 assertThat(candidates).contains(new Version(number + 1, 0));
                 compared.accept(candidates.size());
             }
@@ -54,7 +54,7 @@ class MatchIndexScaleTest {
      * Adds only the Patients' lookup keys to the index. The Patients are not stored, because the keys alone decide
      * which ones a lookup compares.
      */
-    private static void addKeys(MatchIndex index, List<JsonNode> patients) {
+    private static void addKeys(PatientSimilarityIndex index, List<JsonNode> patients) {
         for (int number = 0; number < patients.size(); number++) {
             index.addKeys(new Version(number + 1, 0), NormalizedPatientProfile.of(patients.get(number)));
         }

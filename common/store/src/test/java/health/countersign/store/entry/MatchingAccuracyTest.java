@@ -11,7 +11,7 @@ import health.countersign.store.Database;
 import health.countersign.store.TestStoreFactory;
 import health.countersign.store.engine.Durability;
 import health.countersign.store.engine.StoreSettings;
-import health.countersign.store.entry.MatchIndex.Hit;
+import health.countersign.store.entry.PatientSimilarityIndex.Hit;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -83,7 +83,7 @@ class MatchingAccuracyTest {
         for (Map<String, String> row : rows("better_test.csv")) {
             JsonNode patient = cdcPatient(row, withSsn);
             List<Hit> hits =
-                    database.read(session -> new MatchIndex(session).find(NormalizedPatientProfile.of(patient)));
+                    database.read(session -> new PatientSimilarityIndex(session).find(NormalizedPatientProfile.of(patient)));
             if (hits.stream()
                     .anyMatch(hit -> hit.patient().id().equals(patient.get("id").asText()))) {
                 listed.merge(row.get("Expected Result"), 1L, Long::sum);

@@ -9,7 +9,7 @@ import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Section;
 import health.countersign.fhir.search.Criterion;
 import health.countersign.fhir.search.GlobalIndexKeyBuilder;
-import health.countersign.fhir.search.PatientIndexKeyBuilder;
+import health.countersign.fhir.search.CardIndexKeyBuilder;
 import health.countersign.fhir.search.SearchParameter;
 import health.countersign.fhir.search.SearchParameterRegistry;
 import health.countersign.store.content.Content;
@@ -150,7 +150,7 @@ public abstract class StoredResourceContract extends MatchIndexContract {
 
         Criterion code = Criterion.of("Condition", "code", "same").orElseThrow();
         List<GlobalIndexKeyBuilder.Range> ranges =
-                PatientIndexKeyBuilder.of(CARD.value(), "Condition", code).orElseThrow();
+                CardIndexKeyBuilder.of(CARD.value(), "Condition", code).orElseThrow();
         assertThat(before || more).isFalse();
         boolean after = database.read(session -> new ResourceRepository(session).hasKeys(CARD, "Condition"));
         List<StoredResource> found = database.read(session -> new ResourceRepository(session).findInRanges(ranges, 10));
@@ -219,7 +219,7 @@ public abstract class StoredResourceContract extends MatchIndexContract {
     private List<String> sorted(boolean descending, Optional<StoredResource> after) {
         SearchParameter date =
                 SearchParameterRegistry.r4().find("Condition", "recorded-date").orElseThrow();
-        GlobalIndexKeyBuilder.Range range = PatientIndexKeyBuilder.sortRange(CARD.value(), "Condition", date)
+        GlobalIndexKeyBuilder.Range range = CardIndexKeyBuilder.sortRange(CARD.value(), "Condition", date)
                 .orElseThrow();
         String startKey = after.map(resource -> range.keyPrefix() + resource.sortKey(date))
                 .orElse(descending ? range.end() : range.keyPrefix());

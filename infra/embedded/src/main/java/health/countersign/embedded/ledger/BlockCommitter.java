@@ -47,7 +47,7 @@ final class BlockCommitter implements AutoCloseable {
 
     private void run() {
         try {
-            for (List<BlockCandidate> work = mempool.take(); !work.isEmpty(); work = mempool.take()) {
+            for (List<MempoolEntry> work = mempool.take(); !work.isEmpty(); work = mempool.take()) {
                 commit(work);
             }
         } catch (InterruptedException e) {
@@ -61,12 +61,12 @@ final class BlockCommitter implements AutoCloseable {
         }
     }
 
-    private void commit(List<BlockCandidate> work) {
+    private void commit(List<MempoolEntry> work) {
         Map<PendingTransaction, CommitOutcome> outcomes = new LinkedHashMap<>();
         List<Transaction> transactions = new ArrayList<>();
         long height = store.height() + 1;
         try {
-            for (BlockCandidate candidate : work) {
+            for (MempoolEntry candidate : work) {
                 BigchainDbTransactionValidator validation = candidate.verified() ? revalidation : fullValidation;
                 candidate
                         .parts()
@@ -99,7 +99,7 @@ final class BlockCommitter implements AutoCloseable {
         return new CommitOutcome.Committed(height);
     }
 
-    private static void fail(List<BlockCandidate> work, Exception reason) {
+    private static void fail(List<MempoolEntry> work, Exception reason) {
         work.forEach(
                 candidate -> candidate.parts().forEach(part -> part.outcome().completeExceptionally(reason)));
     }

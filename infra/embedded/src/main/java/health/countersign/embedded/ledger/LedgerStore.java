@@ -63,7 +63,7 @@ final class LedgerStore implements CommittedTransactionLookup, AutoCloseable {
             ByteBuffer ids = ByteBuffer.allocate(block.transactions().size() * RocksDbKeyEncoder.ID_BYTES);
             int index = 0;
             for (Transaction tx : block.transactions()) {
-                put(batch, tx, new ChainPosition(block.height(), index++));
+                put(batch, tx, new TransactionPosition(block.height(), index++));
                 ids.put(RocksDbKeyEncoder.id(tx.id()));
             }
             files.put(batch, Table.BLOCKS, RocksDbKeyEncoder.height(block.height()), ids.array());
@@ -73,10 +73,10 @@ final class LedgerStore implements CommittedTransactionLookup, AutoCloseable {
         height = block.height();
     }
 
-    private void put(WriteBatch batch, Transaction tx, ChainPosition position) {
+    private void put(WriteBatch batch, Transaction tx, TransactionPosition position) {
         byte[] id = RocksDbKeyEncoder.id(tx.id());
         byte[] bytes = tx.bytes();
-        ByteBuffer value = position.writeTo(ByteBuffer.allocate(ChainPosition.BYTES + bytes.length));
+        ByteBuffer value = position.writeTo(ByteBuffer.allocate(TransactionPosition.BYTES + bytes.length));
         files.put(batch, Table.TRANSACTIONS, id, value.put(bytes).array());
         for (Input input : tx.inputs()) {
             input.fulfills().ifPresent(spent -> files.put(batch, Table.SPENDS, RocksDbKeyEncoder.output(spent), id));
@@ -102,13 +102,13 @@ final class LedgerStore implements CommittedTransactionLookup, AutoCloseable {
 
     /** Returns the canonical JSON of a committed transaction. */
     Optional<byte[]> bytes(String id) {
-        return value(id).map(value -> Arrays.copyOfRange(value, ChainPosition.BYTES, value.length));
+        return value(id).map(value -> Arrays.copyOfRange(value, TransactionPosition.BYTES, value.length));
     }
 
     /** Returns the height of the block that contains a transaction. */
     OptionalLong heightOf(String id) {
         return value(id)
-                .map(value -> OptionalLong.of(ChainPosition.from(value, 0).height()))
+                .map(value -> OptionalLong.of(TransactionPosition.from(value, 0).height()))
                 .orElse(OptionalLong.empty());
     }
 

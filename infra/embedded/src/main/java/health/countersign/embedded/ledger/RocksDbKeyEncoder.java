@@ -43,9 +43,9 @@ final class RocksDbKeyEncoder {
     /**
      * Returns the index key of a transaction: its asset's id, followed by its block height and its index in the block.
      */
-    static byte[] ofAsset(String assetId, ChainPosition position) {
+    static byte[] ofAsset(String assetId, TransactionPosition position) {
         return position.writeTo(
-                        ByteBuffer.allocate(ID_BYTES + ChainPosition.BYTES).put(id(assetId)))
+                        ByteBuffer.allocate(ID_BYTES + TransactionPosition.BYTES).put(id(assetId)))
                 .array();
     }
 
@@ -57,9 +57,9 @@ final class RocksDbKeyEncoder {
         return Arrays.copyOf(text, text.length + 1);
     }
 
-    static byte[] ofOwner(String publicKey, ChainPosition position, int output) {
+    static byte[] ofOwner(String publicKey, TransactionPosition position, int output) {
         byte[] owner = owner(publicKey);
-        ByteBuffer key = ByteBuffer.allocate(owner.length + ChainPosition.BYTES + Integer.BYTES);
+        ByteBuffer key = ByteBuffer.allocate(owner.length + TransactionPosition.BYTES + Integer.BYTES);
         return position.writeTo(key.put(owner)).putInt(output).array();
     }
 

@@ -22,7 +22,7 @@ import org.rocksdb.WriteBatch;
  */
 record StoreIndexes(RocksDbTables files) {
 
-    void put(WriteBatch batch, Transaction tx, ChainPosition position) {
+    void put(WriteBatch batch, Transaction tx, TransactionPosition position) {
         byte[] id = RocksDbKeyEncoder.id(tx.id());
         byte[] link = ByteBuffer.allocate(1 + id.length)
                 .put(letter(tx.operation()))
@@ -56,7 +56,7 @@ record StoreIndexes(RocksDbTables files) {
     Optional<String> head(String assetId, Optional<Operation> operation) {
         return files.withIterator(Table.CHAINS, links -> {
             byte[] prefix = RocksDbKeyEncoder.id(assetId);
-            links.seekForPrev(RocksDbKeyEncoder.ofAsset(assetId, ChainPosition.LAST));
+            links.seekForPrev(RocksDbKeyEncoder.ofAsset(assetId, TransactionPosition.LAST));
             while (hasPrefix(prefix, links) && !matches(links.value(), operation)) {
                 links.prev();
             }
@@ -67,12 +67,12 @@ record StoreIndexes(RocksDbTables files) {
     /** Returns the ids of all assets in creation order. */
     List<String> assets() {
         return files.withIterator(Table.CHAINS, links -> {
-            SortedMap<ChainPosition, String> assets = new TreeMap<>();
+            SortedMap<TransactionPosition, String> assets = new TreeMap<>();
             links.seekToFirst();
             while (links.isValid()) {
                 String id = RocksDbKeyEncoder.id(links.key(), 0);
-                assets.put(ChainPosition.from(links.key(), RocksDbKeyEncoder.ID_BYTES), id);
-                links.seek(RocksDbKeyEncoder.ofAsset(id, ChainPosition.LAST));
+                assets.put(TransactionPosition.from(links.key(), RocksDbKeyEncoder.ID_BYTES), id);
+                links.seek(RocksDbKeyEncoder.ofAsset(id, TransactionPosition.LAST));
             }
             return List.copyOf(assets.values());
         });
@@ -84,7 +84,7 @@ record StoreIndexes(RocksDbTables files) {
             List<OutputReference> outputs = new ArrayList<>();
             byte[] prefix = RocksDbKeyEncoder.owner(publicKey);
             for (owned.seek(prefix); hasPrefix(prefix, owned); owned.next()) {
-                int number = ByteBuffer.wrap(owned.key()).getInt(prefix.length + ChainPosition.BYTES);
+                int number = ByteBuffer.wrap(owned.key()).getInt(prefix.length + TransactionPosition.BYTES);
                 outputs.add(new OutputReference(RocksDbKeyEncoder.id(owned.value(), 0), number));
             }
             return outputs;

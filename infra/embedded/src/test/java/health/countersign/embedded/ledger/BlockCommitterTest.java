@@ -101,7 +101,7 @@ class BlockCommitterTest {
                 .isInstanceOf(ExecutionException.class)
                 .hasMessageContaining("closed");
         committer.close();
-        assertThat(mempool.offer(BlockCandidate.ofVerified(alice.create("late"))))
+        assertThat(mempool.offer(MempoolEntry.ofVerified(alice.create("late"))))
                 .isEqualTo(Mempool.Admission.CLOSED);
         assertThat(published).isEmpty();
     }
@@ -111,10 +111,10 @@ class BlockCommitterTest {
         for (int i = 0; i < 5_000; i++) {
             // Fill the queue with entries that have no transactions. Only their number matters, and real transactions
             // would each need a signature.
-            assertThat(mempool.offer(new BlockCandidate(List.of(), true))).isEqualTo(Mempool.Admission.TAKEN);
+            assertThat(mempool.offer(new MempoolEntry(List.of(), true))).isEqualTo(Mempool.Admission.TAKEN);
         }
 
-        assertThat(mempool.offer(BlockCandidate.ofVerified(alice.create("too many"))))
+        assertThat(mempool.offer(MempoolEntry.ofVerified(alice.create("too many"))))
                 .isEqualTo(Mempool.Admission.FULL);
     }
 
@@ -129,7 +129,7 @@ class BlockCommitterTest {
     }
 
     private PendingTransaction offer(Transaction tx) {
-        BlockCandidate candidate = BlockCandidate.ofVerified(tx);
+        MempoolEntry candidate = MempoolEntry.ofVerified(tx);
         assertThat(mempool.offer(candidate)).isEqualTo(Mempool.Admission.TAKEN);
         return candidate.parts().get(0);
     }

@@ -4,12 +4,12 @@ import health.countersign.app.consortium.ConsortiumDirectoryLayout;
 import health.countersign.app.consortium.InfrastructureEndpoints.LedgerAddress;
 import health.countersign.app.consortium.ProgramPorts;
 import health.countersign.bigchaindb.BigchainDbNode;
-import health.countersign.consortium.keys.Agreement;
+import health.countersign.consortium.keys.FoundingAgreement;
 import health.countersign.faults.plan.DataLossKind;
 import health.countersign.faults.proxy.LedgerProxy;
 import health.countersign.faults.proxy.TcpProxy;
 import health.countersign.kafka.KafkaCluster;
-import health.countersign.lab.cluster.ClusterConsortium;
+import health.countersign.lab.cluster.ClusterConsortiumProvisioner;
 import health.countersign.lab.cluster.ClusterSize;
 import health.countersign.lab.cluster.LocalCluster;
 import health.countersign.processes.FreePortAllocator;
@@ -43,7 +43,7 @@ final class ClusterInfrastructure {
             return proxied(
                     vertx,
                     cluster,
-                    ClusterConsortium.prepare(cluster, files, Agreement.localExample(), ports, progress),
+                    ClusterConsortiumProvisioner.prepare(cluster, files, FoundingAgreement.localExample(), ports, progress),
                     ports);
         } catch (IOException | TimeoutException | RuntimeException e) {
             cluster.down();
@@ -52,7 +52,7 @@ final class ClusterInfrastructure {
     }
 
     private static Infrastructure proxied(
-            Vertx vertx, LocalCluster cluster, ClusterConsortium consortium, ProgramPorts ports) throws IOException {
+            Vertx vertx, LocalCluster cluster, ClusterConsortiumProvisioner consortium, ProgramPorts ports) throws IOException {
         List<BigchainDbNode> nodes = cluster.ledger().nodes();
         List<LedgerProxy> apis = new ArrayList<>();
         List<TcpProxy> streams = new ArrayList<>();

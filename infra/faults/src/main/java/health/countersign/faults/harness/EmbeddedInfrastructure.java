@@ -7,12 +7,12 @@ import health.countersign.app.consortium.InfrastructureEndpoints;
 import health.countersign.app.consortium.InfrastructureEndpoints.LedgerAddress;
 import health.countersign.app.consortium.OrganizationSettingsWriter;
 import health.countersign.app.consortium.ProgramPorts;
-import health.countersign.consortium.keys.Agreement;
+import health.countersign.consortium.keys.FoundingAgreement;
 import health.countersign.consortium.keys.LocalConsortiumCreator;
 import health.countersign.faults.plan.DataLossKind;
 import health.countersign.faults.proxy.LedgerProxy;
 import health.countersign.faults.proxy.TcpProxy;
-import health.countersign.lab.cluster.EmbeddedProcesses;
+import health.countersign.lab.cluster.EmbeddedInfrastructureRunner;
 import health.countersign.lab.run.LabProgramKind;
 import health.countersign.processes.FreePortAllocator;
 import io.vertx.core.Vertx;
@@ -37,7 +37,7 @@ final class EmbeddedInfrastructure {
     private final ConsortiumDirectoryLayout files;
     private final ProgramPorts programPorts;
     private final ConsortiumSettingsWriter folder;
-    private final EmbeddedProcesses processes;
+    private final EmbeddedInfrastructureRunner processes;
 
     /** The ports of the broker, the ledger's API and its event stream, followed by those of their three proxies. */
     private final List<Integer> ports = FreePortAllocator.take(6);
@@ -51,8 +51,8 @@ final class EmbeddedInfrastructure {
         this.vertx = vertx;
         this.files = files;
         this.programPorts = programPorts;
-        this.folder = ConsortiumSettingsWriter.openOrCreate(files, Agreement.localExample());
-        this.processes = new EmbeddedProcesses(files.log().getParent(), name -> {
+        this.folder = ConsortiumSettingsWriter.openOrCreate(files, FoundingAgreement.localExample());
+        this.processes = new EmbeddedInfrastructureRunner(files.log().getParent(), name -> {
             Map<String, String> variables = new HashMap<>(environment.apply(name));
             if (name.equals(LabProgramKind.BROKER.toString())) {
                 variables.put("COUNTERSIGN_ADVERTISED_PORT", String.valueOf(ports.get(3)));

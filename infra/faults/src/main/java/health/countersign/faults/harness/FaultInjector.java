@@ -226,13 +226,13 @@ public final class FaultInjector implements AutoCloseable {
      * cannot write.
      */
     private void fillDisk(PlannedFault fault) {
-        if (!system.disks().stream().allMatch(SmallDisk::isMounted)) {
+        if (!system.disks().stream().allMatch(FillableTmpfs::isMounted)) {
             progress.accept("skipping the disk-full fault: cannot mount a small tmpfs, which requires privileges");
             return;
         }
-        system.disks().forEach(SmallDisk::fill);
+        system.disks().forEach(FillableTmpfs::fill);
         waitDuration(fault);
-        system.disks().forEach(SmallDisk::free);
+        system.disks().forEach(FillableTmpfs::free);
         supervisor.restartExited();
     }
 

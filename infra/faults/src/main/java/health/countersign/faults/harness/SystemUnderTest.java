@@ -50,7 +50,7 @@ public final class SystemUnderTest implements AutoCloseable {
     private final ProgramPorts programPorts = LocalPorts.anyFree();
     private final ConsortiumProcessRunner programs;
     private final ProgramClassPathBuilder classes;
-    private final List<SmallDisk> disks = new ArrayList<>();
+    private final List<FillableTmpfs> disks = new ArrayList<>();
     private final Set<DataLossKind> lost = EnumSet.noneOf(DataLossKind.class);
     private Infrastructure shared;
 
@@ -119,8 +119,8 @@ public final class SystemUnderTest implements AutoCloseable {
         };
         progress.accept("the broker and the ledger are running");
         Path small = files.organization(ON_SMALL_DISKS);
-        disks.add(new SmallDisk(small.resolve("view")));
-        disks.add(new SmallDisk(small.resolve("validator")));
+        disks.add(new FillableTmpfs(small.resolve("view")));
+        disks.add(new FillableTmpfs(small.resolve("validator")));
         programs.start(shared.folder(), programPorts, progress);
     }
 
@@ -151,7 +151,7 @@ public final class SystemUnderTest implements AutoCloseable {
     }
 
     /** Returns the size-limited disks that a test can fill. One organization's service and validator write to them. */
-    List<SmallDisk> disks() {
+    List<FillableTmpfs> disks() {
         return disks;
     }
 
@@ -172,6 +172,6 @@ public final class SystemUnderTest implements AutoCloseable {
             shared.stop().run();
         }
         vertx.close().await();
-        disks.forEach(SmallDisk::unmount);
+        disks.forEach(FillableTmpfs::unmount);
     }
 }

@@ -2,7 +2,7 @@ package health.countersign.faults.load;
 
 import health.countersign.app.consortium.ConsortiumDirectoryLayout;
 import health.countersign.consortium.amendment.RecoveryKeySigner;
-import health.countersign.consortium.keys.Agreement;
+import health.countersign.consortium.keys.FoundingAgreement;
 import health.countersign.consortium.keys.KeyDirectory;
 import health.countersign.domain.Amendment;
 import health.countersign.domain.CanonicalJson;
@@ -213,7 +213,7 @@ public final class AmendmentWorkload implements AutoCloseable {
                 before.lanes(),
                 List.copyOf(members.values()),
                 sections,
-                Agreement.majority(members.keySet()),
+                FoundingAgreement.majority(members.keySet()),
                 before.ledger(),
                 before.partners());
         Amendment amendment =

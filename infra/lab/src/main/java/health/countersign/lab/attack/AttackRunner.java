@@ -10,14 +10,14 @@ import java.util.function.BiConsumer;
 public final class AttackRunner {
     private final DishonestSealsAttack dishonestSeals = new DishonestSealsAttack();
     private final List<Attack> all = List.of(
-            new TooFewSigners(),
+            new TooFewApprovalsAttack(),
             new ForgedApprovalAttack(),
             new ApprovalAsSealAttack(),
             new StaleBaseAttack(),
             new ReplayedProposalAttack(),
             new PhantomClaimAttack(),
             new DoublePaymentAttack(),
-            new WrongLane(),
+            new WrongLaneAttack(),
             new DirectLedgerWriteAttack(),
             dishonestSeals);
 

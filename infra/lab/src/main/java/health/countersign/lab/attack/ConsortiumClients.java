@@ -3,7 +3,7 @@ package health.countersign.lab.attack;
 import health.countersign.app.consortium.ConsortiumDirectoryLayout;
 import health.countersign.app.consortium.ProgramAddresses;
 import health.countersign.app.verify.LedgerReport;
-import health.countersign.app.verify.LedgerVerification;
+import health.countersign.app.verify.LedgerLanesVerifier;
 import health.countersign.client.Change;
 import health.countersign.client.Response;
 import health.countersign.domain.Consortium;
@@ -49,6 +49,6 @@ public record ConsortiumClients(
 
     /** Verifies the ledger as an auditor would. */
     public Future<LedgerReport> audit() {
-        return new LedgerVerification(vertx, consortium, ledger, Ed25519.preferred()).run(stage -> {});
+        return new LedgerLanesVerifier(vertx, consortium, ledger, Ed25519.preferred()).run(stage -> {});
     }
 }

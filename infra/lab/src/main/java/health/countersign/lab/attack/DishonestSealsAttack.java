@@ -1,7 +1,7 @@
 package health.countersign.lab.attack;
 
 import health.countersign.app.verify.LaneReport.Violation;
-import health.countersign.domain.BatchCondition;
+import health.countersign.domain.BatchValidityRule;
 import health.countersign.domain.EndorsedChange;
 import health.countersign.domain.Event.BatchCommitted;
 import health.countersign.domain.OrganizationId;
@@ -76,7 +76,7 @@ final class DishonestSealsAttack extends Attack {
         return context.await(context.clients().audit()).flaws().stream()
                 .filter(violation ->
                         violation.change().equals(Optional.of(proposal.id().hex())))
-                .filter(violation -> violation.code().equals(BatchCondition.QUORUM.wire()))
+                .filter(violation -> violation.code().equals(BatchValidityRule.QUORUM.wire()))
                 .map(Violation::line)
                 .map(line -> Result.blocked("the unapproved change was detected and not applied, and later changes still" + " commit: " + line))
                 .findFirst()

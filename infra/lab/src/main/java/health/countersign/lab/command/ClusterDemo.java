@@ -4,14 +4,14 @@ import health.countersign.app.console.Console;
 import health.countersign.app.consortium.ConsortiumDirectoryLayout;
 import health.countersign.app.consortium.ProgramAddresses;
 import health.countersign.app.consortium.ProgramPorts;
-import health.countersign.consortium.keys.Agreement;
-import health.countersign.lab.cluster.ClusterConsortium;
+import health.countersign.consortium.keys.FoundingAgreement;
+import health.countersign.lab.cluster.ClusterConsortiumProvisioner;
 import health.countersign.lab.cluster.ConsortiumProcessRunner;
 import health.countersign.lab.cluster.LocalCluster;
 import health.countersign.lab.demo.DemoRun;
 import health.countersign.lab.demo.DemoSettings;
 import health.countersign.lab.local.LocalPorts;
-import health.countersign.lab.local.RunningConsortium;
+import health.countersign.lab.local.ConsortiumConnectionInfo;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
@@ -23,14 +23,14 @@ final class ClusterDemo {
     private final ConsortiumDirectoryLayout files;
     private final ConsortiumProcessRunner programs;
     private final ClusterOptions size;
-    private final Consumer<RunningConsortium> afterwards;
+    private final Consumer<ConsortiumConnectionInfo> afterwards;
 
     /**
      * Creates a demo for the cluster in the given directory.
      *
      * @param afterwards receives the consortium at the end of the demo, while it is still running
      */
-    ClusterDemo(Console console, Path directory, ClusterOptions size, Consumer<RunningConsortium> afterwards) {
+    ClusterDemo(Console console, Path directory, ClusterOptions size, Consumer<ConsortiumConnectionInfo> afterwards) {
         this.console = console;
         this.directory = directory;
         this.files = new ConsortiumDirectoryLayout(directory.resolve("consortium"));
@@ -68,12 +68,12 @@ final class ClusterDemo {
 
     private boolean runOn(DemoRun run, LocalCluster cluster, Runnable halfWay) throws Exception {
         ProgramPorts ports = LocalPorts.anyFree();
-        ClusterConsortium consortium = ClusterConsortium.prepare(
-                cluster, files, Agreement.localExample(), ports, step -> console.note("prepared " + step));
+        ClusterConsortiumProvisioner consortium = ClusterConsortiumProvisioner.prepare(
+                cluster, files, FoundingAgreement.localExample(), ports, step -> console.note("prepared " + step));
         programs.start(consortium.folder(), ports, program -> console.note("started " + program));
         console.line("%d programs are running, each in its own process; logs in %s"
                 .formatted(programs.running().size(), files.log().getParent()));
-        RunningConsortium running = new RunningConsortium(
+        ConsortiumConnectionInfo running = new ConsortiumConnectionInfo(
                 files,
                 consortium.folder().consortium(),
                 ProgramAddresses.read(files.addresses()),

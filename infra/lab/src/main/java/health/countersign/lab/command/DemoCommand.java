@@ -7,7 +7,7 @@ import health.countersign.app.console.ExitCode;
 import health.countersign.app.console.LogConfigurator;
 import health.countersign.app.consortium.ConsortiumDirectoryLayout;
 import health.countersign.app.records.FhirFileReader;
-import health.countersign.consortium.keys.Agreement;
+import health.countersign.consortium.keys.FoundingAgreement;
 import health.countersign.lab.demo.DemoRun;
 import health.countersign.lab.demo.DemoSettings;
 import health.countersign.lab.local.LocalConsortium;
@@ -148,7 +148,7 @@ public final class DemoCommand extends ConsoleCommand {
         LogConfigurator.logTo(files.log(), parent.verbose());
         // Use two lanes, because one attack needs a wrong lane: it places a change on a lane other than its card's.
         LocalConsortiumSettings settings = new LocalConsortiumSettings(
-                files, LocalPorts.free(), Agreement.localExample().withLanes(2));
+                files, LocalPorts.free(), FoundingAgreement.localExample().withLanes(2));
         console.line("running one broker and one ledger node in this JVM;"
                 + " use 'demo --cluster' for real BigchainDB, a Kafka cluster and PostgreSQL");
         try (LocalConsortium local = StartupReporter.start(console, settings)) {

@@ -6,7 +6,7 @@ import health.countersign.app.console.Console;
 import health.countersign.app.console.ExitCode;
 import health.countersign.app.console.LogConfigurator;
 import health.countersign.app.consortium.ConsortiumDirectoryLayout;
-import health.countersign.consortium.keys.Agreement;
+import health.countersign.consortium.keys.FoundingAgreement;
 import health.countersign.lab.demo.DemoSession;
 import health.countersign.lab.load.CardDistribution;
 import health.countersign.lab.load.FhirThroughputBenchmark;
@@ -148,7 +148,7 @@ public final class LoadCommand extends ConsoleCommand {
             }
             return measure(console, settings, new ConsortiumDirectoryLayout(directory), Optional.empty());
         }
-        Agreement founders = founders();
+        FoundingAgreement founders = founders();
         Path tempDirectory = Files.createTempDirectory("countersign-load-");
         ConsortiumDirectoryLayout files = new ConsortiumDirectoryLayout(tempDirectory);
         LogConfigurator.logTo(files.log(), parent.verbose());
@@ -162,18 +162,18 @@ public final class LoadCommand extends ConsoleCommand {
         }
     }
 
-    private Agreement founders() {
+    private FoundingAgreement founders() {
         try {
             return organizations
-                    .map(Agreement::trial)
-                    .orElseGet(Agreement::localExample)
+                    .map(FoundingAgreement::trial)
+                    .orElseGet(FoundingAgreement::localExample)
                     .withLanes(1);
         } catch (IllegalArgumentException invalid) {
             throw CommandFailure.usage("invalid value for --organizations: " + invalid.getMessage());
         }
     }
 
-    private int runLocally(Console console, LoadSettings settings, ConsortiumDirectoryLayout files, Agreement founders)
+    private int runLocally(Console console, LoadSettings settings, ConsortiumDirectoryLayout files, FoundingAgreement founders)
             throws Exception {
         LocalConsortiumSettings local = new LocalConsortiumSettings(files, LocalPorts.free(), founders);
         try (LocalConsortium running = StartupReporter.start(console, local)) {
@@ -186,7 +186,7 @@ public final class LoadCommand extends ConsoleCommand {
      * batches.
      */
     private int runOnRealLedger(
-            Console console, LoadSettings settings, ConsortiumDirectoryLayout files, Agreement founders)
+            Console console, LoadSettings settings, ConsortiumDirectoryLayout files, FoundingAgreement founders)
             throws Exception {
         try (TemporaryBigchainDbNode ledger = TemporaryBigchainDbNode.start(files.ledger(), console)) {
             processes.addAll(ledger.processes());
@@ -209,7 +209,7 @@ public final class LoadCommand extends ConsoleCommand {
     private static LocalConsortiumSettings localSettings(
             TemporaryBigchainDbNode ledger,
             ConsortiumDirectoryLayout files,
-            Agreement founders,
+            FoundingAgreement founders,
             Map<String, String> validator) {
         return new LocalConsortiumSettings(
                 files, LocalPorts.free(), founders, Optional.of(ledger.address()), validator);

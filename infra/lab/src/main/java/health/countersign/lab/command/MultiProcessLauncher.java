@@ -7,12 +7,12 @@ import health.countersign.app.consortium.GenesisWriter;
 import health.countersign.app.consortium.InfrastructureEndpoints;
 import health.countersign.app.consortium.ProgramKind;
 import health.countersign.app.consortium.ProgramPorts;
-import health.countersign.consortium.keys.Agreement;
+import health.countersign.consortium.keys.FoundingAgreement;
 import health.countersign.consortium.keys.LocalConsortiumCreator;
 import health.countersign.embedded.DirectoryLock;
-import health.countersign.lab.cluster.ClusterConsortium;
+import health.countersign.lab.cluster.ClusterConsortiumProvisioner;
 import health.countersign.lab.cluster.ConsortiumProcessRunner;
-import health.countersign.lab.cluster.EmbeddedProcesses;
+import health.countersign.lab.cluster.EmbeddedInfrastructureRunner;
 import health.countersign.lab.cluster.LocalCluster;
 import health.countersign.lab.cluster.ProgramProcess;
 import health.countersign.lab.cluster.ReplicaCounts;
@@ -34,7 +34,7 @@ final class MultiProcessLauncher implements AutoCloseable {
     private final Console console;
     private final ConsortiumDirectoryLayout files;
     private final DirectoryLock lock;
-    private final EmbeddedProcesses shared;
+    private final EmbeddedInfrastructureRunner shared;
     private final ConsortiumProcessRunner programs;
     private final ShutdownHook stop;
     private volatile boolean stopping;
@@ -48,14 +48,14 @@ final class MultiProcessLauncher implements AutoCloseable {
         this.console = console;
         this.files = files;
         this.lock = DirectoryLock.of(files.directory());
-        this.shared = new EmbeddedProcesses(logs);
+        this.shared = new EmbeddedInfrastructureRunner(logs);
         this.programs = new ConsortiumProcessRunner(logs, replicaCounts);
         this.stop = ShutdownHook.of(this::stop);
         ManagedProcess.findAll(logs).forEach(ManagedProcess::kill);
     }
 
     /** Starts a broker and a ledger node, then the consortium's programs. */
-    void start(Agreement agreement, LocalPorts ports) throws IOException {
+    void start(FoundingAgreement agreement, LocalPorts ports) throws IOException {
         ProgramPorts programPorts = checkedPorts(ports, agreement);
         ConsortiumSettingsWriter folder = ConsortiumSettingsWriter.openOrCreate(files, agreement);
         InfrastructureEndpoints infrastructureEndpoints = ports.infrastructure();
@@ -68,15 +68,15 @@ final class MultiProcessLauncher implements AutoCloseable {
     }
 
     /** Starts the consortium's programs on a running cluster. */
-    void start(LocalCluster cluster, Agreement agreement, LocalPorts ports) throws IOException, TimeoutException {
+    void start(LocalCluster cluster, FoundingAgreement agreement, LocalPorts ports) throws IOException, TimeoutException {
         ProgramPorts programPorts = checkedPorts(ports, agreement);
-        ConsortiumSettingsWriter folder = ClusterConsortium.prepare(
+        ConsortiumSettingsWriter folder = ClusterConsortiumProvisioner.prepare(
                         cluster, files, agreement, programPorts, step -> console.note("prepared " + step))
                 .folder();
         start(folder, programPorts);
     }
 
-    private ProgramPorts checkedPorts(LocalPorts ports, Agreement agreement) throws IOException {
+    private ProgramPorts checkedPorts(LocalPorts ports, FoundingAgreement agreement) throws IOException {
         int organizations = ConsortiumSettingsWriter.size(files, agreement);
         ports.requireUsable(organizations);
         return ports.programs(organizations);

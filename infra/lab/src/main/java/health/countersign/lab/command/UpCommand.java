@@ -11,7 +11,7 @@ import health.countersign.app.consortium.ConsortiumDirectoryLayout;
 import health.countersign.app.consortium.GatewaySettingsWriter;
 import health.countersign.app.consortium.ProgramAddresses;
 import health.countersign.consortium.founding.AgreementFileReader;
-import health.countersign.consortium.keys.Agreement;
+import health.countersign.consortium.keys.FoundingAgreement;
 import health.countersign.lab.cluster.ReplicaCounts;
 import health.countersign.lab.local.FirstAmendmentSubmitter;
 import health.countersign.lab.local.LocalConsortium;
@@ -129,9 +129,9 @@ public final class UpCommand extends ConsoleCommand {
     @Override
     protected int run(Console console) throws Exception {
         boolean separate = processes || copies != 1 || cluster != null;
-        Agreement defaults =
-                separate ? Agreement.localExample() : Agreement.localExample().withLanes(1);
-        Agreement founders = agreement == null ? defaults : AgreementFileReader.read(agreement);
+        FoundingAgreement defaults =
+                separate ? FoundingAgreement.localExample() : FoundingAgreement.localExample().withLanes(1);
+        FoundingAgreement founders = agreement == null ? defaults : AgreementFileReader.read(agreement);
         ShutdownSignal stop = new ShutdownSignal();
         try {
             if (separate) {
@@ -145,7 +145,7 @@ public final class UpCommand extends ConsoleCommand {
         return ExitCode.OK;
     }
 
-    private void run(Console console, Agreement founders, ShutdownSignal stop) {
+    private void run(Console console, FoundingAgreement founders, ShutdownSignal stop) {
         ConsortiumDirectoryLayout files = directory.files();
         LogConfigurator.logTo(files.log(), parent.verbose());
         Runnable amend = amendmentStep(console, files);
@@ -164,7 +164,7 @@ public final class UpCommand extends ConsoleCommand {
         }
     }
 
-    private void runAsProcesses(Console console, Agreement founders, ShutdownSignal stop) throws Exception {
+    private void runAsProcesses(Console console, FoundingAgreement founders, ShutdownSignal stop) throws Exception {
         ConsortiumDirectoryLayout files = cluster == null ? directory.files() : clusterFiles();
         LogConfigurator.logTo(files.log(), parent.verbose());
         Runnable amend = amendmentStep(console, files);

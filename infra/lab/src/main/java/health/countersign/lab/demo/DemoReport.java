@@ -1,7 +1,7 @@
 package health.countersign.lab.demo;
 
 import health.countersign.app.submit.EntryResult;
-import health.countersign.app.submit.ImportRun;
+import health.countersign.app.submit.FhirBulkImporter;
 import health.countersign.app.verify.LaneReport;
 import health.countersign.app.verify.LedgerReport;
 import health.countersign.lab.attack.AttackRunner;
@@ -42,7 +42,7 @@ record DemoReport(
      * @param latencies the latencies of the Bundles in which the changes were sent
      */
     record Load(int changes, double seconds, LatencyHistogram latencies) {
-        static Load of(ImportRun.Result submitted, double seconds) {
+        static Load of(FhirBulkImporter.Result submitted, double seconds) {
             long changes = submitted.results().stream()
                     .map(EntryResult::change)
                     .filter(change -> !change.isEmpty())

@@ -4,7 +4,7 @@ import health.countersign.app.console.Console;
 import health.countersign.app.console.ProgressReporter;
 import health.countersign.app.records.FhirFileContents;
 import health.countersign.app.records.SourceEntry;
-import health.countersign.app.submit.ImportRun;
+import health.countersign.app.submit.FhirBulkImporter;
 import health.countersign.app.verify.LedgerReport;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Section;
@@ -15,7 +15,7 @@ import health.countersign.lab.attack.MessageForger;
 import health.countersign.lab.attack.ScenarioRoleSelector;
 import health.countersign.lab.attack.TargetCard;
 import health.countersign.lab.attack.TopicObserver;
-import health.countersign.lab.local.RunningConsortium;
+import health.countersign.lab.local.ConsortiumConnectionInfo;
 import health.countersign.platform.log.EventLog;
 import health.countersign.platform.operations.WallClock;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -50,7 +50,7 @@ public final class DemoRun {
      *     of the FHIR entries have an outcome.
      * @return whether the demo succeeded
      */
-    public boolean run(RunningConsortium consortium, Runnable atMidpoint) throws Exception {
+    public boolean run(ConsortiumConnectionInfo consortium, Runnable atMidpoint) throws Exception {
         List<SourceEntry> entries = records.entries();
         ScenarioRoleSelector roles =
                 new ScenarioRoleSelector(consortium.consortium().document());
@@ -62,7 +62,7 @@ public final class DemoRun {
             ConsortiumClients clients = session.clients();
             LedgerReport before = clients.audit().await(TIMEOUT_SECONDS, TimeUnit.SECONDS);
             long start = System.nanoTime();
-            ImportRun.Result submitted = submit(clients, entries, atMidpoint);
+            FhirBulkImporter.Result submitted = submit(clients, entries, atMidpoint);
             double seconds = (System.nanoTime() - start) / 1e9;
             List<String> faults = faults(consortium, clients, submitted);
             EventLog log = EventLog.open(clients.vertx(), consortium.kafka(), new SimpleMeterRegistry());
@@ -93,7 +93,7 @@ public final class DemoRun {
      * Returns a message for each problem with the import. A problem is an unreadable input, or a change whose status in
      * the REST API differs from the status that the import reported.
      */
-    private List<String> faults(RunningConsortium consortium, ConsortiumClients clients, ImportRun.Result submitted) {
+    private List<String> faults(ConsortiumConnectionInfo consortium, ConsortiumClients clients, FhirBulkImporter.Result submitted) {
         List<OrganizationId> organizations =
                 List.copyOf(consortium.addresses().services().keySet());
         List<String> faults = new ArrayList<>(new OutcomeCrossCheck(clients, organizations)
@@ -103,7 +103,7 @@ public final class DemoRun {
         return faults;
     }
 
-    private ImportRun.Result submit(ConsortiumClients clients, List<SourceEntry> entries, Runnable atMidpoint) {
+    private FhirBulkImporter.Result submit(ConsortiumClients clients, List<SourceEntry> entries, Runnable atMidpoint) {
         int total = entries.size();
         try (ProgressReporter progress = new MidpointTrigger(console.progress("entries", total), total, atMidpoint)) {
             return newImport(clients, settings.inFlight(), progress)
@@ -112,7 +112,7 @@ public final class DemoRun {
         }
     }
 
-    static ImportRun newImport(ConsortiumClients clients, int concurrency, ProgressReporter progress) {
+    static FhirBulkImporter newImport(ConsortiumClients clients, int concurrency, ProgressReporter progress) {
         ScenarioRoleSelector roles =
                 new ScenarioRoleSelector(clients.consortium().document());
         Function<Section, OrganizationId> authors = section -> switch (section) {
@@ -120,10 +120,10 @@ public final class DemoRun {
             case INSURANCE -> roles.insurance();
             case IDENTITY, MEDICAL, CONSENT -> roles.author();
         };
-        return new ImportRun(
+        return new FhirBulkImporter(
                 clients.vertx(),
                 clients.members()::of,
-                new ImportRun.Settings(authors, "?reason=demo", TIMEOUT, concurrency),
+                new FhirBulkImporter.Settings(authors, "?reason=demo", TIMEOUT, concurrency),
                 progress);
     }
 

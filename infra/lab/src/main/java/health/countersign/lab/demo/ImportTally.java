@@ -2,7 +2,7 @@ package health.countersign.lab.demo;
 
 import health.countersign.app.submit.EntryResult;
 import health.countersign.app.submit.EntryResult.State;
-import health.countersign.app.submit.ImportRun;
+import health.countersign.app.submit.FhirBulkImporter;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -17,7 +17,7 @@ import java.util.TreeMap;
  */
 public record ImportTally(
         int read, int committed, Map<String, Long> refused, Map<String, Long> leftOut, int unaccounted) {
-    public static ImportTally of(int read, ImportRun.Result submitted) {
+    public static ImportTally of(int read, FhirBulkImporter.Result submitted) {
         Map<String, Long> refused = new TreeMap<>();
         Map<String, Long> leftOut = new TreeMap<>();
         for (EntryResult result : submitted.results()) {

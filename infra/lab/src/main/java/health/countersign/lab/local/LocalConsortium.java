@@ -9,7 +9,7 @@ import health.countersign.app.consortium.InfrastructureEndpoints;
 import health.countersign.app.consortium.OrganizationSettingsWriter;
 import health.countersign.app.consortium.ProgramAddresses;
 import health.countersign.app.consortium.ProgramPorts;
-import health.countersign.app.consortium.RandomSecret;
+import health.countersign.app.consortium.RandomSecretFile;
 import health.countersign.consortium.keys.LocalConsortiumCreator;
 import health.countersign.domain.Consortium;
 import health.countersign.domain.OrganizationId;
@@ -116,7 +116,7 @@ public final class LocalConsortium implements AutoCloseable {
         return lifecycleStack.start(
                 "sign-in",
                 () -> LocalIdentityProvider.start(
-                                vertx, DirectoryTokenIssuer.of(files), RandomSecret.loadOrCreate(files.signInKey()))
+                                vertx, DirectoryTokenIssuer.of(files), RandomSecretFile.loadOrCreate(files.signInKey()))
                         .await(),
                 running -> running.stop().await());
     }
@@ -137,8 +137,8 @@ public final class LocalConsortium implements AutoCloseable {
     }
 
     /** Returns the files, addresses and Kafka settings that a client needs to use this consortium. */
-    public RunningConsortium running() {
-        return new RunningConsortium(files, consortium, addresses, KafkaSettings.at(addresses.kafka()));
+    public ConsortiumConnectionInfo running() {
+        return new ConsortiumConnectionInfo(files, consortium, addresses, KafkaSettings.at(addresses.kafka()));
     }
 
     public ProgramAddresses addresses() {

@@ -5,7 +5,7 @@ import health.countersign.app.consortium.InfrastructureEndpoints;
 import health.countersign.app.consortium.OrganizationSettingsWriter;
 import health.countersign.app.consortium.ProgramKind;
 import health.countersign.app.consortium.ProgramPorts;
-import health.countersign.app.consortium.RandomSecret;
+import health.countersign.app.consortium.RandomSecretFile;
 import health.countersign.billing.BillingRules;
 import health.countersign.insurance.InsuranceRules;
 import health.countersign.medical.MedicalRules;
@@ -103,7 +103,7 @@ final class LocalServiceFactory {
     NotificationSettings notificationSettings(OrganizationSettingsWriter organization) throws IOException {
         Map<String, String> environment = Map.of(
                 "COUNTERSIGN_CURSOR_KEY",
-                        RandomSecret.loadOrCreate(files.cursorKey()).reveal(),
+                        RandomSecretFile.loadOrCreate(files.cursorKey()).reveal(),
                 // allow webhooks to loopback addresses, because their receivers run on this machine
                 "COUNTERSIGN_WEBHOOKS_NETWORKS", "127.0.0.0/8,::1",
                 "COUNTERSIGN_CONSORTIUM", files.consortium().toString());

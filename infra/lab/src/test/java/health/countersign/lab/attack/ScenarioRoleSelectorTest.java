@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import health.countersign.app.console.CommandFailure;
-import health.countersign.consortium.keys.Agreement;
+import health.countersign.consortium.keys.FoundingAgreement;
 import health.countersign.consortium.keys.Founder;
 import health.countersign.consortium.keys.LocalConsortiumCreator;
 import health.countersign.domain.PolicyParser;
@@ -20,8 +20,8 @@ class ScenarioRoleSelectorTest {
     /** A consortium without a billing office can still receive changes. The demo reports which role is missing. */
     @Test
     void missingRoleFailsOnlyWhenItIsUsed(@TempDir Path directory) throws Exception {
-        Agreement defaults = Agreement.localExample();
-        Agreement clinical = new Agreement(
+        FoundingAgreement defaults = FoundingAgreement.localExample();
+        FoundingAgreement clinical = new FoundingAgreement(
                 "valley",
                 List.of(Founder.of("lab", "Laboratory", "medical"), Founder.of("ward", "Ward", "medical")),
                 Map.of(Section.MEDICAL, defaults.sections().get(Section.MEDICAL)),

@@ -12,7 +12,7 @@ import health.countersign.app.consortium.ProgramAddresses;
 import health.countersign.app.consortium.ProgramPorts;
 import health.countersign.client.Change;
 import health.countersign.client.Response;
-import health.countersign.consortium.keys.Agreement;
+import health.countersign.consortium.keys.FoundingAgreement;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.PolicyParser;
 import health.countersign.domain.Role;
@@ -127,8 +127,8 @@ class SeparateProgramsIT {
      * Returns the default consortium definition with fewer readers per section. Only the identity section is readable
      * by all, so each other section has a member that may not read it.
      */
-    private static Agreement restrictedAgreement() {
-        Agreement defaults = Agreement.localExample();
+    private static FoundingAgreement restrictedAgreement() {
+        FoundingAgreement defaults = FoundingAgreement.localExample();
         Map<Section, SectionAccessRules> sections = new EnumMap<>(defaults.sections());
         sections.computeIfPresent(Section.BILLING, (section, terms) -> readBy(terms, "billing", "insurance"));
         sections.computeIfPresent(Section.INSURANCE, (section, terms) -> readBy(terms, "billing", "insurance"));
@@ -136,7 +136,7 @@ class SeparateProgramsIT {
                 Section.CONSENT,
                 new SectionAccessRules(
                         roles("medical"), roles("medical", "insurance"), PolicyParser.parse("all(role:insurance)")));
-        return new Agreement(
+        return new FoundingAgreement(
                 defaults.id(),
                 defaults.founders(),
                 sections,

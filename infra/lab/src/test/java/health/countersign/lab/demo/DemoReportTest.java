@@ -7,7 +7,7 @@ import health.countersign.app.records.FhirFileReader;
 import health.countersign.app.records.SourceEntry;
 import health.countersign.app.submit.EntryResult;
 import health.countersign.app.submit.EntryResult.State;
-import health.countersign.app.submit.ImportRun;
+import health.countersign.app.submit.FhirBulkImporter;
 import health.countersign.app.verify.LaneReport;
 import health.countersign.app.verify.LaneReport.Violation;
 import health.countersign.app.verify.LedgerReport;
@@ -107,8 +107,8 @@ class DemoReportTest {
     }
 
     /** Returns an import result with the given entries and one duplicate entry. */
-    private static ImportRun.Result submitted(EntryResult... results) {
-        return new ImportRun.Result(List.of(results), 1, Map.of(), List.of(), List.of());
+    private static FhirBulkImporter.Result submitted(EntryResult... results) {
+        return new FhirBulkImporter.Result(List.of(results), 1, Map.of(), List.of(), List.of());
     }
 
     private static EntryResult result(int position, State state, String reason) throws Exception {

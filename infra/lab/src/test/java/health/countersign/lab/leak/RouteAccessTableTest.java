@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import health.countersign.consortium.keys.Agreement;
+import health.countersign.consortium.keys.FoundingAgreement;
 import health.countersign.consortium.keys.LocalConsortiumCreator;
 import health.countersign.domain.OrganizationId;
 import health.countersign.fhirapi.FhirApi;
@@ -21,7 +21,7 @@ import health.countersign.notification.NotificationVerticle;
 import health.countersign.platform.http.ApiRoutes;
 import health.countersign.platform.http.OpenApiLoader;
 import health.countersign.platform.settings.Settings;
-import health.countersign.restapi.MemberApi;
+import health.countersign.restapi.MemberApiRouter;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
 import io.vertx.ext.web.Router;
@@ -57,7 +57,7 @@ class RouteAccessTableTest {
 
     @Test
     void organizationHasOneRowForEachRouteOfItsOpenApiDocumentAndItsFhirApi(Vertx vertx) throws Exception {
-        Set<String> routes = new TreeSet<>(ApiRoutes.documented(MemberApi.document()));
+        Set<String> routes = new TreeSet<>(ApiRoutes.documented(MemberApiRouter.document()));
         // Merge the two routes of each FHIR operation. It is mounted with both $ and %24, because some clients escape
         // the dollar sign.
         ApiRoutes.mounted(fhirRouter(vertx)).forEach(route -> routes.add(route.replace("%24", "$")));
@@ -129,7 +129,7 @@ class RouteAccessTableTest {
     private Router fhirRouter(Vertx vertx) throws Exception {
         OrganizationId id = new OrganizationId("hospital-a");
         LocalConsortiumCreator founding = new LocalConsortiumCreator(directory, Ed25519.preferred());
-        var consortium = founding.found(Agreement.localExample()).consortium();
+        var consortium = founding.found(FoundingAgreement.localExample()).consortium();
         LocalMember self = new LocalMember(id, founding.keys(id).ring(), consortium, Ed25519.preferred());
         SharedApiDependencies member =
                 new SharedApiDependencies(self, null, new SubmissionPipeline(null, null), null, null, null, null, null);

@@ -11,8 +11,8 @@ import com.microsoft.playwright.options.AriaRole;
 import health.countersign.app.consortium.ConsortiumDirectoryLayout;
 import health.countersign.app.consortium.ConsortiumSettingsWriter;
 import health.countersign.app.consortium.DirectoryTokenIssuer;
-import health.countersign.app.consortium.RandomSecret;
-import health.countersign.consortium.keys.Agreement;
+import health.countersign.app.consortium.RandomSecretFile;
+import health.countersign.consortium.keys.FoundingAgreement;
 import health.countersign.domain.OrganizationId;
 import health.countersign.lab.ConsortiumFixtures;
 import health.countersign.platform.auth.SmartConfiguration;
@@ -65,9 +65,9 @@ class LocalIdentityProviderIT {
     @BeforeEach
     void start(Vertx vertx) throws Exception {
         ConsortiumDirectoryLayout files = new ConsortiumDirectoryLayout(directory.resolve("data"));
-        folder = ConsortiumSettingsWriter.openOrCreate(files, Agreement.localExample());
+        folder = ConsortiumSettingsWriter.openOrCreate(files, FoundingAgreement.localExample());
         identityProvider = await(LocalIdentityProvider.start(
-                vertx, DirectoryTokenIssuer.of(files), RandomSecret.loadOrCreate(files.signInKey())));
+                vertx, DirectoryTokenIssuer.of(files), RandomSecretFile.loadOrCreate(files.signInKey())));
         serve(vertx, Optional.of(identityProvider.address().resolve("/logout")));
     }
 

@@ -6,8 +6,8 @@ import health.countersign.app.consortium.ConsortiumDirectoryLayout;
 import health.countersign.app.consortium.ConsortiumSettingsWriter;
 import health.countersign.app.consortium.InfrastructureEndpoints;
 import health.countersign.app.consortium.OrganizationSettingsWriter;
-import health.countersign.app.consortium.RandomSecret;
-import health.countersign.consortium.keys.Agreement;
+import health.countersign.app.consortium.RandomSecretFile;
+import health.countersign.consortium.keys.FoundingAgreement;
 import health.countersign.notification.NotificationSettings;
 import health.countersign.store.engine.Durability;
 import health.countersign.store.engine.StoreSettings;
@@ -37,7 +37,7 @@ class LocalServiceFactoryTest {
     @BeforeEach
     void createConsortium() throws IOException {
         files = new ConsortiumDirectoryLayout(directory.resolve("data"));
-        organizations = ConsortiumSettingsWriter.openOrCreate(files, Agreement.localExample())
+        organizations = ConsortiumSettingsWriter.openOrCreate(files, FoundingAgreement.localExample())
                 .organizations();
         services = new LocalServiceFactory(files, INFRASTRUCTURE, new LocalPorts(8080, 9092, 9984).services());
     }
@@ -50,7 +50,7 @@ class LocalServiceFactoryTest {
         ValidatorSettings validator = services.validatorSettings(first, Map.of());
 
         assertThat(notification.cursorKey())
-                .isEqualTo(RandomSecret.loadOrCreate(directory.resolve("data/notification/cursor.key")));
+                .isEqualTo(RandomSecretFile.loadOrCreate(directory.resolve("data/notification/cursor.key")));
         assertThat(notification.consortium()).isEqualTo(directory.resolve("data/consortium.json"));
         assertThat(notification.stream().reads()).isEmpty();
         assertThat(validator.streams().directory()).isEqualTo(directory.resolve("data/validator"));

@@ -1,6 +1,6 @@
 package health.countersign.lab.years;
 
-import health.countersign.app.client.Blocking;
+import health.countersign.app.client.FutureAwaiter;
 import health.countersign.consortium.keys.KeyDirectory;
 import health.countersign.consortium.keys.OwnerOnlyFileWriter;
 import health.countersign.domain.Bytes;
@@ -75,7 +75,7 @@ final class StolenKeyAttacker {
                             signer.sign(session, List.of(opening), true).get(0))
                     .join();
         }
-        Blocking.run(vertx -> {
+        FutureAwaiter.run(vertx -> {
             EventLog log = EventLog.open(vertx, settings.kafka(), new SimpleMeterRegistry());
             return log.append(
                             Topic.PROPOSALS,

@@ -1,6 +1,6 @@
 package health.countersign.app.command;
 
-import health.countersign.app.command.option.MemberServiceClient;
+import health.countersign.app.command.option.ConsortiumApiClient;
 import health.countersign.app.command.option.ServiceCommand;
 import health.countersign.app.command.option.StatusFormatter;
 import health.countersign.app.console.CommandFailure;
@@ -61,7 +61,7 @@ final class DestroyReplacedKeysCommand extends ServiceCommand {
     }
 
     private int destroy(Path directory, Console console) throws IOException {
-        MemberServiceClient service = new MemberServiceClient(caller);
+        ConsortiumApiClient service = new ConsortiumApiClient(caller);
         Epoch latest = service.history().latest();
         KeyDirectory keys = new KeyDirectory(directory, Ed25519.preferred());
         List<PublicKey> replaced = findReplaced(latest, keys.wrappingKeys(), directory);

@@ -1,6 +1,6 @@
 package health.countersign.app.command;
 
-import health.countersign.app.command.option.MemberServiceClient;
+import health.countersign.app.command.option.ConsortiumApiClient;
 import health.countersign.app.command.option.ServiceCommand;
 import health.countersign.app.command.option.StatusFormatter;
 import health.countersign.app.console.Console;
@@ -28,7 +28,7 @@ public final class StatusCommand extends ServiceCommand {
 
     @Override
     protected int run(Console console) {
-        Response status = new MemberServiceClient(caller).status();
+        Response status = new ConsortiumApiClient(caller).status();
         StatusFormatter formatter = new StatusFormatter(status.json());
         if (json) {
             console.line(PrettyJson.of(status.body().getBytes()));

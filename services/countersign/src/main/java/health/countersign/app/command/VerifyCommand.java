@@ -1,6 +1,6 @@
 package health.countersign.app.command;
 
-import health.countersign.app.client.Blocking;
+import health.countersign.app.client.FutureAwaiter;
 import health.countersign.app.command.option.ArgumentCheck;
 import health.countersign.app.command.option.ConsoleCommand;
 import health.countersign.app.command.option.DirectoryOption;
@@ -14,7 +14,7 @@ import health.countersign.app.proof.PackReader;
 import health.countersign.app.proof.PackVerificationReport;
 import health.countersign.app.proof.PackVerifier;
 import health.countersign.app.verify.LedgerReport;
-import health.countersign.app.verify.LedgerVerification;
+import health.countersign.app.verify.LedgerLanesVerifier;
 import health.countersign.domain.CanonicalJson;
 import health.countersign.domain.CardId;
 import health.countersign.domain.Consortium;
@@ -109,9 +109,9 @@ public final class VerifyCommand extends ConsoleCommand {
         Consortium consortium = options.consortium(directory, ed25519);
         URI api = options.ledger(directory);
         try (StageProgress stages = new StageProgress(console)) {
-            return Blocking.run(vertx -> {
+            return FutureAwaiter.run(vertx -> {
                 BigchainDbLedger ledger = LedgerOptions.open(vertx, api);
-                return new LedgerVerification(vertx, consortium, ledger, ed25519)
+                return new LedgerLanesVerifier(vertx, consortium, ledger, ed25519)
                         .run(stages)
                         .onComplete(done -> ledger.close());
             });
@@ -139,7 +139,7 @@ public final class VerifyCommand extends ConsoleCommand {
     }
 
     /** Shows a separate progress report for each verification stage, in sequence. */
-    private static final class StageProgress implements Consumer<LedgerVerification.Stage>, AutoCloseable {
+    private static final class StageProgress implements Consumer<LedgerLanesVerifier.Stage>, AutoCloseable {
         private final Console console;
         private String name = "";
         private ProgressReporter current;
@@ -149,7 +149,7 @@ public final class VerifyCommand extends ConsoleCommand {
         }
 
         @Override
-        public synchronized void accept(LedgerVerification.Stage stage) {
+        public synchronized void accept(LedgerLanesVerifier.Stage stage) {
             if (!stage.name().equals(name)) {
                 close();
                 name = stage.name();

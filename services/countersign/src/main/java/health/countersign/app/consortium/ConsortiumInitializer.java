@@ -3,7 +3,7 @@ package health.countersign.app.consortium;
 import health.countersign.app.console.CommandFailure;
 import health.countersign.app.console.ShellCommand;
 import health.countersign.consortium.founding.FounderDirectory;
-import health.countersign.consortium.keys.Agreement;
+import health.countersign.consortium.keys.FoundingAgreement;
 import health.countersign.consortium.keys.LocalConsortiumCreator;
 import health.countersign.consortium.keys.OwnerOnlyFileWriter;
 import health.countersign.domain.Consortium;
@@ -24,7 +24,7 @@ public record ConsortiumInitializer(ConsortiumDirectoryLayout files, Ed25519 ed2
      *
      * @throws CommandFailure if the agreement is invalid, or if the directory holds an incomplete consortium
      */
-    public Consortium loadOrCreate(Agreement agreement) throws IOException {
+    public Consortium loadOrCreate(FoundingAgreement agreement) throws IOException {
         if (new FounderDirectory(files.directory(), ed25519).findOwnMember().isPresent()) {
             throw CommandFailure.usage(("%s contains the keys of only one organization, not of a whole consortium;" + " generate that organization's settings with '%s'")
                     .formatted(files.directory(), ShellCommand.of("consortium", "finish", files.directory())));
@@ -59,7 +59,7 @@ public record ConsortiumInitializer(ConsortiumDirectoryLayout files, Ed25519 ed2
      * Creates the consortium in a temporary directory and moves it into place once it is complete. An interruption
      * therefore never overwrites existing keys.
      */
-    private Consortium create(Agreement agreement) throws IOException {
+    private Consortium create(FoundingAgreement agreement) throws IOException {
         requireNoLeftovers();
         if (Files.notExists(files.directory())) {
             OwnerOnlyFileWriter.createDirectory(files.directory());

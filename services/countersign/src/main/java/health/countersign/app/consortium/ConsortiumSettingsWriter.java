@@ -4,7 +4,7 @@ import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import health.countersign.consortium.amendment.AmendmentFile;
 import health.countersign.consortium.founding.FoundingFile;
 import health.countersign.consortium.founding.MemberFile;
-import health.countersign.consortium.keys.Agreement;
+import health.countersign.consortium.keys.FoundingAgreement;
 import health.countersign.domain.Consortium;
 import health.countersign.domain.ConsortiumDocument;
 import health.countersign.domain.LedgerChain;
@@ -51,7 +51,7 @@ public final class ConsortiumSettingsWriter {
     }
 
     /** Opens the directory, and creates the consortium and the token issuer if they do not exist yet. */
-    public static ConsortiumSettingsWriter openOrCreate(ConsortiumDirectoryLayout files, Agreement agreement)
+    public static ConsortiumSettingsWriter openOrCreate(ConsortiumDirectoryLayout files, FoundingAgreement agreement)
             throws IOException {
         return openOrCreate(files, agreement, Optional.empty());
     }
@@ -61,7 +61,7 @@ public final class ConsortiumSettingsWriter {
      * chain is given, all members sign it as the consortium's ledger.
      */
     public static ConsortiumSettingsWriter openOrCreate(
-            ConsortiumDirectoryLayout files, Agreement agreement, Optional<LedgerChain> chain) throws IOException {
+            ConsortiumDirectoryLayout files, FoundingAgreement agreement, Optional<LedgerChain> chain) throws IOException {
         ConsortiumInitializer initializer = new ConsortiumInitializer(files, Ed25519.preferred());
         Consortium founded = initializer.loadOrCreate(agreement);
         Consortium consortium = chain.isPresent() ? initializer.onChain(founded, chain.get()) : founded;
@@ -73,7 +73,7 @@ public final class ConsortiumSettingsWriter {
      * Returns the number of organizations in the directory's consortium. If there is no consortium yet, returns the
      * number that {@link #openOrCreate} will create.
      */
-    public static int size(ConsortiumDirectoryLayout files, Agreement agreement) throws IOException {
+    public static int size(ConsortiumDirectoryLayout files, FoundingAgreement agreement) throws IOException {
         if (Files.notExists(files.consortium()) || !Files.isDirectory(files.organizations())) {
             return agreement.founders().size();
         }
@@ -88,7 +88,7 @@ public final class ConsortiumSettingsWriter {
      */
     public static ConsortiumSettingsWriter ofFounder(
             ConsortiumDirectoryLayout files, FoundingFile signed, Organization own) throws IOException {
-        ServiceTokenSettings.storeMemberKeys(
+        ServiceTokenSettingsGenerator.storeMemberKeys(
                 files,
                 own.id(),
                 signed.members().stream().map(MemberFile::contact).toList());
@@ -102,7 +102,7 @@ public final class ConsortiumSettingsWriter {
      */
     public static ConsortiumSettingsWriter ofNewcomer(
             ConsortiumDirectoryLayout files, AmendmentFile joined, Organization own) throws IOException {
-        ServiceTokenSettings.storeMemberKeys(files, own.id(), joined.contacts());
+        ServiceTokenSettingsGenerator.storeMemberKeys(files, own.id(), joined.contacts());
         return new ConsortiumSettingsWriter(
                 files, joined.history().founded(), joined.amendment().document(), List.of(own));
     }
@@ -112,7 +112,7 @@ public final class ConsortiumSettingsWriter {
      * services. Generates a key if there is none.
      */
     public static Object tokenKeys(ConsortiumDirectoryLayout files, OrganizationId organization) throws IOException {
-        return ServiceTokenSettings.local(files, organization).keySet();
+        return ServiceTokenSettingsGenerator.local(files, organization).keySet();
     }
 
     public Consortium consortium() {
@@ -124,7 +124,7 @@ public final class ConsortiumSettingsWriter {
      * lists them.
      */
     public List<OrganizationSettingsWriter> organizations() {
-        ServiceTokenSettings serviceTokens = new ServiceTokenSettings(files, document);
+        ServiceTokenSettingsGenerator serviceTokens = new ServiceTokenSettingsGenerator(files, document);
         return IntStream.range(0, localMembers.size())
                 .mapToObj(i -> new OrganizationSettingsWriter(
                         files, document, localMembers.get(i), i, serviceTokens, Optional.empty()))

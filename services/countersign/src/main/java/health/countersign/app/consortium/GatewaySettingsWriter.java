@@ -101,7 +101,7 @@ public record GatewaySettingsWriter(ConsortiumDirectoryLayout files, Organizatio
 
     private ObjectNode tree(URI service, boolean billing, String audience, String issuer, String key)
             throws IOException {
-        RandomSecret.loadOrCreate(folder().resolve("gateway/journal.key"));
+        RandomSecretFile.loadOrCreate(folder().resolve("gateway/journal.key"));
         ObjectNode tree = YAML.createObjectNode()
                 .put("organization", organization.value())
                 .put("service", service.toString());

@@ -70,9 +70,9 @@ public final class MemberContactResolver {
 
     private String keys(OrganizationId member) throws IOException {
         if (Files.exists(files.keys(member))) {
-            return CanonicalJson.text(ServiceTokenSettings.local(files, member).keySet());
+            return CanonicalJson.text(ServiceTokenSettingsGenerator.local(files, member).keySet());
         }
-        Path copy = ServiceTokenSettings.keySet(files, self, member);
+        Path copy = ServiceTokenSettingsGenerator.keySet(files, self, member);
         return Files.exists(copy) ? Files.readString(copy) : NO_KEYS;
     }
 
@@ -85,6 +85,6 @@ public final class MemberContactResolver {
                 self,
                 address,
                 CanonicalJson.text(
-                        ServiceTokenSettings.generateNextKey(files, self).keySet()));
+                        ServiceTokenSettingsGenerator.generateNextKey(files, self).keySet()));
     }
 }

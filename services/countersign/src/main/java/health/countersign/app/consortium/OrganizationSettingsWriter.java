@@ -3,7 +3,7 @@ package health.countersign.app.consortium;
 import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.dataformat.yaml.YAMLGenerator;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
-import health.countersign.app.consortium.ServiceTokenSettings.KeySets;
+import health.countersign.app.consortium.ServiceTokenSettingsGenerator.KeySets;
 import health.countersign.domain.ConsortiumDocument;
 import health.countersign.domain.Organization;
 import health.countersign.domain.OrganizationId;
@@ -31,7 +31,7 @@ public record OrganizationSettingsWriter(
         ConsortiumDocument document,
         Organization organization,
         int index,
-        ServiceTokenSettings serviceTokens,
+        ServiceTokenSettingsGenerator serviceTokens,
         Optional<URI> login) {
     private static final ObjectWriter YAML = YAMLMapper.builder()
             .disable(YAMLGenerator.Feature.WRITE_DOC_START_MARKER)
@@ -145,7 +145,7 @@ public record OrganizationSettingsWriter(
     private void addNotificationSettings(Map<String, Object> tree, ProgramPorts ports) throws IOException {
         Path catalog = FindingCatalogFile.write(folder().resolve("catalogue.json"));
         Path cursorKey = folder().resolve("cursor.key");
-        RandomSecret.loadOrCreate(cursorKey);
+        RandomSecretFile.loadOrCreate(cursorKey);
         tree.put("catalogue", catalog.getFileName().toString());
         tree.put("cursor-key-file", cursorKey.getFileName().toString());
         tree.put("webhooks", Map.of("organization", id().value()));

@@ -76,6 +76,6 @@ public final class PostgresProvisioning {
     }
 
     private static String password(Path folder, String name) throws IOException {
-        return RandomSecret.loadOrCreate(folder.resolve(name)).reveal();
+        return RandomSecretFile.loadOrCreate(folder.resolve(name)).reveal();
     }
 }

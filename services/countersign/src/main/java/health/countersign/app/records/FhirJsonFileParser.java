@@ -29,7 +29,7 @@ final class FhirJsonFileParser {
 
     private final String file;
     private final byte[] text;
-    private final LineCounter lines;
+    private final TextPositionCalculator lines;
     private final List<SourceEntry> entries;
     private final List<ReadFailure> failures;
     private final ReasonCounts mistakes;
@@ -46,7 +46,7 @@ final class FhirJsonFileParser {
             String file, byte[] text, List<SourceEntry> entries, List<ReadFailure> failures, ReasonCounts mistakes) {
         this.file = file;
         this.text = text;
-        this.lines = new LineCounter(text);
+        this.lines = new TextPositionCalculator(text);
         this.entries = entries;
         this.failures = failures;
         this.mistakes = mistakes;

@@ -118,7 +118,7 @@ final class FileDecoder {
         for (int i = 0; i < raw.length; i++) {
             run = raw[i] < 0 ? run + 1 : 0;
             if (raw[i] < 0 && (run > MAX_NON_ASCII_RUN || !isUnambiguous(raw[i]))) {
-                ReadFailure location = new LineCounter(raw).failure("", i, "");
+                ReadFailure location = new TextPositionCalculator(raw).failure("", i, "");
                 throw new UndecodableFileException(
                         ("line %d, column %d: the file is not UTF-8, and the encoding of this"
                                         + " character is ambiguous; save the file as UTF-8")

@@ -24,7 +24,7 @@ import java.util.Set;
  * one event loop only.
  */
 final class PatientGroupSubmitter {
-    private final ImportRun importRun;
+    private final FhirBulkImporter importRun;
     private final Set<PendingWrite> waiting = new LinkedHashSet<>();
     private final Map<SourceResource, StoredLocation> locations = new HashMap<>();
     private final Map<SourceResource, EntryResult> failed = new HashMap<>();
@@ -32,7 +32,7 @@ final class PatientGroupSubmitter {
     private final Set<String> awaited = new HashSet<>();
     private int maxEntries = Integer.MAX_VALUE;
 
-    PatientGroupSubmitter(ImportRun importRun, List<SourceResource> items) {
+    PatientGroupSubmitter(FhirBulkImporter importRun, List<SourceResource> items) {
         this.importRun = importRun;
         Map<SourceResource, Iterator<SourceEntry>> versions = new LinkedHashMap<>();
         items.forEach(item -> versions.put(item, item.versionsToSend().iterator()));

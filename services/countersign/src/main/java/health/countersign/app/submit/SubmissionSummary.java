@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Summarizes the outcome of all entries in the files for the user who submitted them. */
-public record SubmissionSummary(FhirFileContents records, ImportRun.Result result) {
+public record SubmissionSummary(FhirFileContents records, FhirBulkImporter.Result result) {
     private static final String POSSIBLE_DUPLICATE =
             "the patient may already have another card; review the possible duplicates on the record page";
 

@@ -6,7 +6,7 @@ import health.countersign.app.console.ExitCode;
 import health.countersign.consortium.amendment.AmendmentBuilder;
 import health.countersign.consortium.amendment.AmendmentFile;
 import health.countersign.consortium.amendment.ConsortiumHistory;
-import health.countersign.consortium.amendment.EpochDraftValidator;
+import health.countersign.consortium.amendment.EpochTransactionValidator;
 import health.countersign.consortium.keys.KeyDirectory;
 import health.countersign.domain.Amendment;
 import health.countersign.domain.Batch;
@@ -278,7 +278,7 @@ class AmendingTest {
                                 carried))
                 .text();
         BiPredicate<Integer, String> sealed = (lane, text) ->
-                EpochDraftValidator.parse(file, lane, text, Ed25519.preferred()).isPresent();
+                EpochTransactionValidator.parse(file, lane, text, Ed25519.preferred()).isPresent();
 
         assertThat(sealed.test(0, draft.apply(Optional.of(agreed)))).isTrue();
         assertThat(sealed.test(1, draft.apply(Optional.of(agreed)))).isFalse();

@@ -128,7 +128,7 @@ class PatientGrouperTest {
         assertThat(groups())
                 .containsExactlyInAnyOrder(
                         "Patient/1 Observation/k Patient/9 Observation/k", "Patient/1 Observation/k");
-        assertThat(ReferenceIndex.of(TestRecords.read(folder)).stream().flatMap(item -> item.versionsToSend().stream()))
+        assertThat(CrossFileReferenceResolver.of(TestRecords.read(folder)).stream().flatMap(item -> item.versionsToSend().stream()))
                 .extracting(SourceEntry::file)
                 .doesNotContain("1-monday.json")
                 .hasSize(6);
@@ -140,7 +140,7 @@ class PatientGrouperTest {
         write("all.ndjson", version.formatted(1, "active") + "\n" + version.formatted(2, "inactive"));
         write("untold.ndjson", "{'resourceType':'Flag','id':'g','status':'active'}\n{'resourceType':'Flag','id':'g'}");
 
-        assertThat(ReferenceIndex.of(TestRecords.read(folder)))
+        assertThat(CrossFileReferenceResolver.of(TestRecords.read(folder)))
                 .extracting(item -> item.versionsToSend().size())
                 .containsExactly(2, 1);
     }
@@ -153,7 +153,7 @@ class PatientGrouperTest {
                 IDA,
                 FLAG.formatted("f", "Patient/1"),
                 FLAG.formatted("g", "Patient/1").replace(",'id'", part));
-        List<SourceResource> items = ReferenceIndex.of(TestRecords.read(folder));
+        List<SourceResource> items = CrossFileReferenceResolver.of(TestRecords.read(folder));
         CardId card = CardId.random();
         CardId other = CardId.random();
         String ida = "Patient/" + ResourceIndex.globalId(card, "Patient", "1");
@@ -175,7 +175,7 @@ class PatientGrouperTest {
     void rewritesReferenceThatServiceCouldNotResolve() throws Exception {
         bundle("a.json", IDA, FLAG.formatted("f", "https://x.example/Patient/1/_history/2"));
 
-        assertThat(bundleJson(ReferenceIndex.of(TestRecords.read(folder)), Map.of()))
+        assertThat(bundleJson(CrossFileReferenceResolver.of(TestRecords.read(folder)), Map.of()))
                 .contains("{\"reference\":\"Patient/1\"}");
     }
 
@@ -184,7 +184,7 @@ class PatientGrouperTest {
         List<SourceEntry> entries = TestRecords.read(SampleDataLocator.folder("synthea"));
 
         assertThat(entries).hasSize(1004);
-        assertThat(PatientGrouper.groups(ReferenceIndex.of(entries)).stream().flatMap(List::stream))
+        assertThat(PatientGrouper.groups(CrossFileReferenceResolver.of(entries)).stream().flatMap(List::stream))
                 .hasSize(1004);
     }
 
@@ -207,7 +207,7 @@ class PatientGrouperTest {
 
     private List<String> groups() {
         List<String> groups = new ArrayList<>();
-        PatientGrouper.groups(ReferenceIndex.of(TestRecords.read(folder)))
+        PatientGrouper.groups(CrossFileReferenceResolver.of(TestRecords.read(folder)))
                 .forEach(group -> groups.add(
                         group.stream().map(item -> item.latest().name()).collect(Collectors.joining(" "))));
         return groups;

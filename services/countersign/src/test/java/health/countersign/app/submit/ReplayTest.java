@@ -75,7 +75,7 @@ class ReplayTest {
     }
 
     private void replay(List<SourceEntry> entries) {
-        List<SourceResource> items = ReferenceIndex.of(entries);
+        List<SourceResource> items = CrossFileReferenceResolver.of(entries);
         Collection<List<SourceResource>> groups = PatientGrouper.groups(items);
         assertThat(groups.stream().flatMap(List::stream).distinct()).hasSize(entries.size());
         groups.forEach(this::replayPerson);

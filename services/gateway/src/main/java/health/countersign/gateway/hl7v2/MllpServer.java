@@ -42,12 +42,12 @@ public final class MllpServer {
 
     private final Vertx vertx;
     private final EndpointSettings settings;
-    private final Hl7Format format;
+    private final Hl7MessageHandler format;
     private final MessageReceiver receiver;
     private final Set<ClientConnection> connections = new HashSet<>();
     private NetServer server;
 
-    public MllpServer(Vertx vertx, EndpointSettings settings, Hl7Format format, MessageReceiver receiver) {
+    public MllpServer(Vertx vertx, EndpointSettings settings, Hl7MessageHandler format, MessageReceiver receiver) {
         this.vertx = vertx;
         this.settings = settings;
         this.format = format;

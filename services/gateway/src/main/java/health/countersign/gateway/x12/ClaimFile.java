@@ -154,7 +154,7 @@ record ClaimFile(List<FunctionalGroup> parts, List<String> problems, List<Incomi
     private static Optional<UndeliveredReason> validate(Parsed837Claim claim) {
         try {
             Claim837Mapper.of(claim);
-            PatientSearch.birthDate(claim);
+            ClaimPatientMatcher.birthDate(claim);
             return Optional.empty();
         } catch (X12Exception invalid) {
             return Optional.of(UndeliveredReason.of(invalid.code(), invalid.getMessage()));

@@ -215,16 +215,16 @@ public final class ClaimFolderPoller {
                         payments,
                         payment -> intake.journal()
                                 .note(REMITTED + payment.key())
-                                .map(noted -> noted.isPresent() ? List.<Payment>of() : List.of(payment))))
+                                .map(noted -> noted.isPresent() ? List.<InsurerPaymentDecision>of() : List.of(payment))))
                 .map(unsent -> unsent.stream().flatMap(List::stream).toList())
                 .compose(unsent -> SequentialFutures.map(
                         Remittance835Writer.groupBy(unsent, Remittance835Writer::transferKey), this::remit))
                 .compose(written -> intake.journal().note(CURSOR, startedAt.toString()));
     }
 
-    private Future<List<Void>> remit(List<Payment> group) {
+    private Future<List<Void>> remit(List<InsurerPaymentDecision> group) {
         String name = ContentIdGenerator.uuid(
-                        group.stream().map(Payment::key).sorted().collect(Collectors.joining())) + ".835";
+                        group.stream().map(InsurerPaymentDecision::key).sorted().collect(Collectors.joining())) + ".835";
         return blocking(() -> write(name, intake.remittance(group)))
                 .compose(written ->
                         SequentialFutures.map(group, payment -> intake.journal().note(REMITTED + payment.key(), "")));

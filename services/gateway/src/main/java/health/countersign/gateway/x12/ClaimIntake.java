@@ -41,7 +41,7 @@ public record ClaimIntake(
     Future<SubmissionReport> submit(Buffer sent, Duration wait) {
         Instant until = clock.instant().plus(wait);
         return vertx.executeBlocking(() -> ClaimFile.read(sent, settings), false)
-                .compose(file -> journal.store(X12Format.NAME, file.messages())
+                .compose(file -> journal.store(X12ClaimHandler.NAME, file.messages())
                         .compose(stored -> SequentialFutures.map(stored, message -> awaitAttempt(message, until)))
                         .map(messages -> new SubmissionReport(file, messages, settings.timeZone())));
     }
@@ -56,7 +56,7 @@ public record ClaimIntake(
     }
 
     /** Returns the payments for the claims of a file. */
-    Future<List<Payment>> paymentsFor(SubmissionReport report) {
+    Future<List<InsurerPaymentDecision>> paymentsFor(SubmissionReport report) {
         List<String> ids = report.claims().stream()
                 .filter(SubmissionReport.ClaimStatus::isClaim)
                 .map(claimStatus -> claimStatus.claim().id().toString())
@@ -72,18 +72,18 @@ public record ClaimIntake(
      * Returns the payments for the claims with the given identifier: a claim number (CLM01) or the interchange control
      * number of their file.
      */
-    Future<List<Payment>> paymentsFor(String number) {
+    Future<List<InsurerPaymentDecision>> paymentsFor(String number) {
         return fhir.search("Claim", Map.of("identifier", FhirSearchEncoder.escape(number)))
                 .compose(claims -> paymentsFor(List.of(claims)));
     }
 
-    private Future<List<Payment>> paymentsFor(List<List<ObjectNode>> claims) {
+    private Future<List<InsurerPaymentDecision>> paymentsFor(List<List<ObjectNode>> claims) {
         Set<JsonNode> ids = ids(claims);
         return payments(claims, payment -> ids.contains(payment.claim().path("id")));
     }
 
     /** Returns the payments whose claim responses reached the organization's service at or after the given time. */
-    Future<List<Payment>> paymentsSince(Instant since) {
+    Future<List<InsurerPaymentDecision>> paymentsSince(Instant since) {
         return SequentialFutures.map(
                         PatientClaimHistory.RESPONSE_TYPES,
                         type -> fhir.search(type, Map.of("_lastUpdated", "ge" + since)))
@@ -95,7 +95,7 @@ public record ClaimIntake(
                 });
     }
 
-    String remittance(List<Payment> payments) {
+    String remittance(List<InsurerPaymentDecision> payments) {
         return Remittance835Writer.write(payments, self.value(), settings.timeZone());
     }
 
@@ -110,7 +110,7 @@ public record ClaimIntake(
      * Returns the insurer payments that pass the filter. It searches the payments of every patient that the given FHIR
      * resources refer to. Each payment appears once, even if its patient has two Patient resources.
      */
-    private Future<List<Payment>> payments(List<List<ObjectNode>> resources, Predicate<Payment> filter) {
+    private Future<List<InsurerPaymentDecision>> payments(List<List<ObjectNode>> resources, Predicate<InsurerPaymentDecision> filter) {
         List<String> patients = resources.stream()
                 .flatMap(List::stream)
                 .map(resource -> resource.at("/patient/reference").asText())
@@ -118,7 +118,7 @@ public record ClaimIntake(
                 .distinct()
                 .toList();
         return SequentialFutures.map(patients, this::paymentsOf).map(all -> {
-            Map<String, Payment> byKey = new LinkedHashMap<>();
+            Map<String, InsurerPaymentDecision> byKey = new LinkedHashMap<>();
             all.stream()
                     .flatMap(List::stream)
                     .filter(filter)
@@ -127,12 +127,12 @@ public record ClaimIntake(
         });
     }
 
-    private Future<List<Payment>> paymentsOf(String reference) {
+    private Future<List<InsurerPaymentDecision>> paymentsOf(String reference) {
         return PatientClaimHistory.of(reference, fhir)
                 .compose(patientClaims -> fhir.read(reference)
                         .map(patient -> patient.map(JsonNode.class::cast).orElse(MissingNode.getInstance()))
                         .map(patient -> patientClaims.claims().stream()
-                                .flatMap(claim -> Payment.of(patient, claim, patientClaims).stream())
+                                .flatMap(claim -> InsurerPaymentDecision.of(patient, claim, patientClaims).stream())
                                 .toList()));
     }
 }

@@ -58,14 +58,14 @@ public record ClaimsApi(ClaimIntake intake) {
                                 "No X12 file",
                                 submission.file().problems().get(0));
                     }
-                    Future<List<Payment>> payments =
+                    Future<List<InsurerPaymentDecision>> payments =
                             withRemittance ? intake.paymentsFor(submission) : Future.succeededFuture(List.of());
                     return payments.compose(
                             paid -> intake.vertx().executeBlocking(() -> report(submission, paid), false));
                 });
     }
 
-    private ApiResponse report(SubmissionReport submission, List<Payment> payments) {
+    private ApiResponse report(SubmissionReport submission, List<InsurerPaymentDecision> payments) {
         ObjectNode json = submission.json();
         if (!payments.isEmpty()) {
             json.withObjectProperty("answers").put("835", intake.remittance(payments));
@@ -85,7 +85,7 @@ public record ClaimsApi(ClaimIntake intake) {
                         ? new ApiResponse(204, Map.of(), Buffer.buffer())
                         : new ApiResponse(
                                 200,
-                                Map.of("content-type", X12Format.MEDIA_TYPE),
+                                Map.of("content-type", X12ClaimHandler.MEDIA_TYPE),
                                 Buffer.buffer(intake.remittance(payments))));
     }
 

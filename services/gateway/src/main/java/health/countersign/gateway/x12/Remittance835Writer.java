@@ -3,7 +3,7 @@ package health.countersign.gateway.x12;
 import static health.countersign.gateway.x12.ElementParser.format;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import health.countersign.gateway.x12.Payment.Adjustment;
+import health.countersign.gateway.x12.InsurerPaymentDecision.Adjustment;
 import health.countersign.gateway.x12.syntax.Delimiters;
 import health.countersign.gateway.x12.syntax.Envelope.Content;
 import health.countersign.gateway.x12.syntax.Envelope.Kind;
@@ -37,10 +37,10 @@ final class Remittance835Writer {
      *
      * @param self the id of the organization that sends the 835
      */
-    static String write(List<Payment> payments, String self, ZoneId zone) {
+    static String write(List<InsurerPaymentDecision> payments, String self, ZoneId zone) {
         StringBuilder text = new StringBuilder();
         String from = self.substring(0, Math.min(self.length(), 15));
-        for (List<Payment> ofSender : groupBy(payments, Remittance835Writer::sender)) {
+        for (List<InsurerPaymentDecision> ofSender : groupBy(payments, Remittance835Writer::sender)) {
             LocalDateTime at = ofSender.stream()
                     .map(payment -> OffsetDateTime.parse(
                             payment.response().at("/meta/lastUpdated").asText()))
@@ -51,7 +51,7 @@ final class Remittance835Writer {
             Route route =
                     new Route(Delimiters.DEFAULT, new Party("ZZ", from, from), new Party("ZZ", to, to), false, at);
             List<Content> sets = new ArrayList<>();
-            for (List<Payment> transfer : groupBy(ofSender, Remittance835Writer::transferKey)) {
+            for (List<InsurerPaymentDecision> transfer : groupBy(ofSender, Remittance835Writer::transferKey)) {
                 sets.add(Kind.REMITTANCE.content(
                         sets.size(), new Remittance835Writer().transactionSet(transfer, route)));
             }
@@ -61,19 +61,19 @@ final class Remittance835Writer {
     }
 
     /** Returns a key for grouping payments. Payments with equal keys belong to the same funds transfer. */
-    static List<Object> transferKey(Payment payment) {
+    static List<Object> transferKey(InsurerPaymentDecision payment) {
         JsonNode claim = payment.claim();
         return List.of(
                 traceNumber(payment), claim.path("insurer"), claim.path("provider"), claim.at("/total/currency"));
     }
 
-    static Collection<List<Payment>> groupBy(List<Payment> payments, Function<Payment, Object> by) {
+    static Collection<List<InsurerPaymentDecision>> groupBy(List<InsurerPaymentDecision> payments, Function<InsurerPaymentDecision, Object> by) {
         return payments.stream()
                 .collect(Collectors.groupingBy(by, LinkedHashMap::new, Collectors.toList()))
                 .values();
     }
 
-    private static String sender(Payment payment) {
+    private static String sender(InsurerPaymentDecision payment) {
         return PatientClaimHistory.identifier(payment.claim(), Claim837Mapper.FILE_NUMBER)
                 .orElseThrow()
                 .path("system")
@@ -81,13 +81,13 @@ final class Remittance835Writer {
                 .substring(Claim837Mapper.FILE_NUMBER.length());
     }
 
-    private static String traceNumber(Payment payment) {
+    private static String traceNumber(InsurerPaymentDecision payment) {
         return payment.response().at("/payment/identifier/value").asText(payment.key());
     }
 
-    private List<Segment> transactionSet(List<Payment> payments, Route route) {
-        Payment first = payments.get(0);
-        BigDecimal sum = payments.stream().map(Payment::paid).reduce(BigDecimal.ZERO, BigDecimal::add);
+    private List<Segment> transactionSet(List<InsurerPaymentDecision> payments, Route route) {
+        InsurerPaymentDecision first = payments.get(0);
+        BigDecimal sum = payments.stream().map(InsurerPaymentDecision::paid).reduce(BigDecimal.ZERO, BigDecimal::add);
         String day = day(first.response().at("/payment/date"));
         List<Object> bpr = new ArrayList<>(
                 sum.signum() > 0 ? List.of("I", format(sum), "C", "CHK") : List.of("H", "0", "C", "NON"));
@@ -121,7 +121,7 @@ final class Remittance835Writer {
         return body;
     }
 
-    private void addClaim(Payment payment) {
+    private void addClaim(InsurerPaymentDecision payment) {
         JsonNode claim = payment.claim();
         BigDecimal charge = payment.charge(claim.path("total"));
         boolean itemized = payment.isItemized();
@@ -130,7 +130,7 @@ final class Remittance835Writer {
                         .valueStream()
                         .flatMap(item -> adjustments(payment, item).stream())
                         .toList()
-                : Payment.adjustments(payment.claimAdjudications(), charge, payment.paid());
+                : InsurerPaymentDecision.adjustments(payment.claimAdjudications(), charge, payment.paid());
         BigDecimal share = adjustments.stream()
                 .filter(adjustment -> adjustment.group().equals("PR"))
                 .map(Adjustment::amount)
@@ -161,13 +161,13 @@ final class Remittance835Writer {
     }
 
     /** Returns the claim status code: reversed, or processed as primary, secondary or tertiary. */
-    private static int status(Payment payment) {
+    private static int status(InsurerPaymentDecision payment) {
         return payment.isReversal()
                 ? 22
                 : Math.min(3, payment.claim().at("/insurance/0/sequence").asInt(1));
     }
 
-    private void addPatient(Payment payment) {
+    private void addPatient(InsurerPaymentDecision payment) {
         JsonNode name = payment.patient().at("/name/0");
         String member =
                 payment.claim().at("/insurance/0/coverage/identifier/value").asText();
@@ -184,7 +184,7 @@ final class Remittance835Writer {
                 member));
     }
 
-    private void addServiceLine(Payment payment, JsonNode item) {
+    private void addServiceLine(InsurerPaymentDecision payment, JsonNode item) {
         String revenue = item.at("/revenue/coding/0/code").asText();
         String system = item.at("/productOrService/coding/0/system").asText();
         boolean isRevenue = item.path("productOrService").path("coding").equals(item.at("/revenue/coding"));
@@ -214,12 +214,12 @@ final class Remittance835Writer {
                 item.at("/extension/0/valueString").asText(item.path("sequence").asText())));
     }
 
-    private static BigDecimal benefit(Payment payment, JsonNode item) {
-        return Payment.sum(payment.itemAdjudications(item).stream(), "benefit").orElseThrow();
+    private static BigDecimal benefit(InsurerPaymentDecision payment, JsonNode item) {
+        return InsurerPaymentDecision.sum(payment.itemAdjudications(item).stream(), "benefit").orElseThrow();
     }
 
-    private static List<Adjustment> adjustments(Payment payment, JsonNode item) {
-        return Payment.adjustments(
+    private static List<Adjustment> adjustments(InsurerPaymentDecision payment, JsonNode item) {
+        return InsurerPaymentDecision.adjustments(
                 payment.itemAdjudications(item), payment.charge(item.path("net")), benefit(payment, item));
     }
 

@@ -58,8 +58,8 @@ class ClaimFileTest {
         assertThat(claim.at("/insurer/display").asText()).isEqualTo("PRAIRIE MUTUAL");
         assertThat(claim.path("insurance").findValuesAsText("sequence")).containsExactly("2", "1");
         assertThat(claim.has("careTeam")).isFalse();
-        assertThat(PatientSearch.identifiers(sent)).containsExactly("MRN-1002", "P-1002");
-        assertThat(PatientSearch.birthDate(sent).orElseThrow()).hasToString("2018-07-21");
+        assertThat(ClaimPatientMatcher.identifiers(sent)).containsExactly("MRN-1002", "P-1002");
+        assertThat(ClaimPatientMatcher.birthDate(sent).orElseThrow()).hasToString("2018-07-21");
     }
 
     @Test
@@ -251,7 +251,7 @@ class ClaimFileTest {
         ClaimFile file = read(PROFESSIONAL);
         MessageDetails details = new MessageDetails("837P", List.of(), List.of(), reason, codes, List.of(), List.of());
         JournalEntry waiting = new JournalEntry(
-                1, "ab".repeat(16), X12Format.NAME, MessageState.WAITING, AT, AT, 1, Optional.of(details));
+                1, "ab".repeat(16), X12ClaimHandler.NAME, MessageState.WAITING, AT, AT, 1, Optional.of(details));
         return new SubmissionReport(file, Collections.nCopies(file.messages().size(), waiting), ZoneOffset.UTC)
                 .status();
     }
@@ -266,7 +266,7 @@ class ClaimFileTest {
                 .map(incomingMessage -> new JournalEntry(
                         1,
                         "ab".repeat(16),
-                        X12Format.NAME,
+                        X12ClaimHandler.NAME,
                         incomingMessage.rejection().isPresent() ? MessageState.REJECTED : MessageState.QUEUED,
                         AT,
                         AT,

@@ -81,7 +81,7 @@ class Remittance835WriterTest {
         explanation.set("claim", explanation.remove("request"));
 
         assertThat(payments(response, explanation))
-                .extracting(Payment::key)
+                .extracting(InsurerPaymentDecision::key)
                 .containsExactly(payments(explanation).get(0).key());
     }
 
@@ -97,8 +97,8 @@ class Remittance835WriterTest {
                 """.formatted(money));
     }
 
-    private List<Payment> payments(ObjectNode... responses) {
-        return Payment.of(
+    private List<InsurerPaymentDecision> payments(ObjectNode... responses) {
+        return InsurerPaymentDecision.of(
                 FhirServer.JSON.createObjectNode(), claim, new PatientClaimHistory(List.of(claim), List.of(responses)));
     }
 

@@ -5,7 +5,7 @@ import health.countersign.notification.cursor.CursorExpiredException;
 import health.countersign.notification.cursor.InvalidCursorException;
 import health.countersign.notification.cursor.SubscriptionPosition;
 import health.countersign.notification.event.LifecycleTopics;
-import health.countersign.notification.ordering.ChangeLifecycle;
+import health.countersign.notification.ordering.NotifiedStepTracker;
 import health.countersign.notification.ordering.ChangeStateCache;
 import health.countersign.notification.ordering.LaneEventSequencer;
 import health.countersign.platform.log.EventLog;
@@ -36,7 +36,7 @@ record LogReplayFactory(
         EventLog log,
         VerifiedEventSource source,
         int lanes,
-        BiFunction<Integer, Function<ChangeId, Optional<ChangeLifecycle>>, ChangeStateCache> cacheFactory,
+        BiFunction<Integer, Function<ChangeId, Optional<NotifiedStepTracker>>, ChangeStateCache> cacheFactory,
         Function<Integer, LaneEventSequencer> live)
         implements SubscriptionReader.ReplayFactory {
 

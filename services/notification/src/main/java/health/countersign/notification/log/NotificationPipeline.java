@@ -6,7 +6,7 @@ import health.countersign.domain.SignatureVerifier;
 import health.countersign.notification.cursor.RestartCheckpoint;
 import health.countersign.notification.cursor.SubscriptionPosition;
 import health.countersign.notification.event.LifecycleTopics;
-import health.countersign.notification.ordering.ChangeLifecycle;
+import health.countersign.notification.ordering.NotifiedStepTracker;
 import health.countersign.notification.ordering.ChangeStateCache;
 import health.countersign.notification.ordering.LaneEventSequencer;
 import health.countersign.platform.log.EventLog;
@@ -152,7 +152,7 @@ public final class NotificationPipeline {
         return config.consortium().document();
     }
 
-    private ChangeStateCache createCache(Function<ChangeId, Optional<ChangeLifecycle>> fallback) {
+    private ChangeStateCache createCache(Function<ChangeId, Optional<NotifiedStepTracker>> fallback) {
         return new ChangeStateCache(config.sentences(), size / document().lanes(), fallback);
     }
 

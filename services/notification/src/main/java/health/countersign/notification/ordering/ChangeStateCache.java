@@ -43,13 +43,13 @@ public final class ChangeStateCache {
     private static final int MAX_OPEN = 50_000;
 
     private final MessageCatalog catalog;
-    private final Function<ChangeId, Optional<ChangeLifecycle>> fallback;
-    private final Map<ChangeId, ChangeLifecycle> open = BoundedMap.fifo(MAX_OPEN);
+    private final Function<ChangeId, Optional<NotifiedStepTracker>> fallback;
+    private final Map<ChangeId, NotifiedStepTracker> open = BoundedMap.fifo(MAX_OPEN);
     /**
      * The states of changes that are not tracked as pending, by change id. These are finished changes, which can still
      * get late review responses, and changes submitted before reading began.
      */
-    private final Map<ChangeId, ChangeLifecycle> past;
+    private final Map<ChangeId, NotifiedStepTracker> past;
 
     private final Map<Digest, DraftedBatch> batches = BoundedMap.fifo(MAX_BATCHES);
     /** The review responses that arrived before their proposal. A correctly behaving reviewer never sends one. */
@@ -66,7 +66,7 @@ public final class ChangeStateCache {
      * @param fallback looks up changes that were submitted before this reader's start
      */
     public ChangeStateCache(
-            MessageCatalog catalog, int maxFinished, Function<ChangeId, Optional<ChangeLifecycle>> fallback) {
+            MessageCatalog catalog, int maxFinished, Function<ChangeId, Optional<NotifiedStepTracker>> fallback) {
         this.catalog = catalog;
         this.past = BoundedMap.fifo(maxFinished);
         this.fallback = fallback;
@@ -81,15 +81,15 @@ public final class ChangeStateCache {
         startedMidLog = true;
     }
 
-    Optional<ChangeLifecycle> lifecycle(ChangeId change) {
+    Optional<NotifiedStepTracker> lifecycle(ChangeId change) {
         return cached(change).or(() -> fallback.apply(change).map(part -> remember(change, part)));
     }
 
-    private Optional<ChangeLifecycle> cached(ChangeId change) {
+    private Optional<NotifiedStepTracker> cached(ChangeId change) {
         return Optional.ofNullable(open.get(change)).or(() -> Optional.ofNullable(past.get(change)));
     }
 
-    private ChangeLifecycle remember(ChangeId change, ChangeLifecycle lifecycle) {
+    private NotifiedStepTracker remember(ChangeId change, NotifiedStepTracker lifecycle) {
         past.put(change, lifecycle);
         return lifecycle;
     }
@@ -98,7 +98,7 @@ public final class ChangeStateCache {
      * Returns the state that a change had at the given Kafka offsets. The change must have been submitted before those
      * offsets.
      */
-    public Optional<ChangeLifecycle> lifecycleBefore(ChangeId change, long[] from) {
+    public Optional<NotifiedStepTracker> lifecycleBefore(ChangeId change, long[] from) {
         int proposals = LifecycleTopics.index(Topic.PROPOSALS);
         return cached(change)
                 .filter(lifecycle -> lifecycle.startOffsets()[proposals] < from[proposals])
@@ -109,8 +109,8 @@ public final class ChangeStateCache {
         return Optional.ofNullable(batches.get(message));
     }
 
-    Optional<ChangeLifecycle> oldestOpen() {
-        Optional<ChangeLifecycle> oldest = open.values().stream().findFirst();
+    Optional<NotifiedStepTracker> oldestOpen() {
+        Optional<NotifiedStepTracker> oldest = open.values().stream().findFirst();
         while (oldest.isPresent() && mayHaveEnded(oldest.get())) {
             end(oldest.get());
             oldest = open.values().stream().findFirst();
@@ -118,11 +118,11 @@ public final class ChangeStateCache {
         return oldest;
     }
 
-    private boolean mayHaveEnded(ChangeLifecycle lifecycle) {
+    private boolean mayHaveEnded(NotifiedStepTracker lifecycle) {
         return firstOutcome.map(lifecycle.submittedAt()::isBefore).orElse(false);
     }
 
-    private void end(ChangeLifecycle lifecycle) {
+    private void end(NotifiedStepTracker lifecycle) {
         ChangeId change = lifecycle.metadata().subject().change();
         open.remove(change);
         past.put(change, lifecycle);
@@ -168,7 +168,7 @@ public final class ChangeStateCache {
             return List.of();
         }
         ChangeMetadata metadata = ChangeMetadata.of(event.proposal(), verified.epoch());
-        ChangeLifecycle lifecycle = new ChangeLifecycle(metadata, catalog, frontier, verified.time(), true);
+        NotifiedStepTracker lifecycle = new NotifiedStepTracker(metadata, catalog, frontier, verified.time(), true);
         open.put(change, lifecycle);
         List<Notification> emitted = new ArrayList<>(List.of(lifecycle.onSubmitted(verified, event.proposal())));
         List<VerifiedEvent> responses =
@@ -207,8 +207,8 @@ public final class ChangeStateCache {
         return emitted;
     }
 
-    private List<Notification> update(ChangeId change, Function<ChangeLifecycle, Optional<Notification>> step) {
-        Optional<ChangeLifecycle> lifecycle = lifecycle(change);
+    private List<Notification> update(ChangeId change, Function<NotifiedStepTracker, Optional<Notification>> step) {
+        Optional<NotifiedStepTracker> lifecycle = lifecycle(change);
         if (lifecycle.isEmpty()) {
             unattributed++;
             return List.of();

@@ -76,7 +76,7 @@ record EventDependency(Topic topic, Object key) {
             return proposals(List.of(expired.subject().change()), state);
         } else if (event instanceof ChangeCommitted committed) {
             ChangeId change = committed.subject().change();
-            return state.lifecycle(change).map(ChangeLifecycle::isSealed).orElse(true)
+            return state.lifecycle(change).map(NotifiedStepTracker::isSealed).orElse(true)
                     ? proposals(List.of(change), state)
                     : List.of(new EventDependency(
                             Topic.SEALS, committed.position().seq()));
@@ -118,7 +118,7 @@ record EventDependency(Topic topic, Object key) {
         List<ChangeId> changes = batch.get().changes();
         Stream<EventDependency> decisions = changes.stream()
                 .filter(change ->
-                        !state.lifecycle(change).map(ChangeLifecycle::isDecided).orElse(true))
+                        !state.lifecycle(change).map(NotifiedStepTracker::isDecided).orElse(true))
                 .map(change -> new EventDependency(Topic.OUTCOMES, change));
         return Stream.concat(proposals(changes, state).stream(), decisions).toList();
     }

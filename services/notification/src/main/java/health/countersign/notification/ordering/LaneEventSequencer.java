@@ -153,7 +153,7 @@ public final class LaneEventSequencer {
      */
     private void emitNext(TopicBuffer buffer, List<PositionedNotification> emitted) {
         long[] before = frontier();
-        long[] lookback = cache.oldestOpen().map(ChangeLifecycle::startOffsets).orElse(before);
+        long[] lookback = cache.oldestOpen().map(NotifiedStepTracker::startOffsets).orElse(before);
         cache.apply(buffer.take(), before)
                 .forEach(notification -> emitted.add(new PositionedNotification(notification, before, lookback)));
     }
@@ -200,7 +200,7 @@ public final class LaneEventSequencer {
      * pending.
      */
     public long[] lookback() {
-        return cache.oldestOpen().map(ChangeLifecycle::startOffsets).orElseGet(this::frontier);
+        return cache.oldestOpen().map(NotifiedStepTracker::startOffsets).orElseGet(this::frontier);
     }
 
     public ChangeStateCache cache() {

@@ -28,13 +28,13 @@ public record FilterReader(Supplier<Epoch> inForce) {
      *
      * @throws MalformedException with a JSON pointer to the invalid value
      */
-    public Filter of(Map<?, ?> tree) {
+    public NotificationFilter of(Map<?, ?> tree) {
         Set<Object> unknown = new HashSet<>(tree.keySet());
         unknown.removeAll(NAMES);
         if (!unknown.isEmpty()) {
             throw new MalformedException("", "expected only the filter fields " + new TreeSet<>(NAMES));
         }
-        return new Filter(
+        return new NotificationFilter(
                 values(tree, "types", this::step),
                 values(tree, "sections", this::section),
                 values(tree, "organizations", this::organization),

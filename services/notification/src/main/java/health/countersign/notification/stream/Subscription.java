@@ -51,7 +51,7 @@ public final class Subscription implements SubscriptionReader.Listener {
 
     private final Vertx vertx;
     private final OrganizationId subscriber;
-    private final Filter filter;
+    private final NotificationFilter filter;
     private final SubscriptionDependencies streams;
     private final SubscriptionPosition position;
     private final boolean skipDeleted;
@@ -82,7 +82,7 @@ public final class Subscription implements SubscriptionReader.Listener {
      * @param skipDeleted whether to skip records that the log has deleted instead of failing
      * @param since if present, records appended before this time are skipped
      */
-    public record Request(Filter filter, SubscriptionPosition from, boolean skipDeleted, Optional<Instant> since) {}
+    public record Request(NotificationFilter filter, SubscriptionPosition from, boolean skipDeleted, Optional<Instant> since) {}
 
     /**
      * Records the subscription in the access audit log and then starts it. Fails with {@link CursorExpiredException} if

@@ -11,7 +11,7 @@ import health.countersign.notification.event.MessageCatalog;
 import health.countersign.notification.event.Notification;
 import health.countersign.notification.event.PositionedNotification;
 import health.countersign.notification.event.VerifiedEvent;
-import health.countersign.notification.ordering.ChangeLifecycle;
+import health.countersign.notification.ordering.NotifiedStepTracker;
 import health.countersign.notification.ordering.ChangeStateCache;
 import health.countersign.notification.ordering.LaneEventSequencer;
 import health.countersign.platform.log.Topic;
@@ -57,7 +57,7 @@ public final class SequencerDriver {
         return of(cache, script, seed, from, position.copy()::has);
     }
 
-    private static ChangeStateCache createCache(Function<ChangeId, Optional<ChangeLifecycle>> fallback) {
+    private static ChangeStateCache createCache(Function<ChangeId, Optional<NotifiedStepTracker>> fallback) {
         return new ChangeStateCache(new MessageCatalog(Map.of()), 10_000, fallback);
     }
 

@@ -2,7 +2,7 @@ package health.countersign.validator.lane;
 
 import health.countersign.domain.Amendment;
 import health.countersign.domain.Batch;
-import health.countersign.domain.BatchCondition;
+import health.countersign.domain.BatchValidityRule;
 import health.countersign.domain.CanonicalJson;
 import health.countersign.domain.CardSequenceNumber;
 import health.countersign.domain.ChangeId;
@@ -125,7 +125,7 @@ final class BatchBuilder {
         private final List<CardSequenceNumber> numbers = new ArrayList<>();
         private final boolean numbered = epoch.allows(ProtocolFeature.NUMBERS);
         private final Map<ChangeId, List<PendingChange>> blocked = new HashMap<>();
-        private final Map<ChangeId, BatchCondition> unsealable = new HashMap<>();
+        private final Map<ChangeId, BatchValidityRule> unsealable = new HashMap<>();
         private final int maxChanges;
         private final List<Refusal> lateRefusals;
         private int bytes;
@@ -195,12 +195,12 @@ final class BatchBuilder {
 
         private boolean mayFollow(PendingChange change, LaneState state) {
             EndorsedChange endorsed = change.inBatch();
-            Optional<BatchCondition> violation = components.check().continuityViolation(endorsed, state);
-            if (violation.equals(Optional.of(BatchCondition.PARTIES))
+            Optional<BatchValidityRule> violation = components.check().continuityViolation(endorsed, state);
+            if (violation.equals(Optional.of(BatchValidityRule.PARTIES))
                     && components.check().continuityViolation(endorsed, ledger).equals(violation)) {
-                unsealable.put(change.id(), BatchCondition.PARTIES);
+                unsealable.put(change.id(), BatchValidityRule.PARTIES);
             } else if (violation.isPresent() && conflictsWithGroup(change)) {
-                unsealable.put(change.id(), BatchCondition.GROUP);
+                unsealable.put(change.id(), BatchValidityRule.GROUP);
             }
             return violation.isEmpty();
         }
@@ -264,7 +264,7 @@ final class BatchBuilder {
                         .toList();
                 size = size(endorsed);
                 if (bytes + size > Batch.MAX_BYTES) {
-                    unsealable.put(group.get(0).id(), BatchCondition.LIMITS);
+                    unsealable.put(group.get(0).id(), BatchValidityRule.LIMITS);
                     return false;
                 }
             }

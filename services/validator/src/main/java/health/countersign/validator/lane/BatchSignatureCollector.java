@@ -1,6 +1,6 @@
 package health.countersign.validator.lane;
 
-import health.countersign.domain.BatchCondition;
+import health.countersign.domain.BatchValidityRule;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.ConsortiumDocument;
 import health.countersign.domain.Digest;
@@ -115,7 +115,7 @@ final class BatchSignatureCollector {
 
     private void abandonDraft(Map<OrganizationId, Objection> objections, LaneOutput output) {
         InFlightBatch failed = components.flight().current().orElseThrow();
-        Map<ChangeId, BatchCondition> violated = new LinkedHashMap<>();
+        Map<ChangeId, BatchValidityRule> violated = new LinkedHashMap<>();
         Map<ChangeId, Set<OrganizationId>> objecting = new LinkedHashMap<>();
         objections
                 .values()

@@ -1,6 +1,6 @@
 package health.countersign.validator.lane;
 
-import health.countersign.domain.BatchCondition;
+import health.countersign.domain.BatchValidityRule;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.ChangeRef;
 import health.countersign.domain.Event;
@@ -117,7 +117,7 @@ record ChangeFinalizer(ChangeStateStore changes, PendingChangeIndex waiting, Com
             }
         }
         if (ledger.isHandedOver(proposal.header())) {
-            return Optional.of(new Rejection.Unsealable(BatchCondition.PARTIES, List.of()));
+            return Optional.of(new Rejection.Unsealable(BatchValidityRule.PARTIES, List.of()));
         }
         return proposal.header().dependencies().stream()
                 .sorted()

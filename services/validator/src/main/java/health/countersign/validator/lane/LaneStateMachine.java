@@ -1,7 +1,7 @@
 package health.countersign.validator.lane;
 
 import health.countersign.domain.Amendment;
-import health.countersign.domain.BatchCondition;
+import health.countersign.domain.BatchValidityRule;
 import health.countersign.domain.BatchDraftId;
 import health.countersign.domain.BatchValidator;
 import health.countersign.domain.ChangeId;
@@ -291,7 +291,7 @@ public final class LaneStateMachine {
                         .finalizer()
                         .unknownDependency(change)
                         .<Rejection>map(Rejection.RequirementRejected::new)
-                        .or(() -> Optional.of(new Rejection.Unsealable(BatchCondition.GROUP, List.of()))
+                        .or(() -> Optional.of(new Rejection.Unsealable(BatchValidityRule.GROUP, List.of()))
                                 .filter(unsealable -> components.groups().isIncomplete(change))))
                 .ifPresent(rejection -> components.finalizer().reject(id, rejection, output));
         return output;

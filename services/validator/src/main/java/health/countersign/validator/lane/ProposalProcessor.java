@@ -1,6 +1,6 @@
 package health.countersign.validator.lane;
 
-import health.countersign.domain.BatchCondition;
+import health.countersign.domain.BatchValidityRule;
 import health.countersign.domain.BatchValidator;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.ChangeRef;
@@ -152,16 +152,16 @@ final class ProposalProcessor {
         }
     }
 
-    private Optional<BatchCondition> admissionViolation(Header header, Instant latest) {
+    private Optional<BatchValidityRule> admissionViolation(Header header, Instant latest) {
         if (header.opensCard() && header.section() != Section.IDENTITY) {
-            return Optional.of(BatchCondition.CARD);
+            return Optional.of(BatchValidityRule.CARD);
         }
         if (header.deadline().isAfter(latest.plus(Header.MAX_DEADLINE).plus(MAX_CLOCK_SKEW))) {
-            return Optional.of(BatchCondition.LIMITS);
+            return Optional.of(BatchValidityRule.LIMITS);
         }
         return validator
                 .membershipViolation(header, ledger)
-                .or(() -> policy(header).isPresent() ? Optional.empty() : Optional.of(BatchCondition.QUORUM));
+                .or(() -> policy(header).isPresent() ? Optional.empty() : Optional.of(BatchValidityRule.QUORUM));
     }
 
     /** Returns the endorsement policy of a change, or empty if the card's parties cannot satisfy it. */
@@ -274,7 +274,7 @@ final class ProposalProcessor {
                         // Reject the change, because its approval policy cannot be satisfied. Such a change can be
                         // pending only if an earlier release accepted it.
                         () -> changeFinalizer.reject(
-                                change.id(), new Rejection.Unsealable(BatchCondition.QUORUM, List.of()), output));
+                                change.id(), new Rejection.Unsealable(BatchValidityRule.QUORUM, List.of()), output));
     }
 
     /**

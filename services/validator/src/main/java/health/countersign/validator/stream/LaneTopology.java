@@ -67,7 +67,7 @@ public final class LaneTopology {
                                 String.valueOf(KafkaSettings.MAX_MESSAGE_BYTES),
                                 "compression.type",
                                 "uncompressed",
-                                LocalStateValidator.DELETE_RETENTION_CONFIG,
+                                LocalStateFreshnessCheck.DELETE_RETENTION_CONFIG,
                                 String.valueOf(TOMBSTONE_RETENTION.toMillis()))),
                 PROCESSOR);
         sink(topology, OUTCOMES, Topic.OUTCOMES);

@@ -54,7 +54,7 @@ public final class LedgerWriter {
     private final EventLog log;
     private final Ledger ledger;
     private final InstantSource clock;
-    private final VerifiedLanes verifiedLanes;
+    private final VerifiedLaneLoader verifiedLanes;
     private final List<CommitReporter> lanes = new ArrayList<>();
     private final Set<Integer> assigned = new HashSet<>();
     private final Set<Integer> reporting = new HashSet<>();
@@ -69,7 +69,7 @@ public final class LedgerWriter {
      *
      * @param verifiedLanes the verified lanes, which are closed together with this writer
      */
-    public LedgerWriter(Vertx vertx, EventLog log, Ledger ledger, VerifiedLanes verifiedLanes, InstantSource clock) {
+    public LedgerWriter(Vertx vertx, EventLog log, Ledger ledger, VerifiedLaneLoader verifiedLanes, InstantSource clock) {
         this.vertx = vertx;
         this.log = log;
         this.ledger = ledger;

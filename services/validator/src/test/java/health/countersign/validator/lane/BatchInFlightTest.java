@@ -9,7 +9,7 @@ import static health.countersign.validator.MemberSigningFixture.touch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.domain.Batch;
-import health.countersign.domain.BatchCondition;
+import health.countersign.domain.BatchValidityRule;
 import health.countersign.domain.Event.BatchCommitted;
 import health.countersign.domain.Event.BatchDrafted;
 import health.countersign.domain.Event.BatchObjected;
@@ -122,7 +122,7 @@ class BatchInFlightTest {
         lane.endorse(two);
         BatchDrafted drafted = lane.drafted();
         List<Objection.Violation> violations =
-                List.of(new Objection.Violation(Optional.of(one.id()), BatchCondition.CARD));
+                List.of(new Objection.Violation(Optional.of(one.id()), BatchValidityRule.CARD));
 
         lane.process(new BatchObjected(lane.members.object(SOUTH, drafted.batch(), violations)));
         lane.process(new BatchObjected(lane.members.object(CLINIC, drafted.batch(), violations)));
@@ -134,7 +134,7 @@ class BatchInFlightTest {
                 .containsExactly(LaneFixture.rejected(
                         one,
                         new Rejection.Unsealable(
-                                BatchCondition.CARD,
+                                BatchValidityRule.CARD,
                                 List.of(CLINIC, SOUTH, INSURER).stream()
                                         .sorted()
                                         .toList())));

@@ -10,7 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.domain.Amendment;
 import health.countersign.domain.Batch;
-import health.countersign.domain.BatchCondition;
+import health.countersign.domain.BatchValidityRule;
 import health.countersign.domain.BatchDraftId;
 import health.countersign.domain.Bytes;
 import health.countersign.domain.CardId;
@@ -160,7 +160,7 @@ class LaneEpochTest {
         endorse(addition(HOSPITAL_A));
         process(new EpochAsked(epoch.amend().agreed()));
         BatchDraftId position = draft().orElseThrow().batch();
-        List<Objection.Violation> reasons = List.of(new Objection.Violation(Optional.empty(), BatchCondition.LOCK));
+        List<Objection.Violation> reasons = List.of(new Objection.Violation(Optional.empty(), BatchValidityRule.LOCK));
         for (OrganizationId by : List.of(CLINIC, INSURER, BILLING)) {
             Signature signature = epoch.key(by, "approval").sign(Objection.signedBytes(position, by, reasons));
             process(new BatchObjected(new Objection(position, by, reasons, signature)));
@@ -195,7 +195,7 @@ class LaneEpochTest {
         Proposal after = epoch.endorsed(addition(HOSPITAL_B)).proposal();
         submit(after);
 
-        Rejection parties = new Rejection.Unsealable(BatchCondition.PARTIES, List.of());
+        Rejection parties = new Rejection.Unsealable(BatchValidityRule.PARTIES, List.of());
         assertThat(rejections()).containsOnly(Map.entry(before.id(), parties), Map.entry(after.id(), parties));
     }
 

@@ -8,7 +8,7 @@ import static health.countersign.validator.MemberSigningFixture.SOUTH;
 import static health.countersign.validator.MemberSigningFixture.touch;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import health.countersign.domain.BatchCondition;
+import health.countersign.domain.BatchValidityRule;
 import health.countersign.domain.Bytes;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeRef;
@@ -76,7 +76,7 @@ class LaneStateMachineTest {
 
         assertThat(lane.published)
                 .containsExactly(
-                        LaneFixture.rejected(unendorsable, new Rejection.Unsealable(BatchCondition.QUORUM, List.of())));
+                        LaneFixture.rejected(unendorsable, new Rejection.Unsealable(BatchValidityRule.QUORUM, List.of())));
     }
 
     @Test
@@ -264,7 +264,7 @@ class LaneStateMachineTest {
 
         assertThat(lane.published)
                 .containsExactly(
-                        LaneFixture.rejected(wrong, new Rejection.Unsealable(BatchCondition.AUTHOR, List.of())));
+                        LaneFixture.rejected(wrong, new Rejection.Unsealable(BatchValidityRule.AUTHOR, List.of())));
     }
 
     @Test

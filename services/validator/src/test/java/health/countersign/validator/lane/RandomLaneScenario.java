@@ -3,7 +3,7 @@ package health.countersign.validator.lane;
 import static health.countersign.validator.MemberSigningFixture.ALL;
 
 import health.countersign.domain.Batch;
-import health.countersign.domain.BatchCondition;
+import health.countersign.domain.BatchValidityRule;
 import health.countersign.domain.Bytes;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
@@ -215,7 +215,7 @@ final class RandomLaneScenario {
                         new BatchObjected(lane.members.object(
                                 by,
                                 drafted.batch(),
-                                List.of(new Objection.Violation(Optional.of(named), BatchCondition.QUORUM)))));
+                                List.of(new Objection.Violation(Optional.of(named), BatchValidityRule.QUORUM)))));
             } else if (random.nextInt(10) > 1) {
                 append(2, sealed(by, drafted));
             }

@@ -44,7 +44,7 @@ class SnapshotEpochsTest {
                 .enter(second.amendment())
                 .add(second.endorsed(handover))
                 .transactions();
-        try (VerifiedLanes lanes = open()) {
+        try (VerifiedLaneLoader lanes = open()) {
             VerifiedLane verifiedLane = lanes.read().get(0);
             lane.stream().skip(1).forEach(tx -> verifiedLane.verifyAndApply(tx, 1));
             verifiedLane.persistUpTo(lane.size() - 1L, 0);
@@ -53,7 +53,7 @@ class SnapshotEpochsTest {
 
     @Test
     void versionNumbersAndPartiesSurviveRestart() {
-        try (VerifiedLanes lanes = open()) {
+        try (VerifiedLaneLoader lanes = open()) {
             LaneState stored = lanes.read().get(0).verifiedState();
 
             assertThat(stored.version()).isEqualTo(2);
@@ -69,12 +69,12 @@ class SnapshotEpochsTest {
             stored.put(Map.of(fixture.consortium().lanes().get(0) + "|head|", "ab".repeat(32) + " 4 1"));
         }
 
-        try (VerifiedLanes lanes = open()) {
+        try (VerifiedLaneLoader lanes = open()) {
             assertThat(lanes.read().get(0).verifiedState().seq()).isZero();
         }
     }
 
-    private VerifiedLanes open() {
-        return VerifiedLanes.open(fixture.consortium(), fixture.ed25519(), directory);
+    private VerifiedLaneLoader open() {
+        return VerifiedLaneLoader.open(fixture.consortium(), fixture.ed25519(), directory);
     }
 }

@@ -1,7 +1,7 @@
 package health.countersign.app.command.card;
 
 import health.countersign.app.command.option.CallerOptions;
-import health.countersign.app.command.option.MemberServiceClient;
+import health.countersign.app.command.option.ConsortiumApiClient;
 import health.countersign.app.command.option.StatusFormatter;
 import health.countersign.app.console.CommandFailure;
 import health.countersign.app.console.Console;
@@ -11,7 +11,7 @@ import health.countersign.domain.ConsortiumDocument;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Section;
 import health.countersign.gateway.http.GatewayAddressFile;
-import health.countersign.gateway.x12.syntax.InterchangeNormalizer;
+import health.countersign.gateway.x12.syntax.NormalizedInterchange;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -45,7 +45,7 @@ record ClaimFileSubmitter(Console console, CallerOptions caller, Duration timeou
         }
         try (InputStream bytes = Files.newInputStream(file)) {
             return file.toString().matches("(?i).*\\.(837[pi]?|x12|edi)")
-                    || InterchangeNormalizer.looksLikeX12(bytes.readNBytes(FIRST_BYTES));
+                    || NormalizedInterchange.looksLikeX12(bytes.readNBytes(FIRST_BYTES));
         } catch (IOException unreadable) {
             return false;
         }
@@ -170,7 +170,7 @@ record ClaimFileSubmitter(Console console, CallerOptions caller, Duration timeou
         if (explicitOrg || caller.directory().soleOrganization().isPresent()) {
             return caller.organization();
         }
-        ConsortiumDocument document = new MemberServiceClient(caller).founded().document();
+        ConsortiumDocument document = new ConsortiumApiClient(caller).founded().document();
         return document.organizations().stream()
                 .map(organization -> organization.id())
                 .filter(id -> document.writes(id, Section.BILLING))

@@ -1,8 +1,8 @@
 package health.countersign.app.command.card;
 
-import health.countersign.app.client.Blocking;
+import health.countersign.app.client.FutureAwaiter;
 import health.countersign.app.command.option.ArgumentCheck;
-import health.countersign.app.command.option.MemberServiceClient;
+import health.countersign.app.command.option.ConsortiumApiClient;
 import health.countersign.app.command.option.ServiceCommand;
 import health.countersign.app.console.CommandFailure;
 import health.countersign.app.console.Console;
@@ -86,7 +86,7 @@ final class ErasureStatusCommand extends ServiceCommand {
                 show(report, receipts);
                 return exit;
             }
-            Blocking.run(vertx -> vertx.timer(POLL_INTERVAL_MILLIS));
+            FutureAwaiter.run(vertx -> vertx.timer(POLL_INTERVAL_MILLIS));
         }
     }
 
@@ -96,7 +96,7 @@ final class ErasureStatusCommand extends ServiceCommand {
      * rotated key that signed a confirmation.
      */
     private Map<String, ReceiptState> verifyReceipts(ChangeId id, ErasureReportFormatter report) {
-        Epoch latest = new MemberServiceClient(caller).history().latest();
+        Epoch latest = new ConsortiumApiClient(caller).history().latest();
         Map<String, ReceiptState> receipts = new HashMap<>();
         for (String holder : report.holders()) {
             OrganizationId organization = new OrganizationId(holder);

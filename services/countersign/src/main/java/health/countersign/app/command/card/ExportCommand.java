@@ -10,7 +10,7 @@ import health.countersign.app.console.ExitCode;
 import health.countersign.app.console.ProgressReporter;
 import health.countersign.app.proof.AttachmentFetcher;
 import health.countersign.app.proof.ContentFetcher;
-import health.countersign.app.proof.PackExport;
+import health.countersign.app.proof.PackExporter;
 import health.countersign.app.proof.PackWriter;
 import health.countersign.app.verify.BlockScanner;
 import health.countersign.client.ProblemException;
@@ -93,7 +93,7 @@ public final class ExportCommand extends ServiceCommand {
         }
         Vertx vertx = Vertx.vertx();
         try (PackWriter pack = new PackWriter(out, consortium.lanes().size())) {
-            PackExport export = new PackExport(pack);
+            PackExporter export = new PackExporter(pack);
             exportContents(vertx, export, requested);
             exportLanes(vertx, export, consortium, api);
             pack.finish(file);
@@ -126,7 +126,7 @@ public final class ExportCommand extends ServiceCommand {
      * Adds the patient data of the given cards to the pack. Call this before exporting the ledger transactions. That
      * order ensures that the pack has the transaction of every exported change.
      */
-    private void exportContents(Vertx vertx, PackExport export, NavigableSet<CardId> requested) throws IOException {
+    private void exportContents(Vertx vertx, PackExporter export, NavigableSet<CardId> requested) throws IOException {
         if (requested.isEmpty()) {
             return;
         }
@@ -154,7 +154,7 @@ public final class ExportCommand extends ServiceCommand {
         }
     }
 
-    private void exportLanes(Vertx vertx, PackExport export, Consortium consortium, URI api) throws IOException {
+    private void exportLanes(Vertx vertx, PackExporter export, Consortium consortium, URI api) throws IOException {
         BigchainDbLedger ledger = LedgerOptions.open(vertx, api);
         try {
             if (tendermint != null) {

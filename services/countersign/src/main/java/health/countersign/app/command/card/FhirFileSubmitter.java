@@ -1,13 +1,13 @@
 package health.countersign.app.command.card;
 
-import health.countersign.app.client.Blocking;
+import health.countersign.app.client.FutureAwaiter;
 import health.countersign.app.command.option.CallerOptions;
-import health.countersign.app.command.option.MemberServiceClient;
+import health.countersign.app.command.option.ConsortiumApiClient;
 import health.countersign.app.console.Console;
 import health.countersign.app.console.ExitCode;
 import health.countersign.app.console.ProgressReporter;
 import health.countersign.app.records.FhirFileContents;
-import health.countersign.app.submit.ImportRun;
+import health.countersign.app.submit.FhirBulkImporter;
 import health.countersign.app.submit.SubmissionSummary;
 import health.countersign.client.RestClient;
 import health.countersign.domain.ConsortiumDocument;
@@ -36,7 +36,7 @@ record FhirFileSubmitter(Console console, CallerOptions caller, boolean onlyCall
      *
      * @param card the target card for all entries, if the user specified one
      */
-    ImportRun.Result send(FhirFileContents records, Optional<String> card, String reason, boolean newRegistration) {
+    FhirBulkImporter.Result send(FhirFileContents records, Optional<String> card, String reason, boolean newRegistration) {
 
         String query = "?reason="
                 + URLEncoder.encode(reason.isBlank() ? "imported from FHIR records" : reason, StandardCharsets.UTF_8)
@@ -44,19 +44,19 @@ record FhirFileSubmitter(Console console, CallerOptions caller, boolean onlyCall
         try (ProgressReporter progress =
                 console.progress("entries", records.entries().size())) {
             Function<Section, OrganizationId> authors = authors();
-            ImportRun.Settings settings = new ImportRun.Settings(authors, query, timeout, MAX_CONCURRENCY);
-            return Blocking.run(vertx -> {
+            FhirBulkImporter.Settings settings = new FhirBulkImporter.Settings(authors, query, timeout, MAX_CONCURRENCY);
+            return FutureAwaiter.run(vertx -> {
                 Map<OrganizationId, RestClient> services = Stream.of(Section.values())
                         .map(authors)
                         .distinct()
                         .collect(Collectors.toMap(id -> id, id -> caller.service(vertx, id)));
-                return new ImportRun(vertx, services::get, settings, progress).run(records.entries());
+                return new FhirBulkImporter(vertx, services::get, settings, progress).run(records.entries());
             });
         }
     }
 
     /** Prints the outcomes of all entries and returns the exit code. */
-    int printSummary(FhirFileContents records, ImportRun.Result result) {
+    int printSummary(FhirFileContents records, FhirBulkImporter.Result result) {
         Map<String, String> patients = new LinkedHashMap<>();
         result.cards()
                 .forEach((patient, card) ->
@@ -82,7 +82,7 @@ record FhirFileSubmitter(Console console, CallerOptions caller, boolean onlyCall
             return section -> self;
         }
         ConsortiumDocument document =
-                new MemberServiceClient(caller).latestKnownEpoch().document();
+                new ConsortiumApiClient(caller).latestKnownEpoch().document();
         Set<OrganizationId> local = caller.directory().addresses().services().keySet();
         return section -> Stream.concat(
                         Stream.of(self), document.organizations().stream().map(organization -> organization.id()))

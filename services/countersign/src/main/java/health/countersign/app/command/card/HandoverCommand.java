@@ -1,7 +1,7 @@
 package health.countersign.app.command.card;
 
 import health.countersign.app.command.option.ArgumentCheck;
-import health.countersign.app.command.option.MemberServiceClient;
+import health.countersign.app.command.option.ConsortiumApiClient;
 import health.countersign.app.command.option.ServiceCommand;
 import health.countersign.app.command.option.StatusFormatter;
 import health.countersign.app.console.CommandFailure;
@@ -103,7 +103,7 @@ public final class HandoverCommand extends ServiceCommand {
                 .forEach(party -> parties.add(party.toString()));
         List<String> members =
                 StatusFormatter.objects(
-                                new MemberServiceClient(caller).status().json().getJsonArray("members"))
+                                new ConsortiumApiClient(caller).status().json().getJsonArray("members"))
                         .stream()
                         .map(member -> member.getString("id"))
                         .toList();

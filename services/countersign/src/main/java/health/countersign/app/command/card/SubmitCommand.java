@@ -10,7 +10,7 @@ import health.countersign.app.records.FhirFileReader;
 import health.countersign.app.records.ReadFailure;
 import health.countersign.app.records.SourceEntry;
 import health.countersign.app.submit.EntryResult;
-import health.countersign.app.submit.ImportRun;
+import health.countersign.app.submit.FhirBulkImporter;
 import health.countersign.client.Change;
 import health.countersign.fhir.JsonEditor;
 import health.countersign.rules.resource.ResourceSectionTable;
@@ -205,7 +205,7 @@ public final class SubmitCommand extends ServiceCommand {
         }
         boolean onlyCaller = spec.commandLine().getParseResult().hasMatchedOption("--as");
         FhirFileSubmitter submission = new FhirFileSubmitter(console, caller, onlyCaller, Duration.ofSeconds(seconds));
-        ImportRun.Result result = submission.send(records, Optional.ofNullable(card), reason, newRegistration);
+        FhirBulkImporter.Result result = submission.send(records, Optional.ofNullable(card), reason, newRegistration);
         List<String> changes =
                 result.results().stream().map(EntryResult::change).distinct().toList();
         if (!singleChange || changes.size() != 1 || changes.get(0).isEmpty()) {

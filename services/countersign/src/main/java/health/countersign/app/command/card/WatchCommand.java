@@ -1,6 +1,6 @@
 package health.countersign.app.command.card;
 
-import health.countersign.app.client.Blocking;
+import health.countersign.app.client.FutureAwaiter;
 import health.countersign.app.command.option.ArgumentCheck;
 import health.countersign.app.command.option.CallerOptions;
 import health.countersign.app.command.option.ServiceCommand;
@@ -92,7 +92,7 @@ public final class WatchCommand extends ServiceCommand {
         Runtime.getRuntime().addShutdownHook(new Thread(eventPrinter::printResumeCommand, "continuation"));
         CallerOptions.callOrFail(
                 notification,
-                () -> Blocking.run(vertx -> EventStream.follow(
+                () -> FutureAwaiter.run(vertx -> EventStream.follow(
                                 vertx,
                                 new Subscription(List.of(notification), filter, from),
                                 () -> Future.succeededFuture(token.get()),

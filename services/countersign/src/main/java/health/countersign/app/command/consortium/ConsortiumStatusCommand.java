@@ -1,6 +1,6 @@
 package health.countersign.app.command.consortium;
 
-import health.countersign.app.command.option.MemberServiceClient;
+import health.countersign.app.command.option.ConsortiumApiClient;
 import health.countersign.app.command.option.ServiceCommand;
 import health.countersign.app.command.option.StatusFormatter;
 import health.countersign.app.console.Console;
@@ -38,7 +38,7 @@ import picocli.CommandLine.Command;
 final class ConsortiumStatusCommand extends ServiceCommand {
     @Override
     protected int run(Console console) {
-        MemberServiceClient service = new MemberServiceClient(caller);
+        ConsortiumApiClient service = new ConsortiumApiClient(caller);
         ConsortiumHistory history = service.history();
         Response status = service.status();
         StatusFormatter formatter = new StatusFormatter(status.json());

@@ -1,7 +1,7 @@
 package health.countersign.app.command.consortium;
 
 import health.countersign.app.command.option.CallerOptions;
-import health.countersign.app.command.option.MemberServiceClient;
+import health.countersign.app.command.option.ConsortiumApiClient;
 import health.countersign.app.console.CommandFailure;
 import health.countersign.app.console.Console;
 import health.countersign.app.console.ExitCode;
@@ -100,7 +100,7 @@ final class DraftAmendmentCommand extends ConsortiumFileCommand {
 
     @Override
     int execute(Console console) throws IOException {
-        MemberServiceClient service = new MemberServiceClient(caller);
+        ConsortiumApiClient service = new ConsortiumApiClient(caller);
         ConsortiumHistory history = from == null ? service.history() : service.history(service.founded(), from);
         Path file = out == null ? files().amendment() : out;
         AmendmentFile.requireOverwritable(file, Ed25519.preferred());

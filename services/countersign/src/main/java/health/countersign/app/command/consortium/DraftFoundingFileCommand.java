@@ -7,7 +7,7 @@ import health.countersign.consortium.founding.AgreementFileReader;
 import health.countersign.consortium.founding.AgreementFormatter;
 import health.countersign.consortium.founding.FoundingFile;
 import health.countersign.consortium.founding.MemberFile;
-import health.countersign.consortium.keys.Agreement;
+import health.countersign.consortium.keys.FoundingAgreement;
 import health.countersign.consortium.keys.Founder;
 import health.countersign.domain.LedgerChain;
 import health.countersign.ledger.Ed25519;
@@ -65,9 +65,9 @@ final class DraftFoundingFileCommand extends ConsortiumFileCommand {
                 files.stream().map(file -> MemberFile.read(file, ed25519)).toList();
         Optional<LedgerChain> chain = chainOption.read();
         List<Founder> founders = members.stream().map(MemberFile::founder).toList();
-        Agreement terms = id == null
+        FoundingAgreement terms = id == null
                 ? AgreementFileReader.read(agreement)
-                : Agreement.withDefaults(
+                : FoundingAgreement.withDefaults(
                         id, founders, chain.map(LedgerChain::chain).orElse("embedded"));
         FoundingFile draft = FoundingFile.of(terms, members, chain);
         draft.write(out, ed25519);

@@ -6,7 +6,7 @@ import health.countersign.app.consortium.ConsortiumDirectoryLayout;
 import health.countersign.app.consortium.ConsortiumSettingsWriter;
 import health.countersign.app.consortium.ProgramPorts;
 import health.countersign.consortium.founding.AgreementFileReader;
-import health.countersign.consortium.keys.Agreement;
+import health.countersign.consortium.keys.FoundingAgreement;
 import java.io.IOException;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
@@ -57,7 +57,7 @@ final class InitCommand extends ConsortiumFileCommand {
 
     @Override
     int execute(Console console) throws IOException {
-        Agreement founders = agreement == null ? Agreement.localExample() : AgreementFileReader.read(agreement);
+        FoundingAgreement founders = agreement == null ? FoundingAgreement.localExample() : AgreementFileReader.read(agreement);
         ConsortiumDirectoryLayout files = new ConsortiumDirectoryLayout(directory);
         ProgramPorts localPorts = settings.ports(ConsortiumSettingsWriter.size(files, founders));
         ProgramPorts ports = services == null ? localPorts : localPorts.servicesAt(services);

@@ -1,8 +1,8 @@
 package health.countersign.app.command.consortium;
 
-import health.countersign.app.client.Blocking;
+import health.countersign.app.client.FutureAwaiter;
 import health.countersign.app.command.option.CallerOptions;
-import health.countersign.app.command.option.MemberServiceClient;
+import health.countersign.app.command.option.ConsortiumApiClient;
 import health.countersign.app.command.option.StatusFormatter;
 import health.countersign.app.console.CommandFailure;
 import health.countersign.app.console.Console;
@@ -12,7 +12,7 @@ import health.countersign.client.Response;
 import health.countersign.consortium.amendment.AmendmentFile;
 import health.countersign.consortium.amendment.AmendmentFormatter;
 import health.countersign.consortium.amendment.ConsortiumHistory;
-import health.countersign.consortium.amendment.EpochDraftValidator;
+import health.countersign.consortium.amendment.EpochTransactionValidator;
 import health.countersign.consortium.amendment.RecoveryKeySigner;
 import health.countersign.domain.BatchDraftId;
 import health.countersign.domain.Digest;
@@ -80,7 +80,7 @@ final class RecoverySealCommand extends ConsortiumFileCommand {
 
     @Override
     int execute(Console console) throws IOException {
-        MemberServiceClient service = new MemberServiceClient(caller);
+        ConsortiumApiClient service = new ConsortiumApiClient(caller);
         ConsortiumHistory history = service.history();
         List<AmendmentFile> agreed = agreedAmendments(service, history);
         if (fingerprint == null) {
@@ -100,7 +100,7 @@ final class RecoverySealCommand extends ConsortiumFileCommand {
                         + " run this command again at the same time as they do");
                 return ExitCode.NOT_YET;
             }
-            Blocking.run(vertx -> vertx.timer(POLL_INTERVAL_MILLIS));
+            FutureAwaiter.run(vertx -> vertx.timer(POLL_INTERVAL_MILLIS));
         }
         console.line("all lanes are using consortium version " + chosen.amendment().version());
         return ExitCode.OK;
@@ -111,7 +111,7 @@ final class RecoverySealCommand extends ConsortiumFileCommand {
      * those already in effect on lane 0, where every amendment takes effect first, and those still waiting to take
      * effect.
      */
-    private List<AmendmentFile> agreedAmendments(MemberServiceClient service, ConsortiumHistory history) {
+    private List<AmendmentFile> agreedAmendments(ConsortiumApiClient service, ConsortiumHistory history) {
         return Stream.concat(
                         history.latest().amendments().stream()
                                 .map(each ->
@@ -146,7 +146,7 @@ final class RecoverySealCommand extends ConsortiumFileCommand {
      * transaction is not ready yet is skipped. Returns true once the new version is in effect on all lanes.
      */
     private boolean sealReadyLanes(
-            Console console, MemberServiceClient service, RecoveryKeySigner keys, AmendmentFile file) {
+            Console console, ConsortiumApiClient service, RecoveryKeySigner keys, AmendmentFile file) {
         List<JsonObject> lanes = fetchLanes();
         ConsortiumHistory history = service.history();
         boolean decided = history.contains(file.amendment());
@@ -157,7 +157,7 @@ final class RecoverySealCommand extends ConsortiumFileCommand {
         for (int lane = 0; lane < count; lane++) {
             int laneIndex = lane;
             Optional.ofNullable(lanes.get(lane).getString("draft"))
-                    .flatMap(text -> EpochDraftValidator.parse(file, laneIndex, text, Ed25519.preferred()))
+                    .flatMap(text -> EpochTransactionValidator.parse(file, laneIndex, text, Ed25519.preferred()))
                     .filter(draft -> !sealed.contains(draft.position().message()))
                     .ifPresent(draft -> seal(console, draft, keys.seal(file.before(), draft)));
         }

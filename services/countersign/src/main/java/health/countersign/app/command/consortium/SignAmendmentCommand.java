@@ -1,7 +1,7 @@
 package health.countersign.app.command.consortium;
 
 import health.countersign.app.command.option.CallerOptions;
-import health.countersign.app.command.option.MemberServiceClient;
+import health.countersign.app.command.option.ConsortiumApiClient;
 import health.countersign.app.console.CommandFailure;
 import health.countersign.app.console.Console;
 import health.countersign.app.console.ExitCode;
@@ -69,7 +69,7 @@ final class SignAmendmentCommand extends ConsortiumFileCommand {
 
     @Override
     int execute(Console console) throws IOException {
-        MemberServiceClient service = new MemberServiceClient(caller);
+        ConsortiumApiClient service = new ConsortiumApiClient(caller);
         Optional<AmendmentFile> given = readGivenFile(service.founded());
         Optional<ConsortiumHistory> history =
                 given.isPresent() ? historyIfReachable(console, service) : Optional.of(service.history());
@@ -109,7 +109,7 @@ final class SignAmendmentCommand extends ConsortiumFileCommand {
      * Fetches all versions of the consortium agreement from the organization's service. Returns empty if the service is
      * unreachable. That is not an error, because the user can sign an amendment file offline.
      */
-    private static Optional<ConsortiumHistory> historyIfReachable(Console console, MemberServiceClient service) {
+    private static Optional<ConsortiumHistory> historyIfReachable(Console console, ConsortiumApiClient service) {
         try {
             return Optional.of(service.history());
         } catch (CommandFailure failure) {
@@ -128,7 +128,7 @@ final class SignAmendmentCommand extends ConsortiumFileCommand {
     }
 
     private static List<AmendmentFile> pendingAmendments(
-            MemberServiceClient service, ConsortiumHistory history, Optional<AmendmentFile> given) {
+            ConsortiumApiClient service, ConsortiumHistory history, Optional<AmendmentFile> given) {
         List<AmendmentFile> pending = service.pending(history, service.status());
         if (given.isEmpty()) {
             return pending;
@@ -146,7 +146,7 @@ final class SignAmendmentCommand extends ConsortiumFileCommand {
                 .toList()));
     }
 
-    private void show(Console console, Optional<MemberServiceClient> service, AmendmentFile file) {
+    private void show(Console console, Optional<ConsortiumApiClient> service, AmendmentFile file) {
         AmendmentFormatter formatter = new AmendmentFormatter(file);
         formatter.changes().forEach(console::line);
         service.ifPresent(
@@ -161,7 +161,7 @@ final class SignAmendmentCommand extends ConsortiumFileCommand {
                         .and("--fingerprint", file.fingerprint()));
     }
 
-    private int sign(Console console, MemberServiceClient service, AmendmentFile file) throws IOException {
+    private int sign(Console console, ConsortiumApiClient service, AmendmentFile file) throws IOException {
         if (!file.newFeatures().isEmpty()) {
             upgrades.require(console, caller, file.newFeatures());
         }
@@ -186,7 +186,7 @@ final class SignAmendmentCommand extends ConsortiumFileCommand {
         return ExitCode.OK;
     }
 
-    private static Amendment publish(MemberServiceClient service, AmendmentFile signed, Path savedFile) {
+    private static Amendment publish(ConsortiumApiClient service, AmendmentFile signed, Path savedFile) {
         try {
             return service.publish(signed.amendment());
         } catch (CommandFailure failure) {

@@ -1,8 +1,8 @@
 package health.countersign.app.command.consortium;
 
-import health.countersign.app.client.Blocking;
+import health.countersign.app.client.FutureAwaiter;
 import health.countersign.app.command.option.CallerOptions;
-import health.countersign.app.command.option.MemberServiceClient;
+import health.countersign.app.command.option.ConsortiumApiClient;
 import health.countersign.app.console.CommandFailure;
 import health.countersign.app.console.Console;
 import health.countersign.app.console.ExitCode;
@@ -47,7 +47,7 @@ final class UpgradeCheck {
         try {
             requireAll(
                     "the service at " + caller.service(),
-                    new MemberServiceClient(caller).supportedFeatures(),
+                    new ConsortiumApiClient(caller).supportedFeatures(),
                     features);
         } catch (CommandFailure failure) {
             if (failure.exitCode() != ExitCode.UNREACHABLE) {
@@ -90,7 +90,7 @@ final class UpgradeCheck {
             throw CommandFailure.usage("--program: %s is not a valid HTTP or HTTPS URL (example: http://10.0.0.7:9400)"
                     .formatted(management));
         }
-        return Blocking.run(vertx -> new BoundedHttpClient(vertx, TIMEOUT, MAX_BYTES)
+        return FutureAwaiter.run(vertx -> new BoundedHttpClient(vertx, TIMEOUT, MAX_BYTES)
                 .get(management.resolve("/version").toString(), Map.of())
                 .map(reply -> Problem.of(reply.status(), reply.body()).json().getValue("forms"))
                 .<Optional<List<?>>>map(features -> Optional.of(

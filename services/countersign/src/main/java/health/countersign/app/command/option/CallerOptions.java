@@ -1,6 +1,6 @@
 package health.countersign.app.command.option;
 
-import health.countersign.app.client.Blocking;
+import health.countersign.app.client.FutureAwaiter;
 import health.countersign.app.console.CommandFailure;
 import health.countersign.app.console.ExitCode;
 import health.countersign.app.console.ShellCommand;
@@ -207,7 +207,7 @@ public final class CallerOptions {
 
     /** Sends a request to the given service and returns the response, whatever its status. */
     public static Response send(URI service, Function<Vertx, Future<Response>> request) {
-        return callOrFail(service, () -> Blocking.run(request));
+        return callOrFail(service, () -> FutureAwaiter.run(request));
     }
 
     /** Runs a network operation. On an I/O error, fails the command with a message that names the service. */

@@ -1,6 +1,6 @@
 package health.countersign.app.command.topics;
 
-import health.countersign.app.client.Blocking;
+import health.countersign.app.client.FutureAwaiter;
 import health.countersign.app.console.CommandFailure;
 import health.countersign.app.console.ExitCode;
 import health.countersign.domain.ConsortiumDocument;
@@ -35,7 +35,7 @@ final class TopicProvisioner {
 
     private static <T> T run(Function<Vertx, Future<T>> work) {
         try {
-            return Blocking.run(work);
+            return FutureAwaiter.run(work);
         } catch (IllegalStateException mismatch) {
             throw new CommandFailure(ExitCode.NO, mismatch.getMessage(), mismatch);
         } catch (KafkaException unreachable) {

@@ -1,0 +1,231 @@
+package health.countersign.consortium.keys;
+
+import health.countersign.domain.ConsortiumDocument;
+import health.countersign.domain.ConsortiumVersion;
+import health.countersign.domain.EndorsementPolicy;
+import health.countersign.domain.Organization;
+import health.countersign.domain.OrganizationId;
+import health.countersign.domain.PolicyParser;
+import health.countersign.domain.Role;
+import health.countersign.domain.Section;
+import health.countersign.domain.SectionAccessRules;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * The terms that a consortium's founders agree on before they generate keys.
+ *
+ * @param id the consortium's id
+ * @param lanes the number of lanes, which can never be changed
+ * @param ledger the name of the ledger's chain
+ * @param partners the key is a member, and the value lists the other parties of the cards that it creates. An empty map
+ *     shares new cards with all members. If the map is absent and there are more than {@value #MAX_WITHOUT_PARTNERS}
+ *     founders, the {@linkplain DefaultCardPartiesAssigner#defaults default partners} apply
+ */
+public record FoundingAgreement(
+        String id,
+        List<Founder> founders,
+        Map<Section, SectionAccessRules> sections,
+        EndorsementPolicy sealPolicy,
+        int lanes,
+        String ledger,
+        Optional<Map<OrganizationId, List<OrganizationId>>> partners) {
+    private static final int MAX_WITHOUT_PARTNERS = 32;
+    /**
+     * The maximum size of the consortium document, in bytes. An amendment contains a new version of the document and is
+     * limited to 160 KiB. The difference leaves room for the list of ledger nodes, service addresses and token
+     * verification keys.
+     */
+    private static final int MAX_BYTES = 152 * 1024;
+
+    private static final int MIN_TRIAL_SIZE = 5;
+    private static final int MAX_TRIAL_SIZE = 400;
+    private static final String ALL_ROLES = "medical billing insurance";
+    /**
+     * The approval policy for clinical changes: one other medical organization must approve. Payers can review a
+     * clinical change too, but their approval is never required.
+     */
+    private static final String ANOTHER_CLINICIAN = "any(role:medical)";
+
+    public FoundingAgreement {
+        founders = List.copyOf(founders);
+        sections = Map.copyOf(sections);
+        partners = partners.map(Map::copyOf);
+    }
+
+    /**
+     * Creates an agreement that leaves the partners unspecified. A member's partners are the other parties of the cards
+     * that it creates.
+     */
+    public FoundingAgreement(
+            String id,
+            List<Founder> founders,
+            Map<Section, SectionAccessRules> sections,
+            EndorsementPolicy sealPolicy,
+            int lanes,
+            String ledger) {
+        this(id, founders, sections, sealPolicy, lanes, ledger, Optional.empty());
+    }
+
+    /**
+     * Returns the agreement for a consortium on a single machine: two hospitals, a clinic, a billing office and an
+     * insurer.
+     */
+    public static FoundingAgreement localExample() {
+        List<Founder> founders = List.of(
+                Founder.of("billing-office", "Billing Office", "billing"),
+                Founder.of("clinic", "Clinic", "medical"),
+                Founder.of("hospital-a", "Hospital A", "medical"),
+                Founder.of("hospital-b", "Hospital B", "medical"),
+                Founder.of("insurer", "Insurer", "insurance"));
+        return withDefaults("laptop", founders, "embedded");
+    }
+
+    /**
+     * Returns the agreement for a single-machine trial of the given size. A fifth of the organizations are billing
+     * offices, a fifth are insurers, and the rest are hospitals. Regardless of the size, five organizations sign
+     * batches and each card has four parties.
+     *
+     * @throws IllegalArgumentException if there are fewer than 5 or more than 400 organizations
+     */
+    public static FoundingAgreement trial(int organizations) {
+        if (organizations < MIN_TRIAL_SIZE || organizations > MAX_TRIAL_SIZE) {
+            throw new IllegalArgumentException(
+                    "a trial consortium must have %d to %d organizations".formatted(MIN_TRIAL_SIZE, MAX_TRIAL_SIZE));
+        }
+        int fifth = organizations / 5;
+        List<Founder> hospitals = numbered("hospital", "medical", organizations - 2 * fifth);
+        List<Founder> offices = numbered("office", "billing", fifth);
+        List<Founder> insurers = numbered("insurer", "insurance", fifth);
+        Map<OrganizationId, List<OrganizationId>> lists = new HashMap<>();
+        for (int n = 0; n < hospitals.size(); n++) {
+            lists.put(
+                    hospitals.get(n).id(),
+                    List.of(
+                            hospitals.get((n + 1) % hospitals.size()).id(),
+                            offices.get(n % fifth).id(),
+                            insurers.get(n % fifth).id()));
+        }
+        List<Founder> all =
+                Stream.of(hospitals, offices, insurers).flatMap(List::stream).toList();
+        return new FoundingAgreement(
+                "trial", all, defaultSections(), DefaultSealPolicy.committee(all), 1, "embedded", Optional.of(lists));
+    }
+
+    private static List<Founder> numbered(String name, String role, int count) {
+        return IntStream.rangeClosed(1, count)
+                .mapToObj(n -> Founder.of(String.format(Locale.ROOT, "%s-%03d", name, n), name + " " + n, role))
+                .toList();
+    }
+
+    /**
+     * Returns an agreement with the default terms. Each section is written by the role that is responsible for it, and
+     * the {@linkplain DefaultSealPolicy#policyFor default signers} sign batches.
+     *
+     * @throws IllegalArgumentException if a founder has a role that the default terms do not cover
+     */
+    public static FoundingAgreement withDefaults(String id, List<Founder> founders, String ledger) {
+        for (Founder founder : founders) {
+            if (!roles(ALL_ROLES).containsAll(founder.roles())) {
+                throw new IllegalArgumentException(
+                        "%s has a role that the default terms do not support; use medical, billing or insurance"
+                                .formatted(founder.id()));
+            }
+        }
+        return new FoundingAgreement(id, founders, defaultSections(), DefaultSealPolicy.policyFor(founders), 4, ledger);
+    }
+
+    private static Map<Section, SectionAccessRules> defaultSections() {
+        return Map.of(
+                Section.IDENTITY, terms("medical", ALL_ROLES, ANOTHER_CLINICIAN),
+                Section.MEDICAL, terms("medical", "medical", ANOTHER_CLINICIAN),
+                Section.BILLING, terms("billing", ALL_ROLES, "all(role:insurance, any(role:medical))"),
+                Section.INSURANCE, terms("insurance", ALL_ROLES, "all(role:billing, any(role:medical))"),
+                Section.CONSENT, terms("medical", ALL_ROLES, ANOTHER_CLINICIAN));
+    }
+
+    /** Returns a policy that requires more than half of the given members. */
+    public static EndorsementPolicy majority(Collection<OrganizationId> members) {
+        Set<String> ids = members.stream().map(OrganizationId::value).collect(Collectors.toCollection(TreeSet::new));
+        return PolicyParser.parse("%s of (%s)".formatted(ids.size() / 2 + 1, String.join(", ", ids)));
+    }
+
+    /**
+     * Creates the first version of the consortium document, once the founders have keys.
+     *
+     * @throws IllegalArgumentException in any of these cases: the founders cannot satisfy a policy; two founders have
+     *     the same id or key; a member would be unable to create any card; there are too many batch signers; the
+     *     document is too large to be amended later
+     */
+    public ConsortiumDocument document(List<Organization> organizations) {
+        if (sections.isEmpty()) {
+            throw new IllegalArgumentException("the agreement must define at least one section");
+        }
+        ConsortiumDocument bare = new ConsortiumDocument(
+                new ConsortiumVersion(id, 1),
+                Optional.empty(),
+                lanes,
+                organizations.stream()
+                        .sorted(Comparator.comparing(Organization::id))
+                        .toList(),
+                sections,
+                sealPolicy,
+                ledger,
+                Map.of());
+        requireSignerLimit(bare);
+        Map<OrganizationId, List<OrganizationId>> lists = partners.orElseGet(() ->
+                organizations.size() > MAX_WITHOUT_PARTNERS ? DefaultCardPartiesAssigner.defaults(bare) : Map.of());
+        return requireAmendable(lists.isEmpty() ? bare : new DefaultCardPartiesAssigner(bare).withPartners(lists));
+    }
+
+    private void requireSignerLimit(ConsortiumDocument document) {
+        int signers = document.resolvedSealPolicy().organizations().size();
+        if (signers > DefaultSealPolicy.MAX_SIGNERS) {
+            throw new IllegalArgumentException(
+                    ("the seal policy names %d batch signers, but the limit is %d;" + " use a policy with fewer signers, such as '%s'")
+                            .formatted(
+                                    signers,
+                                    DefaultSealPolicy.MAX_SIGNERS,
+                                    DefaultSealPolicy.committee(founders).text()));
+        }
+    }
+
+    private static ConsortiumDocument requireAmendable(ConsortiumDocument document) {
+        int bytes = document.signedBytes().length;
+        if (bytes > MAX_BYTES) {
+            int members = document.organizations().size();
+            throw new IllegalArgumentException(
+                    "the consortium document would be %d KiB, but one larger than %d KiB can never be amended; "
+                                    .formatted((bytes + 1023) / 1024, MAX_BYTES / 1024)
+                            + "only about %d of these %d members fit"
+                                    .formatted((long) members * MAX_BYTES / bytes, members));
+        }
+        return document;
+    }
+
+    /**
+     * Returns a copy with a different number of lanes. If one process runs everything, one lane is sufficient and
+     * cheapest.
+     */
+    public FoundingAgreement withLanes(int count) {
+        return new FoundingAgreement(id, founders, sections, sealPolicy, count, ledger, partners);
+    }
+
+    private static SectionAccessRules terms(String writers, String readers, String policy) {
+        return new SectionAccessRules(roles(writers), roles(readers), PolicyParser.parse(policy));
+    }
+
+    private static Set<Role> roles(String names) {
+        return Stream.of(names.split(" ", -1)).map(Role::new).collect(Collectors.toSet());
+    }
+}

@@ -1,0 +1,183 @@
+package health.countersign.fhirapi.plan;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.domain.CardId;
+import health.countersign.domain.OrganizationId;
+import health.countersign.fhirapi.plan.BundleRequest.Entry;
+import health.countersign.rules.resource.EntryVersionMatcher;
+import health.countersign.rules.resource.FhirJson;
+import health.countersign.store.engine.SqlSession;
+import health.countersign.store.entry.EntryTable;
+import health.countersign.store.entry.ResourceRepository;
+import health.countersign.store.entry.StoredResource;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Finds the stored resource that a Bundle entry updates. If the entry has a source URL or UUID, the resource's id on
+ * this server is derived from it. Every organization can therefore find the resource without a stored mapping, even
+ * after rebuilding its database. If the entry has only a plain id from an imported file, its content must match too.
+ */
+final class StoredResourceMatcher {
+    private static final String PATIENT = "Patient";
+    private static final String TYPE = "resourceType";
+
+    private final ResourceRepository resources;
+    private final EntryTable entries;
+    private final OrganizationId self;
+    private final Predicate<String> writable;
+    /**
+     * The resources that this Bundle creates or updates. The key combines card, type and id. The value is the Bundle
+     * entry that writes the resource.
+     */
+    private final Map<String, EntryPlanState> taken = new HashMap<>();
+
+    private final Map<String, LegacyEntryMatcher> legacyMatchers = new HashMap<>();
+
+    /**
+     * Creates a matcher for one Bundle.
+     *
+     * @param writable tests whether this organization may write a resource type
+     */
+    StoredResourceMatcher(SqlSession session, OrganizationId self, Predicate<String> writable) {
+        this.resources = new ResourceRepository(session);
+        this.entries = new EntryTable(session);
+        this.self = self;
+        this.writable = writable;
+    }
+
+    /**
+     * Where a Bundle entry is stored on its card.
+     *
+     * @param id the resource's id on the card
+     * @param known the stored resource that the entry updates; empty for a new resource
+     * @param twin the index of another Bundle entry that describes the same resource
+     */
+    record EntryLocation(String id, Optional<StoredResource> known, Optional<Integer> twin) {
+        /** Returns the id by which FHIR clients know the entry, or will know it. */
+        String name() {
+            return known.map(StoredResource::name).orElse(id);
+        }
+    }
+
+    /**
+     * Locates a Bundle entry on a card by its id. This is used on a retry, when an earlier attempt at the same request
+     * has already assigned the id.
+     */
+    EntryLocation locateById(CardId card, String type, String name) {
+        Optional<StoredResource> known =
+                resources.find(type, name).filter(stored -> stored.card().equals(card));
+        return new EntryLocation(known.map(StoredResource::id).orElse(name), known, Optional.empty());
+    }
+
+    /**
+     * Finds the resource that this organization stored earlier from the same source URL or UUID as the given Bundle
+     * entry. All cards are searched.
+     */
+    Optional<StoredResource> findOwn(Entry entry) {
+        SourceResourceIdentity source = SourceResourceIdentity.of(entry);
+        return source.isGlobal()
+                ? Stream.of(source.id(), source.alternativeId(self, 1))
+                        .flatMap(id -> resources.find(entry.type(), id).stream())
+                        .filter(this::isOurs)
+                        .findFirst()
+                : Optional.empty();
+    }
+
+    /** Locates an entry on its card, and assigns it a free id if it is new. */
+    EntryLocation locate(CardId card, EntryPlanState entryPlan) {
+        String type = entryPlan.entry.type();
+        if (entryPlan.known.isPresent()
+                || (entryPlan.entry.isUpdate() && entryPlan.entry.condition().isEmpty())) {
+            String id = entryPlan.known.map(StoredResource::id).orElse(entryPlan.name);
+            return new EntryLocation(id, entryPlan.known, twin(taken.putIfAbsent(key(card, type, id), entryPlan)));
+        }
+        SourceResourceIdentity source = SourceResourceIdentity.of(entryPlan.entry);
+        String id = entryPlan.name;
+        for (int attempt = 1; ; attempt++) {
+            EntryPlanState other = taken.get(key(card, type, id));
+            Optional<StoredResource> stored = resources.onCard(card, Optional.of(type), id);
+            String next = source.alternativeId(self, attempt);
+            if (other != null && isSame(source, entryPlan.tree(), other.tree())) {
+                return new EntryLocation(id, stored, twin(other));
+            }
+            if (other == null
+                    && (stored.isPresent()
+                            ? isSame(source, entryPlan.tree(), stored.get())
+                            : isFree(card, source, entryPlan, id, next))) {
+                Optional<StoredResource> known = stored.or(() -> findLegacy(card, source, entryPlan));
+                String resolvedId = known.map(StoredResource::id).orElse(id);
+                taken.put(key(card, type, resolvedId), entryPlan);
+                return new EntryLocation(resolvedId, known, Optional.empty());
+            }
+            id = next;
+        }
+    }
+
+    /**
+     * Returns whether a new resource can use {@code id}, the id that it has in an imported file. It cannot if a pending
+     * change uses that id for a different resource. It also cannot if the same resource is already stored under the
+     * fallback id {@code next}.
+     */
+    private boolean isFree(CardId card, SourceResourceIdentity source, EntryPlanState entryPlan, String id, String next) {
+        String type = entryPlan.entry.type();
+        return source.isGlobal()
+                || (entries.undecided(card, type, id, self)
+                                .map(undecided -> FhirJson.read(undecided.body()))
+                                .filter(undecided -> !isSame(source, entryPlan.tree(), undecided))
+                                .isEmpty()
+                        && resources
+                                .onCard(card, Optional.of(type), next)
+                                .filter(stored -> isSame(source, entryPlan.tree(), stored))
+                                .isEmpty());
+    }
+
+    private static Optional<Integer> twin(EntryPlanState other) {
+        return Optional.ofNullable(other).map(entryPlan -> entryPlan.index);
+    }
+
+    private static String key(CardId card, String type, String id) {
+        return card.value() + " " + type + "/" + id;
+    }
+
+    private static boolean isSame(SourceResourceIdentity source, JsonNode one, JsonNode other) {
+        return source.isGlobal()
+                || one.path(TYPE).asText().equals(PATIENT)
+                || EntryVersionMatcher.isLikelyMatch(one, other);
+    }
+
+    /**
+     * Returns whether a received resource is a version of the given stored resource. If only other organizations have
+     * written the stored resource, the content must also be equal. Equal content is not required for types that this
+     * organization is not allowed to write.
+     */
+    private boolean isSame(SourceResourceIdentity source, JsonNode sent, StoredResource stored) {
+        JsonNode known = resources.tree(stored);
+        return (isSame(source, sent, known) && (!writable.test(stored.type()) || isOurs(stored)))
+                || ResourceNormalizer.withoutReferences(sent).equals(ResourceNormalizer.withoutReferences(known));
+    }
+
+    private boolean isOurs(StoredResource stored) {
+        return resources.versions(stored).stream()
+                .anyMatch(version -> version.author().equals(self));
+    }
+
+    /**
+     * Finds the stored resource for a Bundle entry among those that older releases wrote. Those releases did not derive
+     * a resource's id from its source URL or UUID.
+     */
+    private Optional<StoredResource> findLegacy(CardId card, SourceResourceIdentity source, EntryPlanState entryPlan) {
+        String type = entryPlan.entry.type();
+        return source.sent().isEmpty()
+                ? Optional.empty()
+                : legacyMatchers
+                        .computeIfAbsent(key(card, type, ""), key -> new LegacyEntryMatcher(resources, card, type))
+                        .candidates(source, entryPlan.tree())
+                        .filter(stored -> !taken.containsKey(key(card, type, stored.id())))
+                        .filter(stored -> isSame(source, entryPlan.tree(), stored))
+                        .findFirst();
+    }
+}

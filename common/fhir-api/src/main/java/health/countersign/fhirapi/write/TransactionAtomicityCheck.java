@@ -1,0 +1,52 @@
+package health.countersign.fhirapi.write;
+
+import health.countersign.domain.CardId;
+import health.countersign.domain.HeaderExtensions;
+import health.countersign.fhirapi.plan.ChangePartitioner;
+import health.countersign.fhirapi.plan.ResourceWrite;
+import health.countersign.fhirapi.response.OperationOutcomeIssue;
+import health.countersign.platform.http.Problem;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Checks whether a transaction Bundle can be committed atomically and reports why it cannot. */
+final class TransactionAtomicityCheck {
+
+    private TransactionAtomicityCheck() {}
+
+    /**
+     * Returns the problem that prevents an atomic commit, if there is one.
+     *
+     * @param changes the entry indexes of each change that the transaction needs
+     * @param groupsAllowed whether the consortium allows groups of changes
+     */
+    static Optional<Problem> of(
+            List<List<Integer>> changes, Map<Integer, ResourceWrite> writes, boolean groupsAllowed) {
+        CardId card = writes.get(changes.get(0).get(0)).card();
+        Optional<List<Integer>> other = changes.stream()
+                .filter(change -> !writes.get(change.get(0)).card().equals(card))
+                .findFirst();
+        if (other.isPresent()) {
+            return splitProblem(
+                    other.get(),
+                    "A transaction is limited to one patient, but this Bundle contains resources for"
+                            + " several. Send one transaction per patient, or send the Bundle as a batch.");
+        }
+        if (changes.size() > 1 && !groupsAllowed) {
+            return splitProblem(
+                    changes.get(1),
+                    "A transaction is limited to " + ChangePartitioner.MAX_ENTRIES + " resources, all in the same section of the record. Send the Bundle as a batch." + " Larger transactions become available once the members have amended the consortium" + " for the first time.");
+        }
+        return changes.size() <= HeaderExtensions.MAX_GROUP
+                ? Optional.empty()
+                : splitProblem(
+                        changes.get(HeaderExtensions.MAX_GROUP),
+                        "The transaction is too large: it would be split into more than " + HeaderExtensions.MAX_GROUP + " changes. Each change holds up to " + ChangePartitioner.MAX_ENTRIES + " resources or 500 kB from one section of the record. Send the Bundle as a batch.");
+    }
+
+    private static Optional<Problem> splitProblem(List<Integer> change, String text) {
+        Problem problem = Problem.of(422, "transaction-divided", "Transaction cannot be atomic", text);
+        return Optional.of(OperationOutcomeIssue.inBundle(problem, change.subList(0, 1)));
+    }
+}

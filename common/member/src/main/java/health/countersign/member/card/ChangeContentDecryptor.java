@@ -1,0 +1,53 @@
+package health.countersign.member.card;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.consortium.keys.SectionKeys;
+import health.countersign.domain.Bytes;
+import health.countersign.domain.Header;
+import health.countersign.domain.MalformedException;
+import health.countersign.member.identity.LocalMember;
+import health.countersign.rules.resource.ResourceSectionTable.UnsupportedTypeException;
+import health.countersign.store.content.Content;
+import health.countersign.store.content.ContentCipher;
+import health.countersign.store.content.ContentMerkleTree;
+import health.countersign.store.engine.SqlSession;
+import health.countersign.store.ledger.SectionKeyTable;
+import java.util.List;
+import java.util.Optional;
+
+/** Decrypts and verifies the content of changes, using the section keys in the store. */
+public record ChangeContentDecryptor(LocalMember self, SqlSession session) {
+
+    /** Reads the content of a change, if this organization is allowed and able to. */
+    public ContentDecryptionResult read(Header header, Optional<Bytes> ciphertext) {
+        if (!self.reads(header.section())
+                || (ciphertext.isEmpty() && !self.reads(header))
+                || self.isErased(session, header)) {
+            return new ContentDecryptionResult.Closed();
+        }
+        Optional<SectionKeys> keys = new SectionKeyTable(session)
+                .find(header.card(), header.section(), header.content().key())
+                .map(SectionKeyTable.SectionKeyRow::keys);
+        if (keys.isEmpty() || ciphertext.isEmpty()) {
+            return new ContentDecryptionResult.Waiting();
+        }
+        return ContentCipher.decrypt(keys.get().section().array(), header, ciphertext.get())
+                .map(plain -> verifyCommitment(plain, header, keys.get()))
+                .orElseGet(() -> new ContentDecryptionResult.Damaged(RefusalReason.CONTENT_UNREADABLE));
+    }
+
+    private static ContentDecryptionResult verifyCommitment(byte[] plain, Header header, SectionKeys keys) {
+        try {
+            Content content = Content.of(plain);
+            List<JsonNode> resources =
+                    content.entries().stream().map(Content.Entry::resource).toList();
+            return ContentMerkleTree.of(content, resources).commitment().equals(header.commitment())
+                    ? new ContentDecryptionResult.Opened(content, resources, keys)
+                    : new ContentDecryptionResult.Damaged(RefusalReason.COMMITMENT_DIFFERS);
+        } catch (UnsupportedTypeException e) {
+            return new ContentDecryptionResult.Damaged(RefusalReason.TYPE_UNSUPPORTED);
+        } catch (MalformedException e) {
+            return new ContentDecryptionResult.Damaged(RefusalReason.CONTENT_UNREADABLE);
+        }
+    }
+}

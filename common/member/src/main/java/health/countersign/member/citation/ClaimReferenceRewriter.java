@@ -1,0 +1,117 @@
+package health.countersign.member.citation;
+
+import com.fasterxml.jackson.core.JsonPointer;
+import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.domain.Bytes;
+import health.countersign.domain.CardId;
+import health.countersign.domain.Citation;
+import health.countersign.domain.DisclosableField;
+import health.countersign.fhir.JsonEditor;
+import health.countersign.fhir.value.FoundReference;
+import health.countersign.member.submit.Submission;
+import health.countersign.platform.http.ProblemException;
+import health.countersign.store.content.Content;
+import health.countersign.store.engine.SqlSession;
+import health.countersign.store.entry.LinkedCardFinder;
+import health.countersign.store.entry.ResourceIndex;
+import health.countersign.store.entry.StoredResource;
+import health.countersign.store.ledger.CommittedChangeTable;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Corrects the card and the references of claims from an organization that cannot read medical data. Such an
+ * organization does not know which of a patient's linked cards holds the billed entries, or their ids on that card.
+ * Both are taken from the proofs (citations) that are attached to the claims.
+ */
+record ClaimReferenceRewriter(SqlSession session) {
+    private static final String PATIENT = "Patient";
+
+    /**
+     * Moves the claims to the card that holds the billed clinical entries, and rewrites their references to the ids
+     * used on that card.
+     */
+    Submission complete(Submission claims) {
+        CardId card = card(claims);
+        Map<String, String> references = new HashMap<>();
+        claims.citations().forEach(citation -> mapReferences(card, citation, references));
+        if (!card.equals(claims.card())) {
+            String patient = new LinkedCardFinder(session)
+                    .patient(card)
+                    .map(StoredResource::id)
+                    .orElseThrow();
+            claims.resources()
+                    .forEach(claim ->
+                            references.put(claim.at("/patient/reference").asText(), PATIENT + "/" + patient));
+        }
+        List<Content.Entry> entries = claims.entries().stream()
+                .map(entry -> rewriteReferences(entry, references))
+                .toList();
+        return new Submission(
+                card,
+                claims.opens(),
+                claims.section(),
+                claims.reason(),
+                entries,
+                entries.stream().map(Content.Entry::resource).toList(),
+                claims.facts(),
+                claims.citations(),
+                claims.bases(),
+                claims.requires(),
+                claims.deadline(),
+                claims.handover());
+    }
+
+    private CardId card(Submission claims) {
+        Set<CardId> all = new LinkedCardFinder(session).of(claims.card());
+        Set<CardId> cited = claims.citations().stream()
+                .flatMap(citation -> all.stream()
+                        .filter(card -> new CommittedChangeTable(session).isCommitted(citation.change(), card)))
+                .collect(Collectors.toCollection(HashSet::new));
+        if (cited.size() > 1
+                || (!claims.bases().isEmpty() && !Set.of(claims.card()).containsAll(cited))) {
+            throw new ProblemException(
+                    409,
+                    "care-on-two-cards",
+                    "Billed care spans two cards",
+                    "The claims bill for care recorded on two different cards of the patient."
+                            + " Submit a separate claim for each card.");
+        }
+        return cited.stream().findFirst().orElse(claims.card());
+    }
+
+    /**
+     * Adds the entries that a citation (a proof of committed entries) discloses to a map of references. The key is an
+     * entry's consortium-wide reference. The value is its reference within the card.
+     */
+    private static void mapReferences(CardId card, Citation citation, Map<String, String> references) {
+        citation.opened().stream().map(Citation.Leaf::entry).distinct().forEach(entry -> {
+            String type = citation.value(entry, DisclosableField.TYPE).orElse("");
+            String id = citation.value(entry, DisclosableField.ID).orElse("");
+            references.put(type + "/" + ResourceIndex.globalId(card, type, id), type + "/" + id);
+        });
+    }
+
+    private static Content.Entry rewriteReferences(Content.Entry entry, Map<String, String> references) {
+        JsonNode resource = entry.resource();
+        JsonEditor edits = new JsonEditor();
+        FoundReference.in(resource).forEach(found -> {
+            String pointer = found.pointer() + "/reference";
+            String other =
+                    references.get(resource.at(JsonPointer.compile(pointer)).asText());
+            if (other != null) {
+                edits.replace(pointer, other);
+            }
+        });
+        return edits.isEmpty()
+                ? entry
+                : new Content.Entry(
+                        entry.type(),
+                        entry.id(),
+                        Bytes.of(edits.apply(entry.body().array())));
+    }
+}

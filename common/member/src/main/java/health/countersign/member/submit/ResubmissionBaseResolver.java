@@ -1,0 +1,103 @@
+package health.countersign.member.submit;
+
+import health.countersign.consortium.keys.SectionKeys;
+import health.countersign.domain.Bytes;
+import health.countersign.domain.CardId;
+import health.countersign.domain.ChangeId;
+import health.countersign.domain.Header;
+import health.countersign.domain.Touch;
+import health.countersign.domain.TouchKey;
+import health.countersign.member.card.ContentDecryptionResult;
+import health.countersign.store.engine.SqlSession;
+import health.countersign.store.entry.EntryTable;
+import health.countersign.store.entry.EntryTable.EntryVersion;
+import health.countersign.store.ledger.SectionKeyTable;
+import health.countersign.store.proposal.ProposalTable;
+import health.countersign.store.proposal.StoredProposal;
+import health.countersign.store.proposal.TouchVersionTable;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * Finds the entry versions that a resubmitted proposal must replace. Normally these are the versions that the original
+ * proposal replaced. If the change that wrote such a version was itself resubmitted, its resubmission is used. Finds
+ * nothing if another change has since modified the same data.
+ */
+record ResubmissionBaseResolver(SqlSession session, Header header) {
+    /**
+     * Returns the versions that a resubmitted proposal must replace. The key is the name of an item that the proposal
+     * modifies, such as {@code Type/id}. The value is the change that wrote its latest version, if any. Returns empty
+     * if another change has since modified any of these items.
+     */
+    Optional<Map<String, Optional<ChangeId>>> of(ContentDecryptionResult.Opened opened) {
+        Map<String, Optional<ChangeId>> newBases = new HashMap<>();
+        Map<TouchKey, Optional<ChangeId>> bases =
+                header.touches().stream().collect(Collectors.toMap(Touch::key, Touch::base));
+        Optional<SectionKeys> keys = keys();
+        if (keys.isEmpty()) {
+            return Optional.of(newBases);
+        }
+        for (String name : opened.content().names().toList()) {
+            Optional<ChangeId> base = bases.getOrDefault(opened.keys().touch(name), Optional.empty());
+            Optional<ChangeId> latest = new TouchVersionTable(session)
+                    .latest(header.card(), keys.get().touch(name));
+            if (!isValidBase(base, latest)) {
+                return Optional.empty();
+            }
+            newBases.put(name, latest);
+        }
+        return Optional.of(newBases);
+    }
+
+    /**
+     * Returns the current keys of the proposal's section. Empty means that the section has no current entries either.
+     */
+    private Optional<SectionKeys> keys() {
+        CardId card = header.card();
+        return new TouchVersionTable(session)
+                .latest(card, TouchKey.structural(card, TouchKey.keys(header.section())))
+                .flatMap(keyChange -> new SectionKeyTable(session).of(card, header.section(), keyChange))
+                .map(SectionKeyTable.SectionKeyRow::keys);
+    }
+
+    private boolean isValidBase(Optional<ChangeId> base, Optional<ChangeId> latest) {
+        Optional<StoredProposal> expected = base.flatMap(this::successor);
+        return latest.equals(expected.map(StoredProposal::change).or(() -> base))
+                || expected.filter(StoredProposal::hasFailed)
+                        .filter(failed -> isNotSuperseded(failed, latest))
+                        .isPresent();
+    }
+
+    /** Returns the proposal with the given id or, if it was resubmitted, its latest resubmission. */
+    private Optional<StoredProposal> successor(ChangeId base) {
+        ProposalTable proposals = new ProposalTable(session);
+        Optional<StoredProposal> last = proposals.find(base);
+        while (last.flatMap(StoredProposal::replacedBy).isPresent()) {
+            last = last.flatMap(StoredProposal::replacedBy).flatMap(proposals::find);
+        }
+        return last;
+    }
+
+    /**
+     * Returns whether no newer version has been written since {@code failed}, a rejected or expired proposal. A
+     * resubmission of the same content by the same author does not count as a newer version.
+     */
+    private boolean isNotSuperseded(StoredProposal failed, Optional<ChangeId> latest) {
+        return latest.flatMap(new ProposalTable(session)::find)
+                .filter(version -> version.ord() > failed.ord() && !isResubmission(failed, version))
+                .isEmpty();
+    }
+
+    private boolean isResubmission(StoredProposal failed, StoredProposal version) {
+        return failed.header().author().equals(version.header().author())
+                && bodies(failed).equals(bodies(version));
+    }
+
+    private List<Bytes> bodies(StoredProposal proposal) {
+        return new EntryTable(session)
+                .of(proposal.change()).stream().map(EntryVersion::body).toList();
+    }
+}

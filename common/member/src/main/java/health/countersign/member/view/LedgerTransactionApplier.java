@@ -1,0 +1,221 @@
+package health.countersign.member.view;
+
+import health.countersign.domain.Batch;
+import health.countersign.domain.BatchValidator;
+import health.countersign.domain.CardId;
+import health.countersign.domain.ChangeId;
+import health.countersign.domain.EndorsedChange;
+import health.countersign.domain.LaneState;
+import health.countersign.domain.LedgerPosition;
+import health.countersign.domain.MalformedException;
+import health.countersign.domain.MutableLaneState;
+import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Proposal;
+import health.countersign.ledger.LaneSpendingCondition;
+import health.countersign.ledger.LedgerViolation;
+import health.countersign.ledger.Transaction;
+import health.countersign.ledger.TransactionVerdict;
+import health.countersign.member.identity.LocalMember;
+import health.countersign.member.runtime.ChangeUpdateNotifier;
+import health.countersign.member.runtime.StoreExecutor;
+import health.countersign.member.seal.LaneStateProvider;
+import health.countersign.platform.operations.WallClock;
+import health.countersign.store.engine.SqlSession;
+import health.countersign.store.ledger.CommittedChange;
+import health.countersign.store.ledger.CommittedChangeTable;
+import health.countersign.store.ledger.CommittedChangeTable.StoredViolation;
+import health.countersign.store.ledger.EpochTable;
+import health.countersign.store.ledger.LaneHeadTable;
+import health.countersign.store.ledger.LaneHeadTable.Head;
+import health.countersign.store.ledger.LegacyEpochRepair;
+import health.countersign.store.proposal.DeferredBatchDraftTable;
+import io.vertx.core.Future;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Applies one lane of the ledger, transaction by transaction. Valid changes update the cards, and invalid ones are
+ * reported.
+ */
+public record LedgerTransactionApplier(
+        LocalMember self,
+        StoreExecutor store,
+        LaneStateProvider lanes,
+        ChangeUpdateNotifier waiters,
+        EpochListener epochs,
+        int lane) {
+    private static final int WHOLE_TRANSACTION = -1;
+    private static final Logger LOG = LoggerFactory.getLogger(LedgerTransactionApplier.class);
+
+    /**
+     * The result of verifying a ledger transaction. It includes the lane's latest transaction at the time of
+     * verification, and the consortium versions before and after the verified transaction.
+     */
+    private record VerifiedTransaction(Head from, TransactionVerdict verdict, long before, long after) {}
+
+    /**
+     * Verifies the lane's next ledger transaction and applies it to the local database. The future succeeds when the
+     * result is durable.
+     *
+     * @return whether the caller should check for unsigned batches that arrived early and can now be sealed
+     */
+    public Future<Boolean> apply(Transaction tx, long height) {
+        return tx.parent().isEmpty() ? verifyGenesis(tx).map(true) : advance(tx, height);
+    }
+
+    private Future<Boolean> advance(Transaction tx, long height) {
+        return lanes.withState(lane, (session, state) -> verify(session, state, tx))
+                .compose(verified -> advance(tx, height, verified))
+                .onSuccess(drafts -> Batch.amendmentIn(tx.metadata()).ifPresent(amendment -> epochs.onEntered(lane)));
+    }
+
+    /**
+     * Applies a transaction and wakes the requests that wait for its changes.
+     *
+     * @param verified the result of verifying the transaction; empty if it has already been applied
+     */
+    private Future<Boolean> advance(Transaction tx, long height, Optional<VerifiedTransaction> verified) {
+        if (verified.isEmpty()) {
+            return store.compute(() -> changes(tx)).onSuccess(this::wakeWaiters).map(true);
+        }
+        TransactionVerdict verdict = verified.get().verdict();
+        return store.write(session -> apply(session, verified.get(), tx, height)
+                        ? Optional.of(new DeferredBatchDraftTable(session).hasDrafts(lane))
+                        : Optional.<Boolean>empty())
+                .compose(applied -> applied.map(drafts -> {
+                            lanes.advance(
+                                    lane,
+                                    verified.get().from().transaction(),
+                                    tx.id(),
+                                    validChanges(verdict),
+                                    verified.get().after());
+                            wakeWaiters(verdict.changes().stream()
+                                    .map(BatchValidator.ChangeVerdict::change)
+                                    .toList());
+                            return Future.succeededFuture(drafts);
+                        })
+                        .orElseGet(() -> lanes.withLatestState(lane, (session, state) -> verify(session, state, tx))
+                                .compose(reverified -> advance(tx, height, reverified))));
+    }
+
+    private static List<Proposal> validChanges(TransactionVerdict verdict) {
+        return verdict.changes().stream()
+                .filter(BatchValidator.ChangeVerdict::isValid)
+                .map(change -> change.change().proposal())
+                .toList();
+    }
+
+    /** Verifies that the lane's genesis transaction is the one that the founders signed. */
+    private Future<Void> verifyGenesis(Transaction genesis) {
+        return store.compute(() -> self.verifier().verifyGenesis(genesis, lane))
+                .compose(verdict -> verdict.isValid()
+                        ? Future.succeededFuture()
+                        : Future.failedFuture(new IllegalStateException(
+                                ("lane %d does not begin with the genesis transaction that the"
+                                                + " founders signed: %s")
+                                        .formatted(lane, verdict.violation()))));
+    }
+
+    private Optional<VerifiedTransaction> verify(SqlSession session, LaneState state, Transaction tx) {
+        // Skip the transaction if another replica that shares the database has already applied it.
+        if (new CommittedChangeTable(session).isApplied(tx.id())) {
+            self.loadEpochs(session);
+            return Optional.empty();
+        }
+        Head head = new Head(state.head(), state.seq(), 0);
+        long before = self.epochContextAt(session, state.version()).version();
+        MutableLaneState next = new MutableLaneState(state);
+        TransactionVerdict verdict = lanes.validatedBatch(lane, tx)
+                .map(batch -> self.verifier().verify(tx, next, batch))
+                .orElseGet(() -> self.verifier().verify(tx, next));
+        return Optional.of(new VerifiedTransaction(head, verdict, before, next.version()));
+    }
+
+    /** Applies a verified transaction. Returns false if another replica applied it first. */
+    private boolean apply(SqlSession session, VerifiedTransaction verified, Transaction tx, long height) {
+        TransactionVerdict verdict = verified.verdict();
+        LedgerPosition position = new LedgerPosition(lane, verdict.seq(), tx.id(), height);
+        if (!new LaneHeadTable(session).advance(lane, verified.from(), new Head(tx.id(), verdict.seq(), height))) {
+            return false;
+        }
+        new CommittedChangeTable(session).addTransaction(position, sealedBy(tx, verified.before()));
+        if (verified.after() > verified.before()) {
+            new EpochTable(session)
+                    .enter(position, Batch.amendmentIn(tx.metadata()).orElseThrow());
+            epochs.onEntering(session, lane);
+        }
+        verdict.violation().ifPresent(violation -> report(session, position, WHOLE_TRANSACTION, violation));
+        List<BatchValidator.ChangeVerdict> changes = verdict.changes();
+        for (int index = 0; index < changes.size(); index++) {
+            BatchValidator.ChangeVerdict change = changes.get(index);
+            if (change.isValid()) {
+                new ChangeApplier(self, session)
+                        .apply(
+                                new CommittedChange(change.change(), position, index),
+                                WallClock.system().instant());
+            } else {
+                report(session, position, index, change);
+            }
+        }
+        return true;
+    }
+
+    private Set<OrganizationId> sealedBy(Transaction tx, long version) {
+        LaneSpendingCondition condition =
+                self.epochs().at(version).transactions().lock();
+        return tx.fulfillments().get(0).signatures().stream()
+                .map(signature -> condition.owner(LaneSpendingCondition.Branch.SEAL, signature.publicKey()))
+                .flatMap(Optional::stream)
+                .collect(Collectors.toSet());
+    }
+
+    private void report(SqlSession session, LedgerPosition position, int index, BatchValidator.ChangeVerdict change) {
+        LedgerViolation violation = TransactionVerdict.violation(change).orElseThrow();
+        log(position, violation);
+        CardId card = change.change().header().card();
+        ChangeId id = change.change().id();
+        new CommittedChangeTable(session)
+                .addViolation(
+                        new StoredViolation(position, index, Optional.of(id), violation.code()), Optional.of(card));
+    }
+
+    private void report(SqlSession session, LedgerPosition position, int index, LedgerViolation violation) {
+        log(position, violation);
+        new LegacyEpochRepair(session).confirm(position);
+        new CommittedChangeTable(session)
+                .addViolation(
+                        new StoredViolation(position, index, Optional.empty(), violation.code()), Optional.empty());
+    }
+
+    private static void log(LedgerPosition position, LedgerViolation violation) {
+        LOG.atError()
+                .addKeyValue("lane", position.lane())
+                .addKeyValue("seq", position.seq())
+                .addKeyValue("transaction", position.transaction())
+                .addKeyValue("reason", violation.code())
+                .log("a committed transaction failed verification");
+    }
+
+    private void wakeWaiters(List<EndorsedChange> changes) {
+        for (EndorsedChange change : changes) {
+            waiters.signal(change.header().card());
+            waiters.signalDecided(change.id());
+        }
+    }
+
+    /**
+     * Returns the changes in a transaction that another replica has already applied. This replica still has to wake its
+     * own requests that wait for those changes.
+     */
+    private static List<EndorsedChange> changes(Transaction tx) {
+        try {
+            return Batch.of(tx.metadata()).changes();
+        } catch (MalformedException | IllegalArgumentException notABatch) {
+            return List.of();
+        }
+    }
+}

@@ -1,0 +1,178 @@
+package health.countersign.member.view;
+
+import health.countersign.domain.ChangeId;
+import health.countersign.ledger.Transaction;
+import health.countersign.member.identity.LocalMember;
+import health.countersign.member.reviewer.ClockTickResponder;
+import health.countersign.member.reviewer.StaleProposalExpiryPolicy;
+import health.countersign.member.runtime.MemberServiceDependencies;
+import health.countersign.platform.log.Topic;
+import health.countersign.platform.log.TopicLane;
+import health.countersign.store.engine.SqlSession;
+import health.countersign.store.proposal.Outbox;
+import health.countersign.store.proposal.ProposalTable;
+import health.countersign.store.proposal.StoredProposal.Summary;
+import io.vertx.core.Future;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Marks pending proposals as expired when Kafka can no longer report their outcome. This applies to proposals that are
+ * too old according to {@link StaleProposalExpiryPolicy}, and to proposals that were lost when a topic was recreated.
+ * At startup, the handler reads the broker's time and the ledger before any proposals are consumed. A database rebuild
+ * therefore never treats such a proposal as pending. Proposals that arrive while the ledger is unavailable are checked
+ * later.
+ */
+public final class StaleProposalExpirer {
+    private static final long POLL_MILLIS = 60_000;
+    private static final long TIMEOUT_MILLIS = 5_000;
+    private static final long RETRY_MILLIS = 100;
+    private static final int ATTEMPTS = 100;
+    private static final Optional<Set<ChangeId>> NOT_YET = Optional.empty();
+    private static final Logger LOG = LoggerFactory.getLogger(StaleProposalExpirer.class);
+
+    /**
+     * The current time, and the time of the oldest proposal that Kafka has in each lane. The current time is the
+     * earlier of the broker's clock and the local clock, so that one fast clock cannot expire pending proposals.
+     *
+     * @param startOf the append time of the oldest proposal in each lane; Kafka retains all proposals
+     */
+    record LogTimes(Instant now, Map<TopicLane, Instant> startOf) {
+        static LogTimes of(Instant log, Instant localTime, Map<TopicLane, Instant> starts) {
+            return new LogTimes(log.isBefore(localTime) ? log : localTime, starts);
+        }
+
+        /** Returns the time before which the event log has no proposals of this lane. */
+        Instant startOf(int lane) {
+            Instant first = startOf.getOrDefault(new TopicLane(Topic.PROPOSALS, lane), now);
+            return first.isAfter(now) ? Instant.EPOCH : first;
+        }
+    }
+
+    private final LocalMember self;
+    private final MemberServiceDependencies memberContext;
+    private final ClockTickResponder time;
+    private final StaleProposalExpiryPolicy retention;
+    private long timer;
+
+    public StaleProposalExpirer(
+            LocalMember self,
+            MemberServiceDependencies memberContext,
+            ClockTickResponder time,
+            StaleProposalExpiryPolicy retention) {
+        this.self = self;
+        this.memberContext = memberContext;
+        this.time = time;
+        this.retention = retention;
+    }
+
+    /**
+     * Starts the handler. Call it after the ledger has been read and before the event log is consumed. The future never
+     * fails and has a short timeout.
+     */
+    public Future<Void> start() {
+        timer = memberContext.vertx().setPeriodic(POLL_MILLIS, tick -> poll());
+        List<Integer> lanes =
+                IntStream.range(0, self.document().lanes()).boxed().toList();
+        return check(lanes).timeout(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS).otherwiseEmpty();
+    }
+
+    public void stop() {
+        memberContext.vertx().cancelTimer(timer);
+    }
+
+    private void poll() {
+        Instant before = memberContext.clock().instant().minusMillis(POLL_MILLIS);
+        memberContext
+                .store()
+                .read(session -> new ProposalTable(session)
+                        .undecided(before).stream().map(this::lane).collect(Collectors.toSet()))
+                .compose(this::check);
+    }
+
+    private Future<Void> check(Collection<Integer> lanes) {
+        if (lanes.isEmpty()) {
+            return Future.succeededFuture();
+        }
+        return times(lanes)
+                .compose(times -> Future.join(
+                        lanes.stream().map(lane -> check(lane, times)).toList()))
+                .<Void>mapEmpty()
+                .onFailure(failure -> LOG.atInfo()
+                        .addKeyValue("failure", failure.getClass().getSimpleName())
+                        .log("failed to check for old pending proposals that should be marked as" + " expired, because Kafka or the ledger is unavailable; retrying later"));
+    }
+
+    private Future<LogTimes> times(Collection<Integer> lanes) {
+        Set<TopicLane> proposals =
+                lanes.stream().map(lane -> new TopicLane(Topic.PROPOSALS, lane)).collect(Collectors.toSet());
+        return time.now()
+                .compose(now -> memberContext
+                        .log()
+                        .oldestTimestamps(proposals)
+                        .map(starts -> LogTimes.of(now, memberContext.clock().instant(), starts)));
+    }
+
+    private Future<Void> check(int lane, LogTimes times) {
+        return memberContext
+                .ledger()
+                .head(self.consortium().lanes().get(lane))
+                .compose(
+                        head -> head.isEmpty() ? Future.succeededFuture() : endLost(lane, times, head.get(), ATTEMPTS));
+    }
+
+    /**
+     * Expires a lane's proposals whose outcome Kafka can no longer report. It first waits until the ledger has been
+     * applied up to the given head transaction.
+     */
+    private Future<Void> endLost(int lane, LogTimes times, Transaction head, int attempts) {
+        return memberContext
+                .store()
+                .write(session -> LedgerFollowerService.isApplied(session, lane, head.id())
+                        ? Optional.of(endLost(session, lane, times))
+                        : NOT_YET)
+                .compose(ended -> {
+                    ended.orElse(Set.of()).forEach(memberContext.waiters()::signalDecided);
+                    return ended.isPresent() || attempts == 0
+                            ? Future.succeededFuture()
+                            : memberContext
+                                    .vertx()
+                                    .timer(RETRY_MILLIS)
+                                    .compose(v -> endLost(lane, times, head, attempts - 1));
+                });
+    }
+
+    private Set<ChangeId> endLost(SqlSession session, int lane, LogTimes times) {
+        retention.recordLedgerRead(lane, times.now());
+        ProposalTable proposals = new ProposalTable(session);
+        Stream<Summary> pastRetention = proposals.undecided(retention.cutoff(times.now())).stream()
+                .filter(proposal -> proposals
+                        .find(proposal.change())
+                        .filter(stored -> retention.isPastRetention(stored.header(), times.now()))
+                        .isPresent());
+        // Find the proposals that Kafka has lost. Skip this organization's own, which are resent instead of being
+        // expired.
+        Stream<Summary> lostWithLog = proposals.undecided(times.startOf(lane)).stream()
+                .filter(proposal -> !new Outbox(session).contains(proposal.change()));
+        Set<ChangeId> ended = Stream.concat(pastRetention, lostWithLog)
+                .filter(proposal -> lane(proposal) == lane)
+                .map(Summary::change)
+                .collect(Collectors.toSet());
+        ended.forEach(proposals::expireWithoutOutcome);
+        return ended;
+    }
+
+    private int lane(Summary proposal) {
+        return self.lane(proposal.card());
+    }
+}

@@ -1,0 +1,96 @@
+package health.countersign.restapi;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.ledger.Ledger;
+import health.countersign.member.amendment.AmendmentHandler;
+import health.countersign.member.api.SharedApiDependencies;
+import health.countersign.member.api.SubmissionPipeline;
+import health.countersign.member.audit.AccessAuditor;
+import health.countersign.member.audit.RemoteAuditLogClient;
+import health.countersign.member.emergency.PatientQueryClient;
+import health.countersign.member.emergency.RemoteEmergencyAccessClient;
+import health.countersign.member.identity.LocalMember;
+import health.countersign.member.runtime.ChangeUpdateNotifier;
+import health.countersign.member.runtime.StoreExecutor;
+import health.countersign.member.view.CardJsonRenderer;
+import health.countersign.member.view.SubmittedChangeFinder;
+import health.countersign.member.view.CitedContentCache;
+import health.countersign.member.view.ProposalStatusRenderer;
+import health.countersign.platform.http.OpenApiLoader;
+import health.countersign.platform.http.SwaggerUiHandler;
+import io.vertx.ext.web.Router;
+import java.time.InstantSource;
+
+/** Mounts the REST endpoints of an organization's service. */
+public record MemberApiRouter(
+        SharedApiDependencies context,
+        RemoteClients remote,
+        Ledger ledger,
+        AmendmentHandler amendments,
+        CertificateExpiryReporter certificates) {
+    private static final SwaggerUiHandler PAGE = new SwaggerUiHandler(document());
+
+    /** The clients for the services of other organizations. */
+    public record RemoteClients(
+            RemoteAuditLogClient reads, RemoteEmergencyAccessClient emergencies, PatientQueryClient patientQueries) {}
+
+    /** Returns the OpenAPI document of all REST endpoints. */
+    public static ObjectNode document() {
+        return OpenApiLoader.load(MemberApiRouter.class, "schemas.yaml", "reports.yaml", "consortium.yaml");
+    }
+
+    /** Mounts the OpenAPI document and the page that displays it. */
+    public static void mountPage(Router router) {
+        PAGE.mount(router);
+    }
+
+    /** Mounts the endpoints that need no token. */
+    public void mountOpen(Router router) {
+        proofApi().mountOpen(router);
+        amendmentApi().mountOpen(router);
+        TraceApi.mountOpen(router);
+    }
+
+    /** Mounts the endpoints for callers whose token has already been verified. */
+    public void mount(Router router) {
+        LocalMember self = context.self();
+        StoreExecutor store = context.store();
+        SubmissionPipeline pipeline = context.pipeline();
+        ChangeUpdateNotifier waiters = context.waiters();
+        InstantSource clock = context.clock();
+        ProposalStatusRenderer reports = context.reports();
+        AccessAuditor auditor = context.auditor();
+        new SubmitApi(self, store, pipeline, new IdempotencyKeyHandler(store, clock), auditor).mount(router);
+        new WithdrawalApi(self, store, pipeline.submitter(), waiters, clock, auditor).mount(router);
+        CardResponseWriter responses = new CardResponseWriter(store, context.files());
+        new ReadApi(self, store, waiters, clock, reports, new CardJsonRenderer(self, reports), responses, auditor)
+                .mount(router);
+        new TraceApi(self, store, new SubmittedChangeFinder(self, reports), auditor).mount(router);
+        new PatientAccessLogApi(self, store, remote.reads(), auditor).mount(router);
+        new CitationApi(self, store, waiters, clock, auditor, new CitedContentCache()).mount(router);
+        new BillableVisitSearchApi(self, store, pipeline.citations(), auditor).mount(router);
+        proofApi().mount(router);
+        amendmentApi().mount(router);
+        new EpochSealingApi(self, store, amendments).mount(router);
+        new ErasureApi(self, store, pipeline.submitter(), clock, reports, auditor).mount(router);
+        new EmergencyApi(self, store, pipeline.submitter(), clock, remote.emergencies(), auditor).mount(router);
+        new EmergencyPatientSearchApi(self, store, remote.patientQueries(), auditor, clock).mount(router);
+        new PossibleDuplicatesApi(self, store, pipeline.submitter(), auditor).mount(router);
+        new AttachmentApi(self, store, context.files()).mount(router);
+    }
+
+    private ProofApi proofApi() {
+        return new ProofApi(context.self(), context.store(), new LedgerPageFetcher(ledger), context.auditor());
+    }
+
+    private AmendmentApi amendmentApi() {
+        return new AmendmentApi(
+                context.self(),
+                context.store(),
+                amendments,
+                certificates,
+                context.clock(),
+                context.reports(),
+                context.auditor());
+    }
+}

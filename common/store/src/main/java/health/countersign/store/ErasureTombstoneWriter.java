@@ -1,0 +1,89 @@
+package health.countersign.store;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.domain.CardId;
+import health.countersign.domain.ChangeId;
+import health.countersign.domain.Proposal;
+import health.countersign.rules.resource.FhirJson;
+import health.countersign.store.audit.AuditLogRedactor;
+import health.countersign.store.engine.SqlSession;
+import health.countersign.store.entry.EntryTable;
+import health.countersign.store.erased.ErasedDataRegistry;
+import health.countersign.store.erased.ErasedPatientQueryRedactor;
+import health.countersign.store.proposal.ProposalState;
+import health.countersign.store.proposal.StoredProposal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Runs the steps of an erasure that need the data before it is deleted. Writes tombstones (hashes that block a later
+ * import of the erased data) and redacts the audit log.
+ */
+record ErasureTombstoneWriter(SqlSession session) {
+    private static final String PATIENT = "Patient";
+
+    /**
+     * Writes the tombstones (hashes that block a later import) for an erasure. If the whole card is erased, also
+     * redacts the audit log.
+     *
+     * @param covered the changes whose content is about to be deleted
+     */
+    void record(Proposal erasure, List<StoredProposal> covered) {
+        CardId card = erasure.header().card();
+        ErasedDataRegistry tombstones = ErasedDataRegistry.openOrCreate(session);
+        EntryTable entries = new EntryTable(session);
+        List<JsonNode> patients =
+                new ArrayList<>(parse(entries.current(card, PATIENT)).toList());
+        // Skip rejected changes: they may be about another patient, and were never part of the card.
+        covered.stream()
+                .filter(change -> change.state() != ProposalState.REJECTED)
+                .flatMap(change -> parse(entries.of(change.change())))
+                .forEach(resource -> {
+                    if (resource.path("resourceType").asText().equals(PATIENT)) {
+                        patients.add(resource);
+                    } else {
+                        tombstones.addEntry(card, resource);
+                    }
+                });
+        patients.forEach(patient -> tombstones.addPatient(card, patient));
+        // Redact the audit log only the first time that this card is erased. Rebuilding the read model replays the
+        // erasure. The replay must not redact entries that were written after the patient registered again.
+        if (erasure.header().erasure().orElseThrow().wholeCard() && !tombstones.isWholeCard(card)) {
+            redact(card, erasure.id(), patients);
+            tombstones.addWholeCard(card);
+        }
+    }
+
+    /**
+     * Redacts the audit log for cards that were erased by an earlier Countersign release. The Patient resources of
+     * these cards are already deleted, so only each card's own audit entries are redacted.
+     */
+    void catchUp() {
+        session.map(
+                        "SELECT card, change_id FROM erased_sections WHERE whole = 1 AND section = 'identity'",
+                        row -> new CardId(row.getString(1)),
+                        row -> new ChangeId(row.getString(2)))
+                .forEach((card, erasure) -> {
+                    ErasedDataRegistry tombstones = ErasedDataRegistry.openOrCreate(session);
+                    if (!tombstones.isWholeCard(card)) {
+                        redact(card, erasure, List.of());
+                        tombstones.addWholeCard(card);
+                        session.update("UPDATE erasures SET scrubbed = 0 WHERE change_id = ?", erasure.hex());
+                    }
+                });
+    }
+
+    private void redact(CardId card, ChangeId erasure, List<JsonNode> patients) {
+        ErasedPatientQueryRedactor redactor = new ErasedPatientQueryRedactor(card, patients);
+        if (patients.isEmpty()) {
+            new AuditLogRedactor(session).redactCard(card, erasure, redactor::redact);
+        } else {
+            new AuditLogRedactor(session).redactAll(erasure, redactor::redact);
+        }
+    }
+
+    private static Stream<JsonNode> parse(List<EntryTable.EntryVersion> entries) {
+        return entries.stream().flatMap(entry -> FhirJson.tryRead(entry.body().array()).stream());
+    }
+}

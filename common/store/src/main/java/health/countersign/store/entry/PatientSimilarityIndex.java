@@ -1,0 +1,152 @@
+package health.countersign.store.entry;
+
+import health.countersign.domain.Bytes;
+import health.countersign.domain.Digest;
+import health.countersign.fhir.identity.MatchGrade;
+import health.countersign.fhir.identity.NormalizedPatientProfile;
+import health.countersign.fhir.identity.PatientBlockingKeyBuilder;
+import health.countersign.fhir.identity.PatientMatch;
+import health.countersign.fhir.identity.PatientMatcher;
+import health.countersign.store.engine.SqlSession;
+import health.countersign.store.entry.StoredResource.Version;
+import java.nio.charset.StandardCharsets;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * An index for finding Patients with similar demographics, based on the lookup keys from {@link
+ * PatientBlockingKeyBuilder}. It also updates the possible duplicates in {@link DuplicateCandidateTable}. A lookup
+ * compares a bounded number of Patients, regardless of how many are stored.
+ */
+public record PatientSimilarityIndex(SqlSession session) {
+    /**
+     * The maximum number of Patients that may share a lookup key. A more common key, such as the birth date January 1,
+     * does not narrow the search and is skipped.
+     */
+    static final int MAX_PATIENTS_PER_KEY = 200;
+
+    static final int MAX_CANDIDATES = 400;
+
+    private static final int BATCH_SIZE = 200;
+    private static final int DIGEST_LENGTH = 16;
+
+    /** A stored Patient and the result of comparing it with the demographics that are searched for. */
+    public record Hit(StoredResource patient, PatientMatch match) {}
+
+    /** Returns the committed Patients that may match the given demographics, best match first. */
+    public List<Hit> find(NormalizedPatientProfile wanted) {
+        return candidates(wanted).stream()
+                .flatMap(version -> compare(wanted, version).stream())
+                .filter(hit -> hit.match().grade() != MatchGrade.CERTAINLY_NOT)
+                .sorted(Comparator.comparing((Hit hit) -> hit.match().grade())
+                        .thenComparing(hit -> -hit.match().score())
+                        .thenComparing(hit -> hit.patient().version()))
+                .toList();
+    }
+
+    /**
+     * Returns the stored Patients that are worth comparing with the given demographics. They are found through shared
+     * lookup keys. The rarest keys are used first, because they are the most selective.
+     */
+    Set<Version> candidates(NormalizedPatientProfile wanted) {
+        Set<Version> candidates = new LinkedHashSet<>();
+        digests(wanted).stream()
+                .map(digest -> session.list(
+                        "SELECT ord, place FROM match_keys WHERE digest = ? LIMIT ?",
+                        PatientSimilarityIndex::version,
+                        digest,
+                        MAX_PATIENTS_PER_KEY + 1))
+                .filter(block -> block.size() <= MAX_PATIENTS_PER_KEY)
+                .sorted(Comparator.comparingInt(List::size))
+                .flatMap(List::stream)
+                .distinct()
+                .limit(MAX_CANDIDATES)
+                .forEach(candidates::add);
+        return candidates;
+    }
+
+    private Optional<Hit> compare(NormalizedPatientProfile wanted, Version version) {
+        return session.one(
+                "SELECT " + StoredResource.COLUMNS + ", e.body FROM resources r"
+                        + " JOIN entries e ON e.ord = r.ord AND e.place = r.place WHERE r.ord = ? AND r.place = ?",
+                row -> new Hit(
+                        StoredResource.row(row),
+                        PatientMatcher.compare(wanted, profile(Bytes.of(row.getBytes("body"))))),
+                version.ord(),
+                version.place());
+    }
+
+    /** Indexes the current version of a Patient, and stores its possible duplicates on other cards. */
+    void add(StoredResource patient) {
+        Version version = patient.version();
+        NormalizedPatientProfile profile =
+                profile(new ResourceRepository(session).content(patient).body());
+        DuplicateCandidateTable pairs = new DuplicateCandidateTable(session);
+        find(profile).stream()
+                .filter(hit -> !hit.patient().card().equals(patient.card()))
+                .forEach(hit -> pairs.add(patient, hit.patient(), hit.match().score()));
+        addKeys(version, profile);
+        session.update(
+                "UPDATE resources SET match_indexed = 1 WHERE ord = ? AND place = ?", version.ord(), version.place());
+    }
+
+    void addKeys(Version version, NormalizedPatientProfile profile) {
+        session.updateEach(
+                "INSERT INTO match_keys (digest, ord, place) VALUES (?, ?, ?) ON CONFLICT DO NOTHING",
+                digests(profile).stream()
+                        .map(digest -> new Object[] {digest, version.ord(), version.place()})
+                        .toList());
+    }
+
+    /** Removes the lookup keys and the possible duplicates of a Patient version that is no longer current. */
+    void remove(Version patient) {
+        session.update("DELETE FROM match_keys WHERE ord = ? AND place = ?", patient.ord(), patient.place());
+        new DuplicateCandidateTable(session).remove(patient);
+    }
+
+    /**
+     * Indexes a batch of the Patients that an earlier release stored. The last batch also removes the index data of
+     * Patients that no longer exist. Such data remains if an old replica replaced or erased a Patient during a rolling
+     * upgrade.
+     *
+     * @return whether there may be more Patients to index
+     */
+    boolean catchUp() {
+        List<StoredResource> batch = session.list(
+                "SELECT " + StoredResource.COLUMNS
+                        + " FROM resources r WHERE r.type = 'Patient' AND r.match_indexed = 0"
+                        + " ORDER BY r.ord, r.place LIMIT ?",
+                StoredResource::row,
+                BATCH_SIZE);
+        batch.forEach(this::add);
+        if (batch.size() == BATCH_SIZE) {
+            return true;
+        }
+        session.list(
+                        "SELECT k.ord, k.place FROM (SELECT DISTINCT ord, place FROM match_keys) k WHERE NOT EXISTS"
+                                + " (SELECT 1 FROM resources r WHERE r.ord = k.ord AND r.place = k.place)",
+                        PatientSimilarityIndex::version)
+                .forEach(this::remove);
+        return false;
+    }
+
+    private static NormalizedPatientProfile profile(Bytes body) {
+        return NormalizedPatientProfile.of(ResourceIndex.read(body));
+    }
+
+    private static List<String> digests(NormalizedPatientProfile profile) {
+        return PatientBlockingKeyBuilder.of(profile).stream()
+                .map(key ->
+                        Digest.of(key.getBytes(StandardCharsets.UTF_8)).hex().substring(0, DIGEST_LENGTH))
+                .toList();
+    }
+
+    private static Version version(ResultSet row) throws SQLException {
+        return new Version(row.getLong(1), row.getInt(2));
+    }
+}

@@ -1,0 +1,158 @@
+package health.countersign.lab.cluster;
+
+import health.countersign.app.client.FutureAwaiter;
+import health.countersign.app.consortium.ConsortiumDirectoryLayout;
+import health.countersign.app.consortium.ConsortiumSettingsWriter;
+import health.countersign.app.consortium.GenesisWriter;
+import health.countersign.app.consortium.InfrastructureEndpoints;
+import health.countersign.app.consortium.OrganizationSettingsWriter;
+import health.countersign.app.consortium.PostgresProvisioning;
+import health.countersign.app.consortium.ProgramKind;
+import health.countersign.app.consortium.ProgramPorts;
+import health.countersign.app.consortium.RandomSecretFile;
+import health.countersign.consortium.keys.FoundingAgreement;
+import health.countersign.consortium.keys.LocalConsortiumCreator;
+import health.countersign.domain.LedgerChain;
+import health.countersign.domain.OrganizationId;
+import health.countersign.kafka.KafkaCluster;
+import health.countersign.ledger.tendermint.TendermintRpcClient;
+import health.countersign.platform.access.AccessPlan;
+import health.countersign.platform.access.AccessRights;
+import health.countersign.platform.access.Principal;
+import health.countersign.platform.log.KafkaSettings;
+import health.countersign.platform.log.Topics;
+import health.countersign.postgres.PostgresServer;
+import health.countersign.validator.stream.BatchPacingSettings;
+import health.countersign.validator.stream.StreamsSettings;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+
+/**
+ * Provisions a consortium on a local cluster: its folders, databases, Kafka topics, ACLs and lanes. Provisioning is
+ * idempotent.
+ */
+public final class ClusterConsortiumProvisioner {
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
+
+    private final LocalCluster cluster;
+    private final ConsortiumSettingsWriter folder;
+
+    private ClusterConsortiumProvisioner(LocalCluster cluster, ConsortiumSettingsWriter folder) {
+        this.cluster = cluster;
+        this.folder = folder;
+    }
+
+    /**
+     * Creates the consortium in its directory unless it exists, then provisions its databases, Kafka topics, ACLs and
+     * lanes.
+     *
+     * @param progress receives the name of each completed step
+     * @throws TimeoutException if Kafka takes longer than three minutes
+     */
+    public static ClusterConsortiumProvisioner prepare(
+            LocalCluster cluster,
+            ConsortiumDirectoryLayout files,
+            FoundingAgreement agreement,
+            ProgramPorts ports,
+            Consumer<String> progress)
+            throws IOException, TimeoutException {
+        LedgerChain chain = TendermintRpcClient.chain(cluster.ledger().genesis());
+        ConsortiumSettingsWriter folder = ConsortiumSettingsWriter.openOrCreate(files, agreement, Optional.of(chain));
+        ClusterConsortiumProvisioner consortium = new ClusterConsortiumProvisioner(cluster, folder);
+        progress.accept("folders");
+
+        for (OrganizationSettingsWriter organization : folder.organizations()) {
+            if (cluster.postgres().isPresent()) {
+                createDatabase(
+                        cluster.postgres().get(),
+                        files,
+                        organization.organization().id());
+            }
+        }
+        folder.write(consortium.endpoints(), ports);
+        progress.accept("databases");
+        FutureAwaiter.run(consortium::createTopicsAndAcls);
+        progress.accept("topics and ACLs");
+        GenesisWriter.open(
+                consortium.endpoints().ledger(), LocalConsortiumCreator.readGenesis(files.genesis()), TIMEOUT);
+        progress.accept("lanes");
+        return consortium;
+    }
+
+    /** Returns the consortium's directory, with the organizations' folders. */
+    public ConsortiumSettingsWriter folder() {
+        return folder;
+    }
+
+    /**
+     * Returns the addresses of Kafka, the ledger and the databases, together with the credentials that each program
+     * uses for them.
+     */
+    public InfrastructureEndpoints endpoints() {
+        return new InfrastructureEndpoints(
+                List.of(cluster.kafka().bootstrapServers().split(",")),
+                cluster.ledger().nodes().stream()
+                        .map(node -> new InfrastructureEndpoints.LedgerAddress(node.api(), node.stream()))
+                        .toList(),
+                BatchPacingSettings.REAL_LEDGER,
+                (id, program) -> cluster.kafka().clientSettings(new Principal(id.value(), component(program))),
+                id -> cluster.postgres()
+                        .map(server -> PostgresProvisioning.settings(id, server.url(id.value())))
+                        .orElse(InfrastructureEndpoints.SQLITE_STORE),
+                false);
+    }
+
+    private static Principal.Component component(ProgramKind program) {
+        return program == ProgramKind.SERVICE
+                ? Principal.Component.MEMBER
+                : Principal.Component.valueOf(program.name());
+    }
+
+    /** Returns the Kafka settings of the operator, who has unrestricted access to the brokers. */
+    public KafkaSettings operator() {
+        return KafkaSettings.at(cluster.kafka().bootstrapServers())
+                .as(cluster.kafka().clientSettings(KafkaCluster.OPERATOR));
+    }
+
+    private Future<AccessRights.Difference> createTopicsAndAcls(Vertx vertx) {
+        List<Principal> principals = folder.organizations().stream()
+                .flatMap(organization -> AccessPlan.ofOrganization(
+                        organization.organization().id().value()))
+                .toList();
+        AccessPlan plan = AccessPlan.of(principals, StreamsSettings.APPLICATION);
+        return Topics.create(vertx, operator(), folder.consortium().document().lanes())
+                .compose(created -> AccessRights.apply(vertx, operator(), plan, Set.of()))
+                .timeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+    }
+
+    /**
+     * Creates an organization's database unless it exists. The database has two PostgreSQL roles: one creates the
+     * tables, and the organization's service connects as the other.
+     */
+    private static void createDatabase(
+            PostgresServer server, ConsortiumDirectoryLayout files, OrganizationId organization) throws IOException {
+
+        Path folder = files.organization(organization);
+        server.createRole(
+                PostgresProvisioning.migrator(organization),
+                RandomSecretFile.loadOrCreate(folder.resolve(PostgresProvisioning.MIGRATOR_PASSWORD))
+                        .reveal());
+        server.createRole(
+                PostgresProvisioning.service(organization),
+                RandomSecretFile.loadOrCreate(folder.resolve(PostgresProvisioning.SERVICE_PASSWORD))
+                        .reveal());
+        server.createDatabase(
+                organization.value(),
+                PostgresProvisioning.migrator(organization),
+                List.of(PostgresProvisioning.service(organization)));
+    }
+}

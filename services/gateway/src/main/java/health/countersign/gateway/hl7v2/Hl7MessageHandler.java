@@ -1,0 +1,191 @@
+package health.countersign.gateway.hl7v2;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import health.countersign.domain.OrganizationId;
+import health.countersign.gateway.delivery.DeliveryResult;
+import health.countersign.gateway.delivery.FhirServer;
+import health.countersign.gateway.delivery.MessageFormat;
+import health.countersign.gateway.delivery.ParseResult;
+import health.countersign.gateway.hl7v2.map.Hl7ToFhirTranslation;
+import health.countersign.gateway.hl7v2.map.PatientUpdate;
+import health.countersign.gateway.hl7v2.map.SenderDefaults;
+import health.countersign.gateway.hl7v2.wire.Acknowledgment;
+import health.countersign.gateway.hl7v2.wire.Hl7Batch;
+import health.countersign.gateway.hl7v2.wire.Hl7Error;
+import health.countersign.gateway.hl7v2.wire.Hl7Message;
+import health.countersign.gateway.hl7v2.wire.InvalidMessageException;
+import health.countersign.gateway.journal.IncomingMessage;
+import health.countersign.gateway.journal.JournalEntry;
+import health.countersign.gateway.journal.UndeliveredReason;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import java.nio.charset.Charset;
+import java.time.InstantSource;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Parses and acknowledges the HL7 v2 messages of one endpoint, and delivers them to the FHIR server. */
+public final class Hl7MessageHandler implements MessageFormat {
+    private static final int MAX_BATCH_SIZE = 10_000;
+    private static final int ID_DIGITS = 20;
+    private static final int MAX_NAME_LENGTH = 200;
+    private static final Logger LOG = LoggerFactory.getLogger(Hl7MessageHandler.class);
+
+    private final Vertx vertx;
+    private final String name;
+    private final Charset charset;
+    private final SenderDefaults defaults;
+    private final InstantSource clock;
+
+    /** A message as it is stored, with its acknowledgment. */
+    private record ParsedMessage(IncomingMessage incoming, Acknowledgment acknowledge) {}
+
+    /**
+     * Creates the format for one endpoint.
+     *
+     * @param name the name of the endpoint
+     */
+    public Hl7MessageHandler(
+            Vertx vertx, String name, EndpointSettings settings, OrganizationId organization, InstantSource clock) {
+        this.vertx = vertx;
+        this.name = name;
+        this.charset = Charset.forName(settings.charset());
+        this.defaults = new SenderDefaults(
+                ZoneId.of(settings.timeZone()),
+                settings.systems(),
+                organization.value(),
+                settings.role() == EndpointSettings.Role.BILLING);
+        this.clock = clock;
+    }
+
+    @Override
+    public String name() {
+        return name;
+    }
+
+    @Override
+    public String mediaType() {
+        return "x-application/hl7-v2+er7";
+    }
+
+    @Override
+    public ParseResult read(Buffer sent) {
+        Hl7Batch batch = Hl7Batch.of(sent);
+        if (batch.messages().size() > MAX_BATCH_SIZE) {
+            return new ParseResult(
+                    List.of(),
+                    stored -> rejectUnstored(sent, "The batch exceeds the limit of " + MAX_BATCH_SIZE + " messages."));
+        }
+        List<ParsedMessage> all = batch.messages().stream().map(this::parse).toList();
+        return new ParseResult(all.stream().map(ParsedMessage::incoming).toList(), stored -> {
+            List<Buffer> acks = IntStream.range(0, all.size())
+                    .mapToObj(i -> acknowledge(all.get(i).acknowledge(), stored.get(i), all.size()))
+                    .toList();
+            return batch.wrapped()
+                    ? Acknowledgment.batch(
+                            acks,
+                            stored.isEmpty() ? clock.instant() : stored.get(0).received())
+                    : acks.get(0);
+        });
+    }
+
+    private static Buffer acknowledge(Acknowledgment ack, JournalEntry stored, int batchSize) {
+        return ack.bytes(stored.id().substring(0, ID_DIGITS), stored.received(), batchSize);
+    }
+
+    /**
+     * Builds a rejection (an ACK with code AR) for an MLLP frame that the gateway did not store. If the frame holds a
+     * batch, the ACK refers to the first message.
+     */
+    Buffer rejectUnstored(Buffer sent, String reason) {
+        Buffer beginning = sent.getBuffer(0, Math.min(sent.length(), 8_192));
+        String header = beginning
+                .toString(ISO_8859_1)
+                .lines()
+                .filter(line -> line.contains("MSH"))
+                .findFirst()
+                .orElse("");
+        Hl7Error error = new Hl7Error(Hl7Error.Code.INTERNAL, "", reason);
+        return new Acknowledgment(Hl7Message.read(header.getBytes(ISO_8859_1), charset), Optional.of(error), List.of())
+                .bytes(UUID.randomUUID().toString().replace("-", "").substring(0, ID_DIGITS), clock.instant(), 1);
+    }
+
+    private ParsedMessage parse(Buffer content) {
+        Hl7Message message = Hl7Message.read(content.getBytes(), charset);
+        try {
+            Hl7ToFhirTranslation translation = Hl7ToFhirTranslation.of(message, defaults);
+            Set<String> patients = translation.subjects().stream()
+                    .flatMap(update -> Stream.concat(Stream.of(update), update.former().stream()))
+                    .flatMap(update -> update.lookupIdentifiers().stream())
+                    .map(identifier -> identifier.path("system").asText() + "|"
+                            + identifier.path("value").asText())
+                    .collect(Collectors.toSet());
+            return toParsedMessage(
+                    content, new Acknowledgment(message, Optional.empty(), translation.warnings()), patients);
+        } catch (InvalidMessageException invalid) {
+            return toParsedMessage(
+                    content, new Acknowledgment(message, Optional.of(invalid.error()), List.of()), Set.of());
+        } catch (RuntimeException fault) {
+            // Log the internal error, but still acknowledge the message and store it for investigation.
+            LOG.atError()
+                    .addKeyValue("failure", fault.getClass().getName())
+                    .addKeyValue("at", Stream.of(fault.getStackTrace()).limit(5).toList())
+                    .log("failed to parse an HL7 v2 message");
+            Hl7Error error = new Hl7Error(
+                    Hl7Error.Code.INTERNAL,
+                    "",
+                    "An internal gateway error occurred. The message was stored for investigation.");
+            return toParsedMessage(content, new Acknowledgment(message, Optional.of(error), List.of()), Set.of());
+        }
+    }
+
+    private static ParsedMessage toParsedMessage(Buffer content, Acknowledgment ack, Set<String> patients) {
+        Hl7Message message = ack.message();
+        String type = (message.code() + "^" + message.event()).replaceAll("\\^$", "");
+        List<String> numbers = Stream.of(message.controlId())
+                .filter(id -> !id.isEmpty() && id.length() <= MAX_NAME_LENGTH)
+                .toList();
+        return new ParsedMessage(
+                new IncomingMessage(
+                        content,
+                        type.matches("\\w{3}(\\^\\w{3})?") ? type : "",
+                        numbers,
+                        patients,
+                        ack.error().map(Hl7Error::describe).map(UndeliveredReason::of)),
+                ack);
+    }
+
+    @Override
+    public Future<DeliveryResult> deliver(JournalEntry message, Buffer content, FhirServer fhir) {
+        return vertx.executeBlocking(
+                        () -> Hl7ToFhirTranslation.of(Hl7Message.read(content.getBytes(), charset), defaults), false)
+                .compose(translation -> {
+                    FhirServer server = translation.newRegistration() ? fhir.forNewRegistration() : fhir;
+                    Future<DeliveryResult> done = Future.succeededFuture(DeliveryResult.delivered(List.of()));
+                    for (PatientUpdate update : translation.subjects()) {
+                        done = done.compose(outcome -> outcome.then(() -> deliver(update, server)));
+                    }
+                    return done;
+                })
+                .recover(failure -> failure instanceof InvalidMessageException invalid
+                        ? Future.succeededFuture(
+                                DeliveryResult.refused(invalid.error().describe()))
+                        : Future.failedFuture(failure));
+    }
+
+    private Future<DeliveryResult> deliver(PatientUpdate update, FhirServer fhir) {
+        return update.former()
+                .map(former -> new PatientMergeWriter(fhir, update, former, defaults.organization()).run())
+                .orElseGet(() -> new PatientDataWriter(fhir, update, defaults.organization()).run());
+    }
+}

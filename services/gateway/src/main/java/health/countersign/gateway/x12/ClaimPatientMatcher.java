@@ -1,0 +1,152 @@
+package health.countersign.gateway.x12;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.fhir.identity.IdentityDecision;
+import health.countersign.fhir.identity.IdentityReason;
+import health.countersign.fhir.identity.PatientIdentityComparator;
+import health.countersign.fhir.identity.PlaceholderDetector;
+import health.countersign.gateway.delivery.FhirServer;
+import health.countersign.gateway.x12.syntax.Segment;
+import health.countersign.gateway.x12.syntax.X12Exception;
+import health.countersign.platform.SequentialFutures;
+import io.vertx.core.Future;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Finds the FHIR Patient that an X12 claim is about. X12 identifiers name no issuing system, so the patient's name,
+ * birth date and sex are used to confirm a match.
+ */
+final class ClaimPatientMatcher {
+    private static final Map<String, String> SEXES = Map.of("F", "female", "M", "male");
+
+    private ClaimPatientMatcher() {}
+
+    /**
+     * A Patient that matches the claim.
+     *
+     * @param version the id of the change that wrote the Patient's current version
+     */
+    record MatchedPatient(String id, String version) {}
+
+    private record Candidate(JsonNode patient, String identifier, IdentityDecision decision) {
+        boolean matches() {
+            return decision.confirmsAddresseeByDemographics();
+        }
+
+        boolean matchesByName() {
+            return matches() && decision.has(IdentityReason.NAME_AGREES);
+        }
+    }
+
+    /**
+     * Returns the identifiers by which to search for a claim's patient: the medical record number, the insurance member
+     * id and the claim number. The member id is included only if the patient is the policy's subscriber.
+     */
+    static List<String> identifiers(Parsed837Claim claim) {
+        return Stream.of(
+                        claim.claimLevel().first("REF", "EA").get(2),
+                        claim.patientName().get(9),
+                        claim.number())
+                .filter(number -> !number.isEmpty())
+                .distinct()
+                .toList();
+    }
+
+    static Optional<LocalDate> birthDate(Parsed837Claim claim) {
+        return Optional.of(claim.demographics().get(2))
+                .filter(text -> !text.isEmpty())
+                .map(text -> ElementParser.day(text, "DMG02"));
+    }
+
+    /**
+     * Finds the Patient resources for the person that a claim is about. There can be several, because each organization
+     * can have its own. A match on the full name is preferred. Ties are broken by the order of {@link #identifiers}.
+     *
+     * @return a future that fails with an {@link X12Exception} if no Patient matches, or if the matches are different
+     *     people
+     */
+    static Future<List<MatchedPatient>> find(Parsed837Claim claim, FhirServer fhir) {
+        ObjectNode claimed = claimedPatient(claim);
+        List<Candidate> candidates = new ArrayList<>();
+        List<String> identifiers = identifiers(claim).stream()
+                .filter(value -> !PlaceholderDetector.isIdentifier("", value))
+                .toList();
+        return SequentialFutures.each(
+                        identifiers,
+                        identifier -> candidates.stream().anyMatch(Candidate::matchesByName)
+                                ? Future.<List<ObjectNode>>succeededFuture(List.of())
+                                : fhir.search("Patient", Map.of("identifier", FhirSearchEncoder.escape(identifier)))
+                                        .onSuccess(patients -> patients.forEach(patient -> candidates.add(new Candidate(
+                                                patient,
+                                                identifier,
+                                                PatientIdentityComparator.compare(patient, claimed))))))
+                .map(searched -> select(claim, candidates));
+    }
+
+    private static List<MatchedPatient> select(Parsed837Claim claim, List<Candidate> candidates) {
+        Candidate best = candidates.stream()
+                .filter(Candidate::matchesByName)
+                .findFirst()
+                .or(() -> candidates.stream().filter(Candidate::matches).findFirst())
+                .orElseThrow(() -> notFound(claim, candidates));
+        List<Candidate> holders = candidates.stream()
+                .filter(candidate -> candidate.identifier().equals(best.identifier()))
+                .toList();
+        List<JsonNode> patients = holders.stream()
+                .filter(best.matchesByName() ? Candidate::matchesByName : Candidate::matches)
+                .map(Candidate::patient)
+                .toList();
+        if (patients.stream()
+                .anyMatch(patient -> PatientIdentityComparator.compare(best.patient(), patient)
+                        .contradicts())) {
+            throw new X12Exception(
+                    "patient-unknown",
+                    ("Several different patients have the identifier %s and match the claim."
+                                            + " Send the patient's full name,")
+                                    .formatted(best.identifier())
+                            + " birth date and medical record number (REF*EA).");
+        }
+        return patients.stream()
+                .map(patient -> new MatchedPatient(
+                        patient.path("id").asText(),
+                        patient.at("/meta/versionId").asText()))
+                .toList();
+    }
+
+    private static X12Exception notFound(Parsed837Claim claim, List<Candidate> candidates) {
+        String detail = candidates.stream()
+                .findFirst()
+                .map(other -> ("The patient with the identifier %s does not match the claim's name (NM1) and"
+                                        + " demographics (DMG). %s")
+                                .formatted(other.identifier(), other.decision().describeDiscrepancies())
+                                .strip()
+                        + " Correct the claim, or ask the hospital to correct its record.")
+                .orElseGet(() -> ("No patient has the identifier %s. Wait until the hospital has registered"
+                                + " the patient, or correct the claim.")
+                        .formatted(String.join(" or ", identifiers(claim))));
+        return new X12Exception("patient-unknown", detail);
+    }
+
+    /**
+     * Builds a FHIR Patient from the claim's name, birth date and sex. It uses the insured's dependent if the claim has
+     * one, and otherwise the subscriber.
+     */
+    private static ObjectNode claimedPatient(Parsed837Claim claim) {
+        ObjectNode patient = FhirServer.JSON.createObjectNode();
+        Segment name = claim.patientName();
+        patient.putArray("name")
+                .addObject()
+                .put("family", name.get(3))
+                .putArray("given")
+                .add(name.get(4))
+                .add(name.get(5));
+        birthDate(claim).ifPresent(date -> patient.put("birthDate", date.toString()));
+        return patient.put("gender", SEXES.getOrDefault(claim.demographics().get(3), "unknown"));
+    }
+}

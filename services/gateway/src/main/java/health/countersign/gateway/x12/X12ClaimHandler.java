@@ -1,0 +1,136 @@
+package health.countersign.gateway.x12;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.gateway.delivery.DeliveryResult;
+import health.countersign.gateway.delivery.FhirServer;
+import health.countersign.gateway.delivery.MemberServiceConnection;
+import health.countersign.gateway.delivery.MessageFormat;
+import health.countersign.gateway.delivery.ParseResult;
+import health.countersign.gateway.journal.JournalEntry;
+import health.countersign.gateway.journal.UndeliveredReason;
+import health.countersign.gateway.x12.ClaimPatientMatcher.MatchedPatient;
+import health.countersign.gateway.x12.ClaimEncounterFinder.Visit;
+import health.countersign.gateway.x12.syntax.X12Exception;
+import health.countersign.platform.SequentialFutures;
+import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
+import java.util.List;
+
+/**
+ * Parses X12 837 claim files and delivers their claims to the FHIR server. Each claim is stored as a separate message.
+ * It becomes a FHIR Claim that references the Encounters that it charges for.
+ */
+public record X12ClaimHandler(X12Settings settings, MemberServiceConnection service) implements MessageFormat {
+    static final String NAME = "x12";
+    static final String MEDIA_TYPE = "application/edi-x12";
+
+    @Override
+    public String name() {
+        return NAME;
+    }
+
+    @Override
+    public String mediaType() {
+        return MEDIA_TYPE;
+    }
+
+    @Override
+    public ParseResult read(Buffer source) {
+        ClaimFile file = ClaimFile.read(source, settings);
+        return new ParseResult(file.messages(), messages -> {
+            SubmissionReport report = new SubmissionReport(file, messages, settings.timeZone());
+            return Buffer.buffer(
+                    file.parts().isEmpty() ? file.problems().get(0) : report.acknowledgment() + report.status());
+        });
+    }
+
+    @Override
+    public Future<DeliveryResult> deliver(JournalEntry message, Buffer content, FhirServer fhir) {
+        Parsed837Claim source = ClaimFile.singleClaim(content);
+        ObjectNode claim = Claim837Mapper.of(source);
+        return fhir.read("Claim/" + source.id())
+                .compose(stored -> stored.filter(existing -> !PatientClaimHistory.isWithdrawn(existing))
+                        .map(existing -> Future.succeededFuture(duplicateResult(existing)))
+                        .orElseGet(() -> ClaimPatientMatcher.find(source, fhir)
+                                .compose(patients -> write(source, claim, patients, fhir))))
+                .recover(failure -> failure instanceof X12Exception unresolved
+                        ? Future.succeededFuture(DeliveryResult.waiting(
+                                UndeliveredReason.of(unresolved.code(), unresolved.getMessage())))
+                        : Future.failedFuture(failure));
+    }
+
+    /** Returns the result for a claim that was submitted before, possibly in another file. */
+    private static DeliveryResult duplicateResult(ObjectNode existing) {
+        String name = "Claim/" + existing.path("id").asText();
+        return PatientClaimHistory.isReplaced(existing)
+                ? DeliveryResult.refused(
+                        "claim-replaced: This claim was already submitted as %s and has since been replaced."
+                                .formatted(name))
+                : DeliveryResult.delivered(List.of(
+                        name + "/_history/" + existing.at("/meta/versionId").asText()));
+    }
+
+    private Future<DeliveryResult> write(
+            Parsed837Claim source, ObjectNode claim, List<MatchedPatient> patients, FhirServer fhir) {
+        if (Claim837Mapper.frequency(source).equals(Claim837Mapper.VOID)) {
+            return findPriorClaim(source, claim, patients, fhir)
+                    .compose(prior -> put(prior.put("status", "cancelled"), fhir));
+        }
+        return new ClaimEncounterFinder(service, settings).find(source, patients).compose(found -> {
+            link(claim, found);
+            if (!Claim837Mapper.frequency(source).equals(Claim837Mapper.REPLACEMENT)) {
+                return put(claim, fhir);
+            }
+            return findPriorClaim(source, claim, patients, fhir).compose(prior -> {
+                ObjectNode related = claim.withArray("related").addObject();
+                related.putObject("claim")
+                        .put("reference", "Claim/" + prior.path("id").asText());
+                related.set(
+                        "relationship",
+                        Claim837Mapper.concept(Claim837Mapper.HL7 + "ex-relatedclaimrelationship", "prior"));
+                return put(claim, fhir);
+            });
+        });
+    }
+
+    private static void link(ObjectNode claim, List<Visit> visits) {
+        claim.putObject("patient").put("reference", "Patient/" + visits.get(0).patient());
+        for (int line = 0; line < visits.size(); line++) {
+            claim.withArray("/item/" + line + "/encounter")
+                    .addObject()
+                    .put("reference", visits.get(line).reference());
+        }
+    }
+
+    private static Future<ObjectNode> findPriorClaim(
+            Parsed837Claim source, ObjectNode claim, List<MatchedPatient> patients, FhirServer fhir) {
+        String number = source.claimLevel().first("REF", "F8").get(2);
+        return SequentialFutures.map(patients, patient -> PatientClaimHistory.of("Patient/" + patient.id(), fhir))
+                .map(accounts -> {
+                    List<ObjectNode> priors = accounts.stream()
+                            .flatMap(patientClaims -> patientClaims.priorClaims(claim, number).stream())
+                            .distinct()
+                            .toList();
+                    if (priors.size() != 1) {
+                        throw new X12Exception(
+                                "claim-unknown",
+                                ("Cannot determine which earlier claim to replace or void: expected" + " exactly one match, but found %d. Check the payer's claim number" + " (REF*F8 is '%s'), or the claim number (CLM01) and the service" + " dates.")
+                                        .formatted(priors.size(), number));
+                    }
+                    return priors.get(0);
+                });
+    }
+
+    private static Future<DeliveryResult> put(ObjectNode claim, FhirServer fhir) {
+        ObjectNode bundle = FhirServer.JSON.createObjectNode();
+        ObjectNode entry = bundle.put("resourceType", "Bundle")
+                .put("type", "batch")
+                .putArray("entry")
+                .addObject();
+        entry.set("resource", claim);
+        entry.putObject("request")
+                .put("method", "PUT")
+                .put("url", "Claim/" + claim.path("id").asText());
+        return fhir.write(bundle);
+    }
+}

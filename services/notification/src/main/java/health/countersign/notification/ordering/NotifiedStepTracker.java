@@ -1,0 +1,267 @@
+package health.countersign.notification.ordering;
+
+import health.countersign.domain.BatchDraftId;
+import health.countersign.domain.Event.ChangeCommitted;
+import health.countersign.domain.Event.ProposalEndorsed;
+import health.countersign.domain.Event.ProposalExpired;
+import health.countersign.domain.Event.ProposalRejected;
+import health.countersign.domain.Handover;
+import health.countersign.domain.LedgerPosition;
+import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Proposal;
+import health.countersign.domain.ReviewResponse;
+import health.countersign.domain.ReviewResponse.Approval;
+import health.countersign.domain.ReviewResponse.Refusal;
+import health.countersign.notification.event.ChangeMetadata;
+import health.countersign.notification.event.EventPosition;
+import health.countersign.notification.event.LifecycleTopics;
+import health.countersign.notification.event.MessageCatalog;
+import health.countersign.notification.event.Notification;
+import health.countersign.notification.event.NotificationType;
+import health.countersign.notification.event.VerifiedEvent;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/**
+ * Tracks which steps of one change, such as approval or commit, have produced a notification. Each step is notified
+ * once: only an organization's first review response and the change's first outcome count.
+ */
+public final class NotifiedStepTracker {
+    private final ChangeMetadata metadata;
+    private final MessageCatalog catalog;
+    private final long[] startOffsets;
+    private final Instant submittedAt;
+    /**
+     * Whether this process reads all events of the change. It is false if the change was submitted before the first
+     * Kafka record that was read. Later events of the change must then not wait for the earlier, unread ones.
+     */
+    private final boolean fullHistory;
+
+    /**
+     * The review responses that have produced a notification. The key is the responding organization. The value is the
+     * response's position in Kafka.
+     */
+    private final Map<OrganizationId, EventPosition> responses = new HashMap<>();
+
+    private Optional<EventPosition> decided = Optional.empty();
+    private Optional<EventPosition> ended = Optional.empty();
+    private boolean sealed;
+
+    /**
+     * Starts tracking a change.
+     *
+     * @param startOffsets the next offset in each of the lane's topics when the change was submitted; none of the
+     *     change's events precedes these offsets
+     * @param submittedAt when the change was submitted
+     * @param fullHistory whether all events of the change will be read
+     */
+    NotifiedStepTracker(
+            ChangeMetadata metadata,
+            MessageCatalog catalog,
+            long[] startOffsets,
+            Instant submittedAt,
+            boolean fullHistory) {
+        this.metadata = metadata;
+        this.catalog = catalog;
+        this.startOffsets = startOffsets;
+        this.submittedAt = submittedAt;
+        this.fullHistory = fullHistory;
+    }
+
+    /**
+     * Returns a copy with only the steps that occurred before the given offsets. A reader that starts at those offsets
+     * needs the copy to recognize a resent event as a duplicate.
+     */
+    NotifiedStepTracker before(long[] from) {
+        Predicate<EventPosition> earlier =
+                position -> position.offset() < from[LifecycleTopics.index(position.topic())];
+        NotifiedStepTracker part = new NotifiedStepTracker(metadata, catalog, new long[from.length], Instant.MIN, false);
+        part.responses.putAll(responses);
+        part.responses.values().removeIf(earlier.negate());
+        part.decided = decided.filter(earlier);
+        part.ended = ended.filter(earlier);
+        return part;
+    }
+
+    ChangeMetadata metadata() {
+        return metadata;
+    }
+
+    /** Returns the lane's offsets at submission. The array must not be modified. */
+    long[] startOffsets() {
+        return startOffsets;
+    }
+
+    Instant submittedAt() {
+        return submittedAt;
+    }
+
+    boolean isDecided() {
+        return decided.isPresent() || !fullHistory;
+    }
+
+    boolean isSealed() {
+        return sealed || !fullHistory;
+    }
+
+    boolean isEnded() {
+        return ended.isPresent();
+    }
+
+    boolean isAnsweredBy(OrganizationId organization) {
+        return !fullHistory || responses.containsKey(organization);
+    }
+
+    Notification onSubmitted(VerifiedEvent verified, Proposal proposal) {
+        Map<String, Object> data = new LinkedHashMap<>();
+        data.put("policy", proposal.header().policy());
+        data.put("awaiting", ids(metadata.named()));
+        data.put("touches", (long) proposal.header().touches().size());
+        data.put(
+                "replaces",
+                proposal.header().touches().stream()
+                        .filter(touch -> touch.base().isPresent())
+                        .count());
+        data.put("opens", opens(proposal));
+        metadata.handover().ifPresent(next -> data.put("handover", handover(next)));
+        data.put("deadline", proposal.header().deadline().toString());
+        data.put("signature", proposal.signature().base64());
+        return simpleNotification(
+                NotificationType.SUBMITTED,
+                verified,
+                Optional.of(metadata.subject().author()),
+                data);
+    }
+
+    private static Map<String, Object> handover(Handover next) {
+        return Map.of("parties", ids(next.parties()), "history", next.history());
+    }
+
+    private static String opens(Proposal proposal) {
+        if (proposal.header().opensCard()) {
+            return "card";
+        }
+        return proposal.header().startsSection() ? "section" : "nothing";
+    }
+
+    Optional<Notification> onResponse(VerifiedEvent verified, ReviewResponse response) {
+        return once(
+                responses.putIfAbsent(response.organization(), verified.position()) == null,
+                () -> response.fold(approval -> approved(verified, approval), refusal -> refused(verified, refusal)));
+    }
+
+    private Notification approved(VerifiedEvent verified, Approval approval) {
+        Map<String, Object> data = new LinkedHashMap<>();
+        data.put("organization", approval.organization().value());
+        data.put("basis", approval.basis().wire());
+        data.put("remarks", catalog.findings(approval.remarks()));
+        data.put("signature", approval.signature().base64());
+        return byOrganization(NotificationType.APPROVED, verified, approval.organization(), data);
+    }
+
+    private Notification refused(VerifiedEvent verified, Refusal refusal) {
+        Map<String, Object> data = new LinkedHashMap<>();
+        data.put("organization", refusal.organization().value());
+        data.put("reasons", catalog.findings(refusal.reasons()));
+        data.put("signature", refusal.signature().base64());
+        return byOrganization(NotificationType.REFUSED, verified, refusal.organization(), data);
+    }
+
+    Optional<Notification> onDecided(VerifiedEvent verified, ProposalEndorsed event) {
+        boolean first = decided.isEmpty() && !isEnded();
+        decided = decided.or(() -> Optional.of(verified.position()));
+        return once(
+                first,
+                () -> simpleNotification(
+                        NotificationType.DECIDED,
+                        verified,
+                        Optional.empty(),
+                        Map.of("approving", ids(event.approving()))));
+    }
+
+    Optional<Notification> onSealed(
+            VerifiedEvent verified, BatchDraftId batch, Collection<OrganizationId> organizations) {
+        sealed = true;
+        return once(!isEnded(), () -> {
+            Map<String, Object> data = new LinkedHashMap<>();
+            data.put("lane", (long) batch.lane());
+            data.put("batch", batch.seq());
+            data.put("attempt", (long) batch.attempt());
+            data.put("organizations", ids(organizations));
+            String qualifier = "%d-%d-%d".formatted(batch.lane(), batch.seq(), batch.attempt());
+            return notification(NotificationType.SEALED, verified, qualifier, Optional.empty(), data);
+        });
+    }
+
+    Optional<Notification> onCommitted(VerifiedEvent verified, ChangeCommitted event) {
+        return once(markEnded(verified), () -> {
+            LedgerPosition position = event.position();
+            Map<String, Object> data = new LinkedHashMap<>();
+            data.put("lane", (long) position.lane());
+            data.put("batch", position.seq());
+            data.put("transaction", position.transaction());
+            data.put("height", position.height());
+            return notification(NotificationType.COMMITTED, verified, "", Optional.of(position), data);
+        });
+    }
+
+    Optional<Notification> onRejected(VerifiedEvent verified, ProposalRejected event) {
+        return once(markEnded(verified), () -> {
+            Map<String, Object> data = catalog.code(event.rejection().code());
+            data.put("evidence", event.rejection().tree());
+            return simpleNotification(NotificationType.REJECTED, verified, Optional.empty(), data);
+        });
+    }
+
+    Optional<Notification> onExpired(VerifiedEvent verified, ProposalExpired event) {
+        Map<String, Object> data = Map.of("deadline", event.deadline().toString());
+        return once(
+                markEnded(verified),
+                () -> simpleNotification(NotificationType.EXPIRED, verified, Optional.empty(), data));
+    }
+
+    private boolean markEnded(VerifiedEvent verified) {
+        boolean first = !isEnded();
+        ended = ended.or(() -> Optional.of(verified.position()));
+        return first;
+    }
+
+    private static Optional<Notification> once(boolean first, Supplier<Notification> factory) {
+        return first ? Optional.of(factory.get()) : Optional.empty();
+    }
+
+    private Notification notification(
+            NotificationType step,
+            VerifiedEvent verified,
+            String qualifier,
+            Optional<LedgerPosition> position,
+            Map<String, Object> data) {
+        return new Notification(
+                step, metadata, Optional.empty(), qualifier, verified.position(), verified.time(), position, data);
+    }
+
+    private Notification simpleNotification(
+            NotificationType step, VerifiedEvent verified, Optional<OrganizationId> actor, Map<String, Object> data) {
+        return new Notification(
+                step, metadata, actor, "", verified.position(), verified.time(), Optional.empty(), data);
+    }
+
+    private Notification byOrganization(
+            NotificationType step, VerifiedEvent verified, OrganizationId organization, Map<String, Object> data) {
+        String qualifier = organization.value();
+        Optional<OrganizationId> actor = Optional.of(organization);
+        return new Notification(
+                step, metadata, actor, qualifier, verified.position(), verified.time(), Optional.empty(), data);
+    }
+
+    private static List<String> ids(Collection<OrganizationId> organizations) {
+        return organizations.stream().map(OrganizationId::value).sorted().toList();
+    }
+}

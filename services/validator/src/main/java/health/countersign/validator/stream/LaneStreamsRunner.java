@@ -1,0 +1,216 @@
+package health.countersign.validator.stream;
+
+import health.countersign.platform.log.BrokerAuthorizationMonitor;
+import health.countersign.platform.log.KafkaSettings;
+import health.countersign.platform.operations.FatalErrorHandler;
+import health.countersign.platform.operations.WallClock;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.Executors;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.streams.CloseOptions;
+import org.apache.kafka.streams.KafkaStreams;
+import org.apache.kafka.streams.Topology;
+import org.apache.kafka.streams.errors.StreamsUncaughtExceptionHandler.StreamThreadExceptionResponse;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Runs the Kafka Streams topology of this process and restarts it after failures. */
+public final class LaneStreamsRunner {
+    private static final Logger LOG = LoggerFactory.getLogger(LaneStreamsRunner.class);
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(15);
+    private static final long RETRY_MILLIS = 5_000;
+    private static final long RENEW_MILLIS = 60_000;
+    private static final long TRUNCATION_DEBOUNCE_MILLIS = 1_000;
+
+    private final Vertx vertx;
+    /** The factory for the Kafka Streams instance. Its argument is the callback to run after a log truncation. */
+    private final Function<Runnable, KafkaStreams> streamsFactory;
+
+    private final LocalStateFreshnessCheck localState;
+    private final BrokerAuthorizationMonitor authorizationMonitor;
+    private Optional<KafkaStreams> streams = Optional.empty();
+    private long timer;
+    private boolean closing;
+    private boolean restoring;
+
+    private LaneStreamsRunner(
+            Vertx vertx,
+            Function<Runnable, KafkaStreams> streamsFactory,
+            LocalStateFreshnessCheck localState,
+            BrokerAuthorizationMonitor authorizationMonitor) {
+        this.vertx = vertx;
+        this.streamsFactory = streamsFactory;
+        this.localState = localState;
+        this.authorizationMonitor = authorizationMonitor;
+    }
+
+    /**
+     * Starts processing lanes. The future succeeds when the threads are running, which is before lanes are assigned to
+     * them.
+     */
+    public static Future<LaneStreamsRunner> start(
+            Vertx vertx, Supplier<Topology> topology, StreamsSettings settings, KafkaSettings kafka) {
+        LaneStreamsRunner lanes = new LaneStreamsRunner(
+                vertx,
+                onTruncation -> new KafkaStreams(
+                        topology.get(),
+                        settings.properties(kafka),
+                        new StreamsClientSupplier(kafka.gather(), onTruncation),
+                        new MonotonicTime(WallClock.system())),
+                new LocalStateFreshnessCheck(settings, kafka),
+                new BrokerAuthorizationMonitor(kafka));
+        return vertx.executeBlocking(
+                () -> {
+                    lanes.startStreams();
+                    lanes.timer = vertx.setPeriodic(RENEW_MILLIS, tick -> lanes.renew());
+                    return lanes;
+                },
+                false);
+    }
+
+    private void startStreams() {
+        boolean current;
+        try {
+            current = localState.isCurrent();
+        } catch (KafkaException e) {
+            if (!authorizationMonitor.recordFailure(e)) {
+                LOG.atWarn().setCause(e).log("cannot reach Kafka to start lane processing; retrying");
+            }
+            vertx.setTimer(RETRY_MILLIS, due -> scheduleRestart());
+            return;
+        }
+        startStreams(current);
+    }
+
+    private synchronized void startStreams(boolean current) {
+        if (!closing) {
+            KafkaStreams next = streamsFactory.apply(this::onTruncation);
+            if (!current) {
+                LOG.atInfo().log("local lane state is missing or out of date; restoring it from Kafka");
+                next.cleanUp();
+            }
+            next.setUncaughtExceptionHandler(this::onThreadFailure);
+            next.setStateListener((state, before) -> {
+                LOG.atInfo().addKeyValue("state", state).log("Kafka Streams state changed");
+                if (state == KafkaStreams.State.RUNNING) {
+                    renew();
+                } else if (state == KafkaStreams.State.ERROR) {
+                    vertx.setTimer(RETRY_MILLIS, due -> scheduleRestart());
+                }
+            });
+            next.start();
+            streams = Optional.of(next);
+        }
+    }
+
+    /**
+     * Writes the current time to the marker file, which shows when the local lane state was last up to date. If the
+     * time already in the file is too old, restarts Kafka Streams instead. This happens when the process was suspended
+     * for days. Its state can then no longer be repaired by reading further.
+     */
+    private void renew() {
+        runOrdered(() -> {
+            if (isRunning() && !localState.renew()) {
+                LOG.atWarn().log("lane processing was disconnected from Kafka for too long; restarting it");
+                restart();
+            }
+        });
+    }
+
+    /**
+     * Schedules a restore of the local state from the changelog after Kafka has truncated a log. The local state may
+     * reflect lost events, which the other validators will never see. If several threads report the same truncation,
+     * the state is restored only once.
+     */
+    private synchronized void onTruncation() {
+        if (!restoring) {
+            restoring = true;
+            vertx.setTimer(TRUNCATION_DEBOUNCE_MILLIS, due -> runOrdered(this::restoreFromChangelog));
+        }
+    }
+
+    private void restoreFromChangelog() {
+        LOG.atWarn().log("detected log truncation in Kafka; restoring lane state from the remaining records");
+        synchronized (this) {
+            restoring = false;
+        }
+        current().ifPresent(LaneStreamsRunner::close);
+        startStreams(false);
+    }
+
+    /**
+     * Decides how to handle a failed thread. After an authorization failure the client shuts down, because every
+     * replacement thread would be refused again immediately.
+     */
+    private StreamThreadExceptionResponse onThreadFailure(Throwable failure) {
+        if (failure instanceof Error error) {
+            FatalErrorHandler.escalate(error);
+        }
+        if (authorizationMonitor.recordFailure(failure)) {
+            return StreamThreadExceptionResponse.SHUTDOWN_CLIENT;
+        }
+        LOG.atError().setCause(failure).log("a lane processing thread failed; replacing it");
+        return StreamThreadExceptionResponse.REPLACE_THREAD;
+    }
+
+    private void scheduleRestart() {
+        runOrdered(this::restart);
+    }
+
+    private void restart() {
+        current().ifPresent(LaneStreamsRunner::close);
+        startStreams();
+    }
+
+    private void runOrdered(Runnable work) {
+        vertx.executeBlocking(Executors.callable(work), true);
+    }
+
+    private synchronized Optional<KafkaStreams> current() {
+        return streams;
+    }
+
+    private boolean isRunning() {
+        return current()
+                .filter(lanes -> lanes.state() == KafkaStreams.State.RUNNING)
+                .isPresent();
+    }
+
+    /** Returns a future that fails unless this process is currently processing its lanes. */
+    public Future<Void> running() {
+        return isRunning()
+                ? Future.succeededFuture()
+                : Future.failedFuture("lane processing is not running (state: "
+                        + current().map(lanes -> lanes.state().name()).orElse("waiting for Kafka") + ")");
+    }
+
+    /** Commits, leaves the consumer group and releases the state directory. */
+    public Future<Void> close() {
+        vertx.cancelTimer(timer);
+        return vertx.executeBlocking(
+                () -> {
+                    markClosing().ifPresent(LaneStreamsRunner::close);
+                    localState.release();
+                    return null;
+                },
+                false);
+    }
+
+    private static void close(KafkaStreams lanes) {
+        CloseOptions options = CloseOptions.timeout(CLOSE_TIMEOUT)
+                .withGroupMembershipOperation(CloseOptions.GroupMembershipOperation.LEAVE_GROUP);
+        if (!lanes.close(options)) {
+            LOG.atWarn().log("timed out waiting for lane processing to shut down");
+        }
+    }
+
+    private synchronized Optional<KafkaStreams> markClosing() {
+        closing = true;
+        return streams;
+    }
+}

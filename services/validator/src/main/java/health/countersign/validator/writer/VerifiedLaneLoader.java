@@ -1,0 +1,70 @@
+package health.countersign.validator.writer;
+
+import health.countersign.domain.Consortium;
+import health.countersign.domain.SignatureVerifier;
+import health.countersign.ledger.EpochRegistry;
+import health.countersign.ledger.LedgerVerifier;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/**
+ * Opens the verified state of all lanes of a consortium from the snapshots on this process's disk. All methods block.
+ */
+public final class VerifiedLaneLoader implements AutoCloseable {
+    private final Consortium consortium;
+    private final LedgerVerifier verifier;
+    private final LaneSnapshotStore store;
+
+    private VerifiedLaneLoader(Consortium consortium, SignatureVerifier signatures, LaneSnapshotStore store) {
+        this.consortium = consortium;
+        this.verifier = new LedgerVerifier(consortium, signatures);
+        this.store = store;
+    }
+
+    /**
+     * Opens the stored snapshots.
+     *
+     * @param directory a directory that no other process uses; it is safe to lose
+     * @throws UncheckedIOException if it is not writable or another process holds it
+     */
+    public static VerifiedLaneLoader open(Consortium consortium, SignatureVerifier signatures, Path directory) {
+        return new VerifiedLaneLoader(consortium, signatures, LaneSnapshotStore.open(directory));
+    }
+
+    /** Returns the ids of the lanes, indexed by lane number. */
+    List<String> ids() {
+        return consortium.lanes();
+    }
+
+    /** Returns each lane at the position of its stored snapshot. */
+    List<VerifiedLane> read() {
+        if (!snapshots().stream().allMatch(LaneSnapshot::knowsEpochs)) {
+            reset();
+        }
+        List<LaneSnapshot> lanes = snapshots();
+        lanes.get(0).amendments().forEach(epochs()::enter);
+        return lanes.stream().map(lane -> new VerifiedLane(verifier, lane)).toList();
+    }
+
+    private List<LaneSnapshot> snapshots() {
+        return IntStream.range(0, ids().size())
+                .mapToObj(lane -> new LaneSnapshot(store, lane, ids().get(lane)))
+                .toList();
+    }
+
+    EpochRegistry epochs() {
+        return verifier.epochs();
+    }
+
+    /** Deletes the snapshots, so that every lane is verified again from its first transaction. */
+    void reset() {
+        store.clear();
+    }
+
+    @Override
+    public void close() {
+        store.close();
+    }
+}
