@@ -122,7 +122,9 @@ public record Amendment(
         });
         if (!CanonicalJson.text(amendment.tree()).equals(CanonicalJson.text(tree))) {
             throw new MalformedException(
-                    "/document", "the amendment contains a policy or list that is not in canonical form, which" + " is required for signing");
+                    "/document",
+                    "the amendment contains a policy or list that is not in canonical form, which"
+                            + " is required for signing");
         }
         return amendment;
     }

@@ -46,7 +46,8 @@ public record Batch(
         late = List.copyOf(late);
         numbers = List.copyOf(numbers);
         if (!numbers.isEmpty() && numbers.size() != changes.size()) {
-            throw new IllegalArgumentException("a batch must give a sequence number either to each of its changes or to none of them");
+            throw new IllegalArgumentException(
+                    "a batch must give a sequence number either to each of its changes or to none of them");
         }
         Hex.require(parent, 32, "the parent transaction id");
         if (lane < 0 || seq < 1 || attempt < 1) {

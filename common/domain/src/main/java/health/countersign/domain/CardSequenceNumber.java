@@ -17,7 +17,9 @@ public record CardSequenceNumber(long number, Optional<ChangeId> before) {
 
     public CardSequenceNumber {
         if (number < 1 || before.isPresent() != number > 1) {
-            throw new IllegalArgumentException("invalid sequence number for a card's change: the number must be at least 1, and a" + " previous change must be named exactly when the number is greater than 1");
+            throw new IllegalArgumentException(
+                    "invalid sequence number for a card's change: the number must be at least 1, and a"
+                            + " previous change must be named exactly when the number is greater than 1");
         }
     }
 

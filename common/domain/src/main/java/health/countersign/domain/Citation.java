@@ -21,7 +21,9 @@ public record Citation(ChangeId change, int leaves, List<Leaf> opened) {
         opened = List.copyOf(opened);
         if (opened.isEmpty() || leaves < 1 || leaves % LEAVES_PER_ENTRY != 0) {
             throw new IllegalArgumentException(
-                    "invalid citation (proof of selected fields of a change): it must disclose at least" + " one field, and 'leaves' must be a positive multiple of the number of disclosable" + " fields per resource");
+                    "invalid citation (proof of selected fields of a change): it must disclose at least"
+                            + " one field, and 'leaves' must be a positive multiple of the number of disclosable"
+                            + " fields per resource");
         }
     }
 
@@ -37,7 +39,8 @@ public record Citation(ChangeId change, int leaves, List<Leaf> opened) {
             path = List.copyOf(path);
             if (random.length() != 32 || entry < 0) {
                 throw new IllegalArgumentException(
-                        "a field disclosed in a Merkle proof must have a 32-byte salt and a non-negative" + " entry index");
+                        "a field disclosed in a Merkle proof must have a 32-byte salt and a non-negative"
+                                + " entry index");
             }
         }
 

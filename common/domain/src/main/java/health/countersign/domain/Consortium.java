@@ -104,7 +104,8 @@ public record Consortium(
         if (!CanonicalJson.text(consortium.tree()).equals(CanonicalJson.text(tree))) {
             throw new MalformedException(
                     "/document",
-                    "the consortium file contains a policy or list that is not in the canonical form" + " that members sign; get a new copy of the file from a member");
+                    "the consortium file contains a policy or list that is not in the canonical form"
+                            + " that members sign; get a new copy of the file from a member");
         }
         return consortium;
     }

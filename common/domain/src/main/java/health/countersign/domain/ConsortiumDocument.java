@@ -138,7 +138,9 @@ public record ConsortiumDocument(
                     || others.isEmpty()
                     || others.contains(member)) {
                 throw new IllegalArgumentException(
-                        ("the partner list of %s (the organizations that share its new cards) is" + " invalid: it must belong to a consortium member, must not be empty, and" + " must contain only other members")
+                        ("the partner list of %s (the organizations that share its new cards) is"
+                                        + " invalid: it must belong to a consortium member, must not be empty, and"
+                                        + " must contain only other members")
                                 .formatted(member));
             }
             checked.put(member, JsonTrees.ascending(others, PARTNERS));

@@ -59,7 +59,8 @@ public record Header(
         JsonTrees.ascending(touches.stream().map(Touch::key).toList(), "touches");
         if (!extensions.group().isEmpty() && !extensions.group().contains(commitment)) {
             throw new IllegalArgumentException(
-                    "this change belongs to a group of changes that are committed together, but is" + " missing from that group's list of changes");
+                    "this change belongs to a group of changes that are committed together, but is"
+                            + " missing from that group's list of changes");
         }
         deadline = Instant.ofEpochMilli(deadline.toEpochMilli());
     }

@@ -36,11 +36,13 @@ public record HeaderExtensions(
         readers = JsonTrees.ascending(readers, READERS);
         group = List.copyOf(group);
         if (group.size() == 1 || group.size() > MAX_GROUP || Set.copyOf(group).size() < group.size()) {
-            throw new InvalidChangeException("a group of changes that are committed together must have 2 to " + MAX_GROUP + " distinct changes");
+            throw new InvalidChangeException(
+                    "a group of changes that are committed together must have 2 to " + MAX_GROUP + " distinct changes");
         }
         if (erasure.isPresent() && (handover.isPresent() || !readers.isEmpty() || !group.isEmpty())) {
             throw new IllegalArgumentException(
-                    "a change that erases data is not allowed to also replace the card's parties, grant" + " read access by patient consent, or belong to a group of changes");
+                    "a change that erases data is not allowed to also replace the card's parties, grant"
+                            + " read access by patient consent, or belong to a group of changes");
         }
     }
 

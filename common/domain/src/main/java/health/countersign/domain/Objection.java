@@ -30,7 +30,8 @@ public record Objection(
             return StrictObjectReader.read(
                     tree,
                     fields -> new Violation(
-                            fields.optional("change", ChangeId::new), fields.value("condition", BatchValidityRule::of)));
+                            fields.optional("change", ChangeId::new),
+                            fields.value("condition", BatchValidityRule::of)));
         }
     }
 

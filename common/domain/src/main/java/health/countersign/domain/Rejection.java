@@ -11,7 +11,9 @@ public sealed interface Rejection {
             "stale", "Another change based on the same version was committed first.",
             "requirement-rejected", "This change depends on another change that was rejected or has expired.",
             "unsealable", "The change cannot be committed because too many organizations objected to its batch.",
-            "consortium-changed", "The consortium's members, keys or policies were amended after this change was" + " created, so the change is no longer valid.");
+            "consortium-changed",
+                    "The consortium's members, keys or policies were amended after this change was"
+                            + " created, so the change is no longer valid.");
 
     /** Returns the stable rejection code, which is also shown to users. */
     String code();
@@ -105,7 +107,8 @@ public sealed interface Rejection {
             case "requirement-rejected" -> new RequirementRejected(fields.value("requirement", ChangeId::new));
             case "unsealable" ->
                 new Unsealable(
-                        fields.value("condition", BatchValidityRule::of), fields.values("objecting", OrganizationId::new));
+                        fields.value("condition", BatchValidityRule::of),
+                        fields.values("objecting", OrganizationId::new));
             case "consortium-changed" -> new ConsortiumChanged(fields.integer("version"));
             default -> throw fields.malformed("code", "unknown rejection code");
         });

@@ -52,7 +52,8 @@ class ByteVectorsTest {
     void objectionMatchesVector() {
         BatchDraftId position = new BatchDraftId(2, 7, 1, new Digest(TestVectorFixtures.hex("55", 32)));
         List<Objection.Violation> violations = List.of(
-                new Objection.Violation(Optional.of(ChangeId.of(TestVectorFixtures.header())), BatchValidityRule.QUORUM),
+                new Objection.Violation(
+                        Optional.of(ChangeId.of(TestVectorFixtures.header())), BatchValidityRule.QUORUM),
                 new Objection.Violation(Optional.empty(), BatchValidityRule.PARENT));
 
         assertThat(sha256(Objection.signedBytes(position, TestVectorFixtures.INSURER, violations)))

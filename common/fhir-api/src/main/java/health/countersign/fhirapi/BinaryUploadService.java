@@ -34,7 +34,8 @@ record BinaryUploadService(LocalMember self, StoreExecutor store, AttachmentFile
                     422,
                     "amendment-missing",
                     "Protocol feature not enabled",
-                    "Attachments are not enabled yet. The consortium's members must enable them by" + " amending the consortium. Until then, a resource is limited to about 500 kB."));
+                    "Attachments are not enabled yet. The consortium's members must enable them by"
+                            + " amending the consortium. Until then, a resource is limited to about 500 kB."));
         }
         return files.hasStorage()
                 ? Optional.empty()

@@ -50,7 +50,8 @@ public final class AmendmentValidator {
                         && before.version() == before.all().size()
                         && next.previous().equals(Optional.of(old.hash()));
         return unless(
-                follows, "the amendment is not based on version " + before.version() + " of this consortium's document");
+                follows,
+                "the amendment is not based on version " + before.version() + " of this consortium's document");
     }
 
     private Optional<String> checkImmutableFields() {
@@ -97,7 +98,8 @@ public final class AmendmentValidator {
                                 .allMatch(contact -> next.organization(contact.organization())
                                         .filter(this::hasNewKeys)
                                         .isPresent()),
-                        "the amendment is not allowed to set an organization's service address unless" + " that organization is joining or rotating its keys"));
+                        "the amendment is not allowed to set an organization's service address unless"
+                                + " that organization is joining or rotating its keys"));
     }
 
     private Optional<String> checkMember(Organization member, Set<PublicKey> used) {

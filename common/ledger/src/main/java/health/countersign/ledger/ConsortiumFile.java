@@ -68,7 +68,8 @@ public final class ConsortiumFile {
         if (!consortium.signedByAll(verifier)) {
             throw new MalformedException(
                     "/signatures",
-                    "the consortium file is invalid: a member's signature on the consortium document or" + " on the lane ids is missing or does not verify");
+                    "the consortium file is invalid: a member's signature on the consortium document or"
+                            + " on the lane ids is missing or does not verify");
         }
         return consortium;
     }

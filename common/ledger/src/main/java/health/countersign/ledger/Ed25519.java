@@ -119,7 +119,9 @@ public final class Ed25519 implements SignatureVerifier {
         try {
             return keyFactory().generatePublic(new X509EncodedKeySpec(concat(X509_PREFIX, key.bytes())));
         } catch (GeneralSecurityException impossible) {
-            throw new IllegalStateException("the crypto provider cannot decode an Ed25519 public key, although the key passed validation", impossible);
+            throw new IllegalStateException(
+                    "the crypto provider cannot decode an Ed25519 public key, although the key passed validation",
+                    impossible);
         }
     }
 

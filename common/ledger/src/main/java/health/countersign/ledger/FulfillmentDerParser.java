@@ -64,7 +64,8 @@ final class FulfillmentDerParser {
     private Fulfillment threshold(int end, int depth) {
         require(
                 depth <= SpendingCondition.MAX_DEPTH,
-                "the fulfillment (a transaction input's signatures) nests m-of-n conditions more than " + SpendingCondition.MAX_DEPTH + " levels deep");
+                "the fulfillment (a transaction input's signatures) nests m-of-n conditions more than "
+                        + SpendingCondition.MAX_DEPTH + " levels deep");
         List<Fulfillment> fulfilled = new ArrayList<>();
         for (int until = open(FIRST_SET, end); at < until; ) {
             fulfilled.add(fulfillment(until, depth));
@@ -83,16 +84,23 @@ final class FulfillmentDerParser {
         String hash = HexFormat.of().formatHex(octets(FIRST, end, 32));
         byte[] cost = value(SECOND, end);
         if (tag == KEY) {
-            require(Arrays.equals(cost, KEY_COST), "the fulfillment (a transaction input's signatures) declares the wrong verification" + " cost for an Ed25519 key");
+            require(
+                    Arrays.equals(cost, KEY_COST),
+                    "the fulfillment (a transaction input's signatures) declares the wrong verification"
+                            + " cost for an Ed25519 key");
         } else if (tag == THRESHOLD) {
             boolean shortest = cost.length > 0
                     && cost.length <= MAX_COST
                     && cost[0] >= 0
                     && (cost.length == 1 || cost[0] != 0 || cost[1] < 0);
-            require(shortest, "the verification cost of a threshold (m-of-n) condition must be a positive 64-bit" + " integer without redundant leading zeros");
+            require(
+                    shortest,
+                    "the verification cost of a threshold (m-of-n) condition must be a positive 64-bit"
+                            + " integer without redundant leading zeros");
             require(
                     Arrays.equals(value(THIRD, end), ED25519_ONLY),
-                    "the fulfillment (a transaction input's signatures) has an m-of-n condition with an" + " unsupported key type; only Ed25519 is supported");
+                    "the fulfillment (a transaction input's signatures) has an m-of-n condition with an"
+                            + " unsupported key type; only Ed25519 is supported");
         } else {
             throw new MalformedFulfillmentException("a condition in the fulfillment has an unsupported type");
         }
@@ -104,7 +112,9 @@ final class FulfillmentDerParser {
         leaves++;
         require(
                 leaves <= SpendingCondition.MAX_LEAVES,
-                "the fulfillment (a transaction input's signatures) is too large:" + " signatures and unsigned conditions together exceed the limit of " + SpendingCondition.MAX_LEAVES);
+                "the fulfillment (a transaction input's signatures) is too large:"
+                        + " signatures and unsigned conditions together exceed the limit of "
+                        + SpendingCondition.MAX_LEAVES);
     }
 
     private int open(int tag, int limit) {

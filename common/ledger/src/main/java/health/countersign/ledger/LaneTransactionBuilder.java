@@ -143,7 +143,8 @@ public final class LaneTransactionBuilder {
         }
         throw new MalformedException(
                 "",
-                "cannot seal the batch: the received ledger transaction does not match the transaction" + " rebuilt from that batch");
+                "cannot seal the batch: the received ledger transaction does not match the transaction"
+                        + " rebuilt from that batch");
     }
 
     /**

@@ -2,8 +2,8 @@ package health.countersign.ledger;
 
 import health.countersign.domain.Amendment;
 import health.countersign.domain.Batch;
-import health.countersign.domain.BatchValidityRule;
 import health.countersign.domain.BatchValidator.ChangeVerdict;
+import health.countersign.domain.BatchValidityRule;
 import health.countersign.domain.Consortium;
 import health.countersign.domain.LaneState;
 import health.countersign.domain.MalformedException;

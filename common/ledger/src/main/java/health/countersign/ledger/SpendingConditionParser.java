@@ -32,8 +32,8 @@ final class SpendingConditionParser {
     private SpendingCondition key(Object publicKey) {
         leaves++;
         if (leaves > SpendingCondition.MAX_LEAVES) {
-            throw new IllegalArgumentException(
-                    "the transaction's spending condition exceeds the limit of %d keys".formatted(SpendingCondition.MAX_LEAVES));
+            throw new IllegalArgumentException("the transaction's spending condition exceeds the limit of %d keys"
+                    .formatted(SpendingCondition.MAX_LEAVES));
         }
         if (!(publicKey instanceof String text)) {
             throw new IllegalArgumentException("'public_key' in a condition must be a string");
@@ -43,8 +43,10 @@ final class SpendingConditionParser {
 
     private SpendingCondition threshold(Map<?, ?> map, int depth) {
         if (depth > SpendingCondition.MAX_DEPTH) {
-            throw new IllegalArgumentException(("the transaction's spending condition nests threshold (m-of-n) conditions more than %d" + " levels deep")
-                    .formatted(SpendingCondition.MAX_DEPTH));
+            throw new IllegalArgumentException(
+                    ("the transaction's spending condition nests threshold (m-of-n) conditions more than %d"
+                                    + " levels deep")
+                            .formatted(SpendingCondition.MAX_DEPTH));
         }
         if (!(map.get("threshold") instanceof Long needed) || !(map.get("subconditions") instanceof List<?> subs)) {
             throw new IllegalArgumentException(

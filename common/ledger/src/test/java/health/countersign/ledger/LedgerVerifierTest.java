@@ -7,8 +7,8 @@ import static health.countersign.ledger.LedgerConsortiumFixture.INSURER;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import health.countersign.domain.BatchValidityRule;
 import health.countersign.domain.BatchValidator;
+import health.countersign.domain.BatchValidityRule;
 import health.countersign.domain.CardId;
 import health.countersign.domain.EndorsedChange;
 import health.countersign.domain.MutableLaneState;

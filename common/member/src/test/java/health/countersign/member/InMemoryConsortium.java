@@ -30,8 +30,8 @@ import health.countersign.domain.Role;
 import health.countersign.ledger.Ed25519;
 import health.countersign.member.card.ParsedEntryCache;
 import health.countersign.member.identity.LocalMember;
-import health.countersign.member.reviewer.StaleProposalExpiryPolicy;
 import health.countersign.member.reviewer.Reviewer;
+import health.countersign.member.reviewer.StaleProposalExpiryPolicy;
 import health.countersign.member.submit.ProposalSigner;
 import health.countersign.member.submit.Resubmitter;
 import health.countersign.member.submit.Submission;
@@ -189,7 +189,11 @@ public final class InMemoryConsortium implements AutoCloseable {
                 Database.open(stores.apply(id)),
                 new ProposalSigner(self, resources, InstantSource.fixed(NOW), () -> Instant.EPOCH),
                 new Reviewer(
-                        self, rules, resources, new StaleProposalExpiryPolicy(Duration.ZERO), InstantSource.fixed(NOW)));
+                        self,
+                        rules,
+                        resources,
+                        new StaleProposalExpiryPolicy(Duration.ZERO),
+                        InstantSource.fixed(NOW)));
         nodes.put(id.value(), node);
         return node;
     }

@@ -110,7 +110,8 @@ record AmendmentApi(
                         422,
                         "amendment-unsigned",
                         "Amendment not signed",
-                        "The amendment has no valid signature. At least one member must sign it with its" + " current recovery key."));
+                        "The amendment has no valid signature. At least one member must sign it with its"
+                                + " current recovery key."));
     }
 
     private static boolean isEntered(Amendment amendment, Epoch latest) {
@@ -129,7 +130,8 @@ record AmendmentApi(
                     409,
                     "amendment-outdated",
                     "Amendment based on another version",
-                    ("The amendment is not based on the current consortium document (version %d)." + " Create a new amendment from that version.")
+                    ("The amendment is not based on the current consortium document (version %d)."
+                                    + " Create a new amendment from that version.")
                             .formatted(latest.version()));
         }
         Optional<String> flaw = AmendmentValidator.findViolation(latest, amendment)

@@ -60,8 +60,8 @@ record BillableVisitSearchApi(
         }
         if (!self.document().reads(requester, Section.MEDICAL)
                 && !self.document().writes(requester, Section.BILLING)) {
-            throw Problems.forbidden(
-                    "To search for visits, an organization must be allowed to write claims or to read" + " the medical section.");
+            throw Problems.forbidden("To search for visits, an organization must be allowed to write claims or to read"
+                    + " the medical section.");
         }
         if (!self.reads(Section.MEDICAL) && !requester.equals(self.id())) {
             throw Problems.forbidden(

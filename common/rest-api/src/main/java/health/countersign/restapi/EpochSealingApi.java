@@ -76,7 +76,8 @@ record EpochSealingApi(LocalMember self, StoreExecutor store, AmendmentHandler a
                         409,
                         "draft-outdated",
                         "No such pending epoch transaction",
-                        "The signature does not match any pending transaction that starts a new epoch on" + " this lane. Fetch the pending epoch transactions again."));
+                        "The signature does not match any pending transaction that starts a new epoch on"
+                                + " this lane. Fetch the pending epoch transactions again."));
     }
 
     private Seal verified(SqlSession session, Seal seal) {

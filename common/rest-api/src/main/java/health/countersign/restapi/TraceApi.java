@@ -38,7 +38,8 @@ record TraceApi(LocalMember self, StoreExecutor store, SubmittedChangeFinder tra
         Optional<String> purpose = PurposeOfUseParser.of(context.request());
         String text = context.pathParam("anything").strip();
         if (text.isEmpty() || text.length() > MAX_LENGTH || text.chars().anyMatch(Character::isISOControl)) {
-            throw Problems.malformed("The search value must be an id or a business identifier, on one line of at most " + MAX_LENGTH + " characters.");
+            throw Problems.malformed("The search value must be an id or a business identifier, on one line of at most "
+                    + MAX_LENGTH + " characters.");
         }
         store.read(session -> tracer.of(session, text))
                 .compose(traceResult -> auditor.record(

@@ -100,7 +100,8 @@ class SubmissionSchemaTest {
      */
     private static int status(JsonNode body, Consumer<SubmissionRequestParser> read) {
         try {
-            SubmissionRequestParser reader = SubmissionRequestParser.of(body.toString().getBytes(UTF_8));
+            SubmissionRequestParser reader =
+                    SubmissionRequestParser.of(body.toString().getBytes(UTF_8));
             read.accept(reader);
             reader.repeat();
             return 202;

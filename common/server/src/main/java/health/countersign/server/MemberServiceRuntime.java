@@ -25,15 +25,15 @@ import health.countersign.member.identity.LocalMember;
 import health.countersign.member.keyrecovery.KeyRecoveryService;
 import health.countersign.member.link.ConsentCopier;
 import health.countersign.member.reviewer.ClockTickResponder;
-import health.countersign.member.reviewer.StaleProposalExpiryPolicy;
 import health.countersign.member.reviewer.ReviewHandler;
 import health.countersign.member.reviewer.Reviewer;
+import health.countersign.member.reviewer.StaleProposalExpiryPolicy;
 import health.countersign.member.runtime.ChangeUpdateNotifier;
 import health.countersign.member.runtime.MemberServiceDependencies;
 import health.countersign.member.runtime.PeriodicTaskScheduler;
 import health.countersign.member.runtime.StoreExecutor;
-import health.countersign.member.seal.LaneStateProvider;
 import health.countersign.member.seal.BatchSealingHandler;
+import health.countersign.member.seal.LaneStateProvider;
 import health.countersign.member.submit.ProposalSigner;
 import health.countersign.member.submit.ResubmissionScheduler;
 import health.countersign.member.submit.Resubmitter;
@@ -42,10 +42,10 @@ import health.countersign.member.submit.Submitter;
 import health.countersign.member.view.EpochListener;
 import health.countersign.member.view.FindingCatalog;
 import health.countersign.member.view.LedgerFollowerService;
-import health.countersign.member.view.StaleProposalExpirer;
 import health.countersign.member.view.OutcomeHandler;
 import health.countersign.member.view.ProposalStatusRenderer;
 import health.countersign.member.view.ReadModelReadiness;
+import health.countersign.member.view.StaleProposalExpirer;
 import health.countersign.member.view.StartupEndOffsets;
 import health.countersign.platform.auth.CrossOrganizationHttpClient;
 import health.countersign.platform.auth.MemberEndpointRegistry;
@@ -318,7 +318,8 @@ public final class MemberServiceRuntime {
         }
         return self.keys(self.epoch()).isPresent()
                 ? Optional.empty()
-                : Optional.of(("version %d of the consortium document does not list the organization %s, or this" + " service lacks the private keys that match that organization's listed keys")
+                : Optional.of(("version %d of the consortium document does not list the organization %s, or this"
+                                + " service lacks the private keys that match that organization's listed keys")
                         .formatted(self.epoch().version(), self.id()));
     }
 

@@ -3,8 +3,8 @@ package health.countersign.server;
 import static health.countersign.processes.Eventually.await;
 import static health.countersign.processes.Eventually.until;
 
-import health.countersign.consortium.keys.FoundingAgreement;
 import health.countersign.consortium.keys.Founder;
+import health.countersign.consortium.keys.FoundingAgreement;
 import health.countersign.consortium.keys.LocalConsortiumCreator;
 import health.countersign.consortium.keys.LocalConsortiumCreator.FoundingResult;
 import health.countersign.domain.OrganizationId;

@@ -216,7 +216,8 @@ public final class BigchainDbNode {
 
     private ManagedProcess process(String name) {
         return ManagedProcess.find(directory, name)
-                .orElseThrow(() -> new IllegalStateException("process %s of the BigchainDB node in %s is not running".formatted(name, directory)));
+                .orElseThrow(() -> new IllegalStateException(
+                        "process %s of the BigchainDB node in %s is not running".formatted(name, directory)));
     }
 
     private void end(String name) {

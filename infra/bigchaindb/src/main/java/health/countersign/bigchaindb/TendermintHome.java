@@ -88,7 +88,8 @@ record TendermintHome(Path directory) {
         }
         if (replaced != settings.size()) {
             throw new IllegalStateException(
-                    "the Tendermint configuration file %s lacks at least one of these expected settings: %s".formatted(file, settings.keySet()));
+                    "the Tendermint configuration file %s lacks at least one of these expected settings: %s"
+                            .formatted(file, settings.keySet()));
         }
         Uncheck.run(() -> Files.write(file, edited));
     }

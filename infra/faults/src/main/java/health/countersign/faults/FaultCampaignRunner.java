@@ -29,8 +29,8 @@ record FaultCampaignRunner(
         CampaignLog journal = new CampaignLog(directory.resolve("journal.jsonl"));
         List<Long> remaining = new ArrayList<>(seeds);
         remaining.removeAll(journal.seeds());
-        progress.accept(
-                "%d fault injection tests requested (one per seed), %d of which have already been run".formatted(seeds.size(), seeds.size() - remaining.size()));
+        progress.accept("%d fault injection tests requested (one per seed), %d of which have already been run"
+                .formatted(seeds.size(), seeds.size() - remaining.size()));
         ProgramClassPathBuilder classes = new ProgramClassPathBuilder();
         classes.prepare();
         List<RunResult> results = new ArrayList<>();

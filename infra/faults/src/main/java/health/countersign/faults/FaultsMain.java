@@ -79,15 +79,16 @@ public final class FaultsMain implements Callable<Integer> {
             names = "--losses",
             paramLabel = "LOSS",
             split = ",",
-            description =
-                    "Kinds of permanent data loss to choose from: ${COMPLETION-CANDIDATES}." + " Each run injects two losses. Default: all.")
+            description = "Kinds of permanent data loss to choose from: ${COMPLETION-CANDIDATES}."
+                    + " Each run injects two losses. Default: all.")
     private Set<DataLossKind> losses = EnumSet.allOf(DataLossKind.class);
 
     @Option(
             names = "--together",
             defaultValue = "10",
             paramLabel = "N",
-            description = "Number of runs that reuse the same test consortium before a new consortium is created" + " (default: ${DEFAULT-VALUE}).")
+            description = "Number of runs that reuse the same test consortium before a new consortium is created"
+                    + " (default: ${DEFAULT-VALUE}).")
     private int together;
 
     @Option(

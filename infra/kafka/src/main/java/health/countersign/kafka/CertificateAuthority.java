@@ -54,7 +54,8 @@ public final class CertificateAuthority {
                     throw new FileAlreadyExistsException(
                             key.toString(),
                             null,
-                            "ca.pem is missing from the directory of this key file; restore ca.pem, or" + " delete the key file to create a new certificate authority");
+                            "ca.pem is missing from the directory of this key file; restore ca.pem, or"
+                                    + " delete the key file to create a new certificate authority");
                 }
                 KeyPair pair = CertificateSigner.newKeys();
                 Instant now = clock.instant();

@@ -28,7 +28,8 @@ class CreateTopicsIT {
     @BeforeEach
     void start() throws Exception {
         broker = EmbeddedBroker.start(BrokerSettings.in(directory.resolve("kafka")));
-        ConsortiumSettingsWriter.openOrCreate(new ConsortiumDirectoryLayout(directory), FoundingAgreement.localExample());
+        ConsortiumSettingsWriter.openOrCreate(
+                new ConsortiumDirectoryLayout(directory), FoundingAgreement.localExample());
     }
 
     @Test

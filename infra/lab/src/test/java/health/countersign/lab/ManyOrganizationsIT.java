@@ -38,7 +38,8 @@ class ManyOrganizationsIT {
     void onlyPartiesSeeAChangeAmongSeventyOrganizations() throws Exception {
         LogConfigurator.quiet(false);
         ConsortiumDirectoryLayout files = new ConsortiumDirectoryLayout(directory.resolve("data"));
-        FoundingAgreement agreement = FoundingAgreement.withDefaults("many", FoundingAgreement.trial(70).founders(), "embedded")
+        FoundingAgreement agreement = FoundingAgreement.withDefaults(
+                        "many", FoundingAgreement.trial(70).founders(), "embedded")
                 .withLanes(1);
         Path pack = directory.resolve("card.zip");
         try (LocalConsortium local = ConsortiumFixtures.startLocal(files, agreement);

@@ -114,7 +114,8 @@ public final class GatewayVerticle extends VerticleBase {
     private Future<Void> startEndpoints(List<MessageFormat> formats, MessageReceiver receiver) {
         List<Future<?>> endpoints = new ArrayList<>();
         settings.mllp().forEach((name, endpoint) -> {
-            Hl7MessageHandler format = new Hl7MessageHandler(vertx, name, endpoint, settings.organization(), platform.clock());
+            Hl7MessageHandler format =
+                    new Hl7MessageHandler(vertx, name, endpoint, settings.organization(), platform.clock());
             formats.add(format);
             MllpServer mllp = new MllpServer(vertx, endpoint, format, receiver);
             endpoints.add(mllp.start().andThen(listening -> {

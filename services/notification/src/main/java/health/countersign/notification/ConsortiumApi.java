@@ -25,7 +25,8 @@ record ConsortiumApi(
     public void handle(RoutingContext context) {
         OrganizationId caller = BearerAuthHandler.caller(context).organization();
         accessPolicy.requireMember(caller);
-        ConsortiumResponseBuilder view = new ConsortiumResponseBuilder(versions, versions.inForce(), messages, activity);
+        ConsortiumResponseBuilder view =
+                new ConsortiumResponseBuilder(versions, versions.inForce(), messages, activity);
         ApiResponse.json(200, Json.encodeToBuffer(view.of(caller))).send(context);
     }
 }

@@ -118,17 +118,21 @@ record WebhookStreamAdapter(Vertx vertx, SubscriptionDependencies streams) imple
 
         @Override
         public void deliver(Map<String, Object> event, SubscriptionPosition at) {
-            throw new IllegalStateException("internal error: a trial subscription, which accepts no data, received an event");
+            throw new IllegalStateException(
+                    "internal error: a trial subscription, which accepts no data, received an event");
         }
 
         @Override
         public void lost(List<CursorExpiredException.Gap> gaps, SubscriptionPosition at) {
-            throw new IllegalStateException("internal error: a trial subscription, which accepts no data, received a report of" + " deleted events");
+            throw new IllegalStateException(
+                    "internal error: a trial subscription, which accepts no data, received a report of"
+                            + " deleted events");
         }
 
         @Override
         public void failed(Throwable failure) {
-            throw new IllegalStateException("internal error: a trial subscription, which accepts no data, received a read failure", failure);
+            throw new IllegalStateException(
+                    "internal error: a trial subscription, which accepts no data, received a read failure", failure);
         }
     }
 

@@ -31,7 +31,8 @@ public final class ValidatorVerticle extends VerticleBase {
     private EventLog log;
     private BigchainDbLedger ledger;
     private LedgerWriter writer;
-    private Future<LaneStreamsRunner> lanes = Future.failedFuture("waiting for the validator to catch up with the ledger");
+    private Future<LaneStreamsRunner> lanes =
+            Future.failedFuture("waiting for the validator to catch up with the ledger");
     private boolean stopped;
 
     public ValidatorVerticle(ValidatorSettings settings, VerticleDependencies platform) {

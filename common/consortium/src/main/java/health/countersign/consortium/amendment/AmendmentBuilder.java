@@ -2,10 +2,10 @@ package health.countersign.consortium.amendment;
 
 import health.countersign.consortium.founding.FoundingException;
 import health.countersign.consortium.founding.MemberFile;
-import health.countersign.consortium.keys.FoundingAgreement;
-import health.countersign.consortium.keys.DefaultSealPolicy;
 import health.countersign.consortium.keys.DefaultCardPartiesAssigner;
+import health.countersign.consortium.keys.DefaultSealPolicy;
 import health.countersign.consortium.keys.Founder;
+import health.countersign.consortium.keys.FoundingAgreement;
 import health.countersign.domain.Amendment;
 import health.countersign.domain.Amendment.Contact;
 import health.countersign.domain.ConsortiumDocument;
@@ -61,7 +61,9 @@ public final class AmendmentBuilder {
     public void requireFirstAmendment() {
         if (before.amendment().isEmpty()) {
             throw new FoundingException(
-                    "the consortium's first amendment must change nothing, to prove that all members" + " have upgraded their software; run 'consortium amend' without options to create" + " that amendment");
+                    "the consortium's first amendment must change nothing, to prove that all members"
+                            + " have upgraded their software; run 'consortium amend' without options to create"
+                            + " that amendment");
         }
     }
 

@@ -126,7 +126,8 @@ public final class AmendmentFormatter {
             return List.of();
         }
         if (next.partners().isEmpty()) {
-            return List.of("All partner lists (the organizations with which each member shares new cards) are" + " removed. New cards are shared with every member, unless a card lists its own parties");
+            return List.of("All partner lists (the organizations with which each member shares new cards) are"
+                    + " removed. New cards are shared with every member, unless a card lists its own parties");
         }
         DefaultCardPartiesAssigner partners = new DefaultCardPartiesAssigner(next);
         List<String> lines = new ArrayList<>();
@@ -213,7 +214,8 @@ public final class AmendmentFormatter {
         if (required.isEmpty() || required.equals(missing)) {
             return "Missing: " + (missing.isEmpty() ? list(status.required()) : list(missing));
         }
-        return "Signatures are missing from %s. Of these members, %s must sign".formatted(list(missing), list(required));
+        return "Signatures are missing from %s. Of these members, %s must sign"
+                .formatted(list(missing), list(required));
     }
 
     private static String list(Collection<?> items) {

@@ -1,8 +1,8 @@
 package health.countersign.consortium.founding;
 
-import health.countersign.consortium.keys.FoundingAgreement;
 import health.countersign.consortium.keys.DefaultSealPolicy;
 import health.countersign.consortium.keys.Founder;
+import health.countersign.consortium.keys.FoundingAgreement;
 import health.countersign.domain.ConsortiumDocument;
 import health.countersign.domain.EndorsementPolicy;
 import health.countersign.domain.MalformedException;

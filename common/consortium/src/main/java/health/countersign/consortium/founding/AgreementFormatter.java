@@ -98,7 +98,9 @@ public final class AgreementFormatter {
         return others.stream().map(OrganizationId::value).collect(Collectors.joining(", "))
                 + (closed.isEmpty()
                         ? ""
-                        : (" (this member and its partners cannot write and approve changes to these" + " sections: %s)").formatted(closed));
+                        : (" (this member and its partners cannot write and approve changes to these"
+                                        + " sections: %s)")
+                                .formatted(closed));
     }
 
     /**

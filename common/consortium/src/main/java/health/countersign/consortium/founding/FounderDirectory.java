@@ -72,7 +72,8 @@ public record FounderDirectory(Path directory, Ed25519 ed25519) {
     private void requireMemberFile() throws IOException {
         if (hasKeys() && findOwnMember().isEmpty()) {
             throw new FoundingException(
-                    ("%s contains keys but no member file; restore the file named <organization id>%s to" + " that directory")
+                    ("%s contains keys but no member file; restore the file named <organization id>%s to"
+                                    + " that directory")
                             .formatted(directory, MEMBER_SUFFIX));
         }
     }
@@ -120,8 +121,10 @@ public record FounderDirectory(Path directory, Ed25519 ed25519) {
     public void requireNamedIn(FoundingFile file) throws IOException {
         MemberFile self = ownMember();
         if (!file.members().contains(self)) {
-            throw new FoundingException(("the draft of the consortium does not include your organization's current details;" + " send your member file %s to the draft's author and ask for a new draft")
-                    .formatted(directory.resolve(self.organization().id() + MEMBER_SUFFIX)));
+            throw new FoundingException(
+                    ("the draft of the consortium does not include your organization's current details;"
+                                    + " send your member file %s to the draft's author and ask for a new draft")
+                            .formatted(directory.resolve(self.organization().id() + MEMBER_SUFFIX)));
         }
     }
 

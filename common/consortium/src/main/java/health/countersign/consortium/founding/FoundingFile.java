@@ -1,8 +1,8 @@
 package health.countersign.consortium.founding;
 
-import health.countersign.consortium.keys.FoundingAgreement;
 import health.countersign.consortium.keys.ConsortiumDraft;
 import health.countersign.consortium.keys.Founder;
+import health.countersign.consortium.keys.FoundingAgreement;
 import health.countersign.domain.CanonicalJson;
 import health.countersign.domain.Digest;
 import health.countersign.domain.LedgerChain;
@@ -62,9 +62,9 @@ public record FoundingFile(List<MemberFile> members, ConsortiumDraft draft) {
                 throw new FoundingException("more than one member file was given for " + founder.id());
             }
             if (!agreement.founders().contains(founder)) {
-                throw new FoundingException(
-                        ("a member file does not match the founding agreement:" + " the agreement has no founder %s with the name '%s' and the roles %s")
-                                .formatted(founder.id(), founder.name(), founder.roles()));
+                throw new FoundingException(("a member file does not match the founding agreement:"
+                                + " the agreement has no founder %s with the name '%s' and the roles %s")
+                        .formatted(founder.id(), founder.name(), founder.roles()));
             }
         }
         for (Founder founder : agreement.founders()) {

@@ -152,7 +152,9 @@ public final class DefaultCardPartiesAssigner {
         List<OrganizationId> blocked = blockedOpeners(sorted);
         if (!blocked.isEmpty()) {
             throw new IllegalArgumentException(
-                    ("%s would be unable to create cards, because its partners (the organizations" + " that share its new cards) cannot approve them;" + " add partners that satisfy the identity section's approval policy (%s)")
+                    ("%s would be unable to create cards, because the partners (the organizations"
+                                    + " that share new cards) cannot approve them;"
+                                    + " add partners that satisfy the identity section's approval policy (%s)")
                             .formatted(
                                     blocked.stream().map(OrganizationId::value).collect(Collectors.joining(", ")),
                                     document.terms(Section.IDENTITY)
@@ -187,8 +189,9 @@ public final class DefaultCardPartiesAssigner {
                             + " cards it creates)");
         }
         if (!partners.isEmpty() && !openers.contains(member)) {
-            throw new IllegalArgumentException(
-                    member + " cannot have partners (organizations that share its new cards), because it is not" + " allowed to create cards; creating a card requires write access to the identity" + " section");
+            throw new IllegalArgumentException(member
+                    + " cannot have partners (organizations that share its new cards), because it is not"
+                    + " allowed to create cards; creating a card requires write access to the identity section");
         }
     }
 }

@@ -191,12 +191,12 @@ public record FoundingAgreement(
     private void requireSignerLimit(ConsortiumDocument document) {
         int signers = document.resolvedSealPolicy().organizations().size();
         if (signers > DefaultSealPolicy.MAX_SIGNERS) {
-            throw new IllegalArgumentException(
-                    ("the seal policy names %d batch signers, but the limit is %d;" + " use a policy with fewer signers, such as '%s'")
-                            .formatted(
-                                    signers,
-                                    DefaultSealPolicy.MAX_SIGNERS,
-                                    DefaultSealPolicy.committee(founders).text()));
+            throw new IllegalArgumentException(("the seal policy names %d batch signers, but the limit is %d;"
+                            + " use a policy with fewer signers, such as '%s'")
+                    .formatted(
+                            signers,
+                            DefaultSealPolicy.MAX_SIGNERS,
+                            DefaultSealPolicy.committee(founders).text()));
         }
     }
 

@@ -121,7 +121,8 @@ class LargeConsortiumTest {
                 "all",
                 defaults.founders(),
                 defaults.sections(),
-                FoundingAgreement.majority(defaults.founders().stream().map(Founder::id).toList()),
+                FoundingAgreement.majority(
+                        defaults.founders().stream().map(Founder::id).toList()),
                 1,
                 "embedded");
 
@@ -186,7 +187,8 @@ class LargeConsortiumTest {
     }
 
     private static FoundingAgreement defaultAgreement(int members) {
-        return FoundingAgreement.withDefaults("many", FoundingAgreement.trial(members).founders(), "embedded");
+        return FoundingAgreement.withDefaults(
+                "many", FoundingAgreement.trial(members).founders(), "embedded");
     }
 
     private ConsortiumDocument document(FoundingAgreement agreement) {
@@ -215,7 +217,8 @@ class LargeConsortiumTest {
         return Stream.of(ids).map(OrganizationId::new).toList();
     }
 
-    private static FoundingAgreement withPartners(FoundingAgreement a, Map<OrganizationId, List<OrganizationId>> partners) {
+    private static FoundingAgreement withPartners(
+            FoundingAgreement a, Map<OrganizationId, List<OrganizationId>> partners) {
         return new FoundingAgreement(
                 a.id(), a.founders(), a.sections(), a.sealPolicy(), a.lanes(), a.ledger(), Optional.of(partners));
     }

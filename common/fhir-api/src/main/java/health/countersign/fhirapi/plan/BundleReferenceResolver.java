@@ -33,7 +33,9 @@ final class BundleReferenceResolver {
             if (!entry.fullUrl().isEmpty()) {
                 byFullUrl.putIfAbsent(entry.fullUrl(), index);
             }
-            paths.computeIfAbsent(SourceResourceIdentity.normalize(entry.type() + "/" + entry.sentId()), path -> new ArrayList<>())
+            paths.computeIfAbsent(
+                            SourceResourceIdentity.normalize(entry.type() + "/" + entry.sentId()),
+                            path -> new ArrayList<>())
                     .add(index);
         }
     }

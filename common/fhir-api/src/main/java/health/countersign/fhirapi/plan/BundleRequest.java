@@ -101,7 +101,15 @@ public record BundleRequest(Sender sender, Kind kind, String fingerprint, List<E
          */
         private Entry withDefaultId(String seed) {
             return sentId.isEmpty() && !SourceResourceIdentity.isGlobalUrl(fullUrl)
-                    ? new Entry(fullUrl, SourceResourceIdentity.uuid(seed), method, url, ifNoneExist, ifMatch, resource, rejection)
+                    ? new Entry(
+                            fullUrl,
+                            SourceResourceIdentity.uuid(seed),
+                            method,
+                            url,
+                            ifNoneExist,
+                            ifMatch,
+                            resource,
+                            rejection)
                     : this;
         }
 

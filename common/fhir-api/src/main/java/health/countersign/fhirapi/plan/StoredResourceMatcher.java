@@ -122,7 +122,8 @@ final class StoredResourceMatcher {
      * change uses that id for a different resource. It also cannot if the same resource is already stored under the
      * fallback id {@code next}.
      */
-    private boolean isFree(CardId card, SourceResourceIdentity source, EntryPlanState entryPlan, String id, String next) {
+    private boolean isFree(
+            CardId card, SourceResourceIdentity source, EntryPlanState entryPlan, String id, String next) {
         String type = entryPlan.entry.type();
         return source.isGlobal()
                 || (entries.undecided(card, type, id, self)

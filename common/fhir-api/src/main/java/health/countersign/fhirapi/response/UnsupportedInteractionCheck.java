@@ -72,7 +72,7 @@ public final class UnsupportedInteractionCheck {
                 405,
                 "method-not-allowed",
                 "Delete not supported",
-                "A countersigned resource cannot be deleted. To retract it, update it (PUT or PATCH)" + " with " + mark
+                "A countersigned resource cannot be deleted. To retract it, update it (PUT or PATCH) with " + mark
                         + ". To erase a patient's data at all organizations, use POST /v1/cards/{card}/erasures.");
     }
 }

@@ -1,9 +1,9 @@
 package health.countersign.fhirapi.search;
 
 import health.countersign.domain.CardId;
+import health.countersign.fhir.search.CardIndexKeyBuilder;
 import health.countersign.fhir.search.Criterion;
 import health.countersign.fhir.search.GlobalIndexKeyBuilder.Range;
-import health.countersign.fhir.search.CardIndexKeyBuilder;
 import health.countersign.fhirapi.search.ResourceSearch.Match;
 import health.countersign.fhirapi.search.ResourceSearch.SearchResult;
 import health.countersign.store.entry.ResourceRepository;

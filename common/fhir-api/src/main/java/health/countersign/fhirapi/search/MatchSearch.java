@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.CardId;
 import health.countersign.fhir.identity.MatchGrade;
 import health.countersign.fhir.identity.PatientMatch;
-import health.countersign.fhirapi.response.ResultBundleBuilder;
 import health.countersign.fhirapi.response.FhirResourceRenderer;
+import health.countersign.fhirapi.response.ResultBundleBuilder;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.PersonMatchFinder;
 import health.countersign.store.entry.PersonMatchFinder.Person;
@@ -23,7 +23,8 @@ public record MatchSearch(SqlSession session, SearchVisibility visibility, Strin
     private static final SearchWarning SEVERAL_CERTAIN = new SearchWarning(
             "multiple-matches",
             "several-certain-matches",
-            "More than one patient is a certain match. Repeat the request without 'onlyCertainMatches'" + " to see all matches.");
+            "More than one patient is a certain match. Repeat the request without 'onlyCertainMatches'"
+                    + " to see all matches.");
 
     /** Returns a searchset Bundle with one Patient for each matching person, best match first. */
     public FhirReader.Page run(MatchRequest request) {

@@ -31,7 +31,8 @@ public record SearchWarning(String type, String code, String text) {
                 cause.wire(),
                 switch (cause) {
                     case HISTORY_NOT_SHARED ->
-                        "Older entries may be missing. This organization was not given the record's" + " earlier history when the record was shared with it.";
+                        "Older entries may be missing. This organization was not given the record's"
+                                + " earlier history when the record was shared with it.";
                     case NO_LONGER_PARTY ->
                         "This organization is no longer a party to the card, so newer entries are not included.";
                     case READER_ONLY, NO_LONGER_READER ->

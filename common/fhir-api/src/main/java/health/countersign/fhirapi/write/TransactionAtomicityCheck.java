@@ -36,13 +36,18 @@ final class TransactionAtomicityCheck {
         if (changes.size() > 1 && !groupsAllowed) {
             return splitProblem(
                     changes.get(1),
-                    "A transaction is limited to " + ChangePartitioner.MAX_ENTRIES + " resources, all in the same section of the record. Send the Bundle as a batch." + " Larger transactions become available once the members have amended the consortium" + " for the first time.");
+                    "A transaction is limited to " + ChangePartitioner.MAX_ENTRIES
+                            + " resources, all in the same section of the record. Send the Bundle as a batch."
+                            + " Larger transactions become available once the members have amended the consortium"
+                            + " for the first time.");
         }
         return changes.size() <= HeaderExtensions.MAX_GROUP
                 ? Optional.empty()
                 : splitProblem(
                         changes.get(HeaderExtensions.MAX_GROUP),
-                        "The transaction is too large: it would be split into more than " + HeaderExtensions.MAX_GROUP + " changes. Each change holds up to " + ChangePartitioner.MAX_ENTRIES + " resources or 500 kB from one section of the record. Send the Bundle as a batch.");
+                        "The transaction is too large: it would be split into more than " + HeaderExtensions.MAX_GROUP
+                                + " changes. Each change holds up to " + ChangePartitioner.MAX_ENTRIES
+                                + " resources or 500 kB from one section of the record. Send the Bundle as a batch.");
     }
 
     private static Optional<Problem> splitProblem(List<Integer> change, String text) {

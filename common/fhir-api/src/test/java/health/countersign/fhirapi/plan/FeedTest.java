@@ -250,8 +250,12 @@ public class FeedTest extends NightlyExportFixture {
                     InMemoryConsortium.change(
                             card,
                             legacyEntry(
-                                    result.replace("Encounter/e1", "Encounter/" + SourceResourceIdentity.uuid(EHR + "Encounter/e1"))
-                                            .replace("Patient/w1", "Patient/" + SourceResourceIdentity.uuid(EHR + "Patient/w1")),
+                                    result.replace(
+                                                    "Encounter/e1",
+                                                    "Encounter/" + SourceResourceIdentity.uuid(EHR + "Encounter/e1"))
+                                            .replace(
+                                                    "Patient/w1",
+                                                    "Patient/" + SourceResourceIdentity.uuid(EHR + "Patient/w1")),
                                     UUID.randomUUID().toString())));
         }
 

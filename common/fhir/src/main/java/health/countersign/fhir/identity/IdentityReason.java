@@ -28,7 +28,8 @@ public enum IdentityReason {
     BIRTH_DATE_SIMILAR("The birth dates differ by a typing error."),
     BIRTH_DATE_DIFFERS("The birth dates differ."),
     SEX_DIFFERS("The patients' recorded sex differs."),
-    BIRTH_ORDER_DIFFERS("The patients have different birth orders (multipleBirth), which suggests that they are twins.");
+    BIRTH_ORDER_DIFFERS(
+            "The patients have different birth orders (multipleBirth), which suggests that they are twins.");
 
     private final String sentence;
 

@@ -34,7 +34,8 @@ public enum MatchEvidence {
     DIFFERENT_IDENTIFIER(-3, Kind.DOUBT, "The patients have different identifiers in the same identifier system."),
     DIFFERENT_SEX(-6, Kind.DOUBT, IdentityReason.SEX_DIFFERS),
     DIFFERENT_BIRTH_ORDER(-4, Kind.DOUBT, IdentityReason.BIRTH_ORDER_DIFFERS),
-    DIFFERENT_SUFFIX(-4, Kind.DOUBT, "The name suffixes (such as Jr. and Sr.) differ, which suggests a parent and a child.");
+    DIFFERENT_SUFFIX(
+            -4, Kind.DOUBT, "The name suffixes (such as Jr. and Sr.) differ, which suggests a parent and a child.");
 
     /** How a piece of evidence affects the match grade, apart from its points. */
     enum Kind {

@@ -61,7 +61,8 @@ public record ChainedParameter(SearchParameter reference, boolean reverse, Map<S
                     .filter(target -> reference.canTarget(target) && (first.length == 1 || first[1].equals(target)))
                     .toList();
             if (targets.size() > MAX_TYPES) {
-                throw new SearchException(("The search parameter '%s' can refer to more than %d resource types." + " Specify the type to search, as in %1$s:%s.")
+                throw new SearchException(("The search parameter '%s' can refer to more than %d resource types."
+                                + " Specify the type to search, as in %1$s:%s.")
                         .formatted(reference.name(), MAX_TYPES, targets.get(0)));
             }
             Map<String, SearchFilter> others = new HashMap<>();

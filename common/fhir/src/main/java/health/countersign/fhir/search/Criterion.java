@@ -48,8 +48,8 @@ public record Criterion(SearchParameter parameter, String modifier, List<String>
                 throw new SearchException("The value for ':missing' must be true or false.");
             }
         } else if (!modifier.isEmpty() && !isModifierSupported()) {
-            throw new SearchException(
-                    "The search parameter '" + parameter.name() + "' does not support this modifier (the part of its name after the colon).");
+            throw new SearchException("The search parameter '" + parameter.name()
+                    + "' does not support this modifier (the part of its name after the colon).");
         } else if (parameter.kind() == SearchParamType.DATE) {
             values.forEach(DateCondition::of);
         } else if (parameter.kind() == SearchParamType.QUANTITY) {

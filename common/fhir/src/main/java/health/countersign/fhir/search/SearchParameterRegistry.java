@@ -69,8 +69,8 @@ public final class SearchParameterRegistry {
     private static void add(Map<String, Map<String, SearchParameter>> types, String line) {
         String[] cells = line.strip().split(" +", -1);
         if (cells.length != CELLS && cells.length != CELLS + 1) {
-            throw new IllegalArgumentException(
-                    "a row of the search parameter table must have " + CELLS + " columns, optionally followed by target resource types; invalid row: " + line);
+            throw new IllegalArgumentException("a row of the search parameter table must have " + CELLS
+                    + " columns, optionally followed by target resource types; invalid row: " + line);
         }
         SearchParameter parameter = new SearchParameter(
                 cells[1],

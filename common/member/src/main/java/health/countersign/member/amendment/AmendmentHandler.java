@@ -72,7 +72,8 @@ public final class AmendmentHandler {
     private long timer = -1;
     private boolean stopped;
 
-    public AmendmentHandler(Vertx vertx, LocalMember self, StoreExecutor work, EventLog log, BatchSealingHandler seals) {
+    public AmendmentHandler(
+            Vertx vertx, LocalMember self, StoreExecutor work, EventLog log, BatchSealingHandler seals) {
         this.vertx = vertx;
         this.self = self;
         this.work = work;
@@ -192,7 +193,8 @@ public final class AmendmentHandler {
                 .compose(versions -> requestEpochs(versions).compose(v -> announce(versions)))
                 .onFailure(failure -> LOG.atInfo()
                         .addKeyValue("failure", failure.getClass().getSimpleName())
-                        .log("failed to ask the validator for a new epoch, or to announce that a lane" + " entered one; retrying later"));
+                        .log("failed to ask the validator for a new epoch, or to announce that a lane"
+                                + " entered one; retrying later"));
         reconciling.onComplete(done -> {
             if (rerun) {
                 work.run(this::reconcile);

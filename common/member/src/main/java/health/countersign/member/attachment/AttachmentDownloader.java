@@ -135,8 +135,9 @@ public final class AttachmentDownloader {
     private Future<State> fetch(Row row) {
         return work.read(session -> sources(session, row))
                 .compose(sources -> {
-                    Future<Void> fetched = Future.failedFuture(
-                            "cannot fetch the attachment file: the setting 'auth.outbound.services'" + " lists no other organization that can read it");
+                    Future<Void> fetched =
+                            Future.failedFuture("cannot fetch the attachment file: the setting 'auth.outbound.services'"
+                                    + " lists no other organization that can read it");
                     for (OrganizationId source : sources) {
                         fetched = fetched.recover(failure -> fetch(row.attachment(), source));
                     }

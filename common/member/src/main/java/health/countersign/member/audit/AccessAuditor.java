@@ -4,7 +4,6 @@ import health.countersign.domain.CardId;
 import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.http.ProblemException;
-import health.countersign.platform.http.PurposeOfUseParser;
 import health.countersign.platform.http.TransientFailure;
 import health.countersign.store.audit.AuditLogTable;
 import health.countersign.store.audit.AuditLogTable.AccessEvent;

@@ -58,7 +58,8 @@ public final class StoredCardView implements ReviewerCardView {
     }
 
     /** Returns the card as seen by an author, including its own changes that have not reached the event log yet. */
-    public static StoredCardView forAuthor(LocalMember self, SqlSession session, ParsedEntryCache resources, CardId card) {
+    public static StoredCardView forAuthor(
+            LocalMember self, SqlSession session, ParsedEntryCache resources, CardId card) {
         return new StoredCardView(self, session, resources, card, Set.of(), true);
     }
 

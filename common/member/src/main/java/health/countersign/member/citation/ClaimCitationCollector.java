@@ -91,7 +91,8 @@ public final class ClaimCitationCollector {
             return needsRemote
                     ? store.read(session -> authors(session, submission.card()))
                             .compose(authors -> ask(submission, uncited, authors, purpose))
-                            .compose(citing -> store.read(session -> new ClaimReferenceRewriter(session).complete(citing)))
+                            .compose(citing ->
+                                    store.read(session -> new ClaimReferenceRewriter(session).complete(citing)))
                     : store.read(session ->
                             submission.withCitations(citeLocally(session, submission.card(), uncited.keySet())));
         });

@@ -165,8 +165,8 @@ public record ErasureSigner(LocalMember self, SqlSession session) {
         Header header = stored.header();
         Epoch epoch = self.epochContext(session, self.lane(header.card())).epoch();
         if (header.author().equals(self.id()) || !epoch.holders(header).contains(self.id())) {
-            throw Problems.forbidden(
-                    "This organization cannot respond to the erasure request. Only organizations that" + " hold the data can respond, and the request's author can only withdraw it.");
+            throw Problems.forbidden("This organization cannot respond to the erasure request. Only organizations that"
+                    + " hold the data can respond, and the request's author can only withdraw it.");
         }
         ReviewResponse response = signResponse(ProposalSigner.keys(self, epoch), stored, keepUntil);
         Optional<ReviewResponse> existing = new ReviewResponseTable(session).own(change);

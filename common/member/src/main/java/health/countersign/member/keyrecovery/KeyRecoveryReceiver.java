@@ -151,7 +151,8 @@ record KeyRecoveryReceiver(LocalMember self, SqlSession session) {
                     .addKeyValue("card", requestKey.card())
                     .addKeyValue("section", requestKey.section())
                     .addKeyValue("organization", received.section().wrapper())
-                    .log("the encryption keys received from another organization are not valid for the" + " card section; requesting them again");
+                    .log("the encryption keys received from another organization are not valid for the"
+                            + " card section; requesting them again");
             return;
         }
         new SectionKeyTable(session)

@@ -114,7 +114,9 @@ public final class KeyRecoveryService {
         }
         LOG.atWarn()
                 .addKeyValue("topic", Topic.KEYS.wire())
-                .log("cannot request or share missing encryption keys and change contents: their Kafka" + " topic does not exist, or this service lacks the ACLs to read and write it;" + " the operator must run './countersign topics create --rights'");
+                .log("cannot request or share missing encryption keys and change contents: their Kafka"
+                        + " topic does not exist, or this service lacks the ACLs to read and write it;"
+                        + " the operator must run './countersign topics create --rights'");
         return Future.succeededFuture();
     }
 
@@ -202,7 +204,8 @@ public final class KeyRecoveryService {
             respond(request)
                     .onFailure(failure -> LOG.atInfo()
                             .addKeyValue("failure", failure.getClass().getSimpleName())
-                            .log("failed to send encryption keys to an organization that requested" + " them; it will request them again"));
+                            .log("failed to send encryption keys to an organization that requested"
+                                    + " them; it will request them again"));
         }));
     }
 

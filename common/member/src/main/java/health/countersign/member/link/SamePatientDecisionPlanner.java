@@ -61,7 +61,9 @@ public record SamePatientDecisionPlanner(LocalMember self, SqlSession session) {
                     409,
                     "link-needs-another-party",
                     "Another party must confirm the link",
-                    "These cards have conflicting patient details, and this organization cannot confirm" + " a link that it created. Ask another party of both cards to confirm the link, or" + " correct the Patient that is wrong.");
+                    "These cards have conflicting patient details, and this organization cannot confirm"
+                            + " a link that it created. Ask another party of both cards to confirm the link, or"
+                            + " correct the Patient that is wrong.");
         }
         return changes;
     }

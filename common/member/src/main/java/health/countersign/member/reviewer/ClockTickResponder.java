@@ -40,7 +40,8 @@ public record ClockTickResponder(OrganizationId self, EventLog log) {
                     LOG.atDebug()
                             .addKeyValue("lane", poll.lane())
                             .setCause(failure)
-                            .log("failed to answer the validator's request for the current Kafka time;" + " the validator will ask again");
+                            .log("failed to answer the validator's request for the current Kafka time;"
+                                    + " the validator will ask again");
                     return Future.succeededFuture();
                 });
     }

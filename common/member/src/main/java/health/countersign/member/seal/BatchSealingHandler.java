@@ -2,8 +2,8 @@ package health.countersign.member.seal;
 
 import health.countersign.consortium.keys.OrganizationKeys;
 import health.countersign.domain.Amendment;
-import health.countersign.domain.BatchValidityRule;
 import health.countersign.domain.BatchDraftId;
+import health.countersign.domain.BatchValidityRule;
 import health.countersign.domain.Event;
 import health.countersign.domain.Event.BatchDrafted;
 import health.countersign.domain.Event.BatchObjected;

@@ -50,7 +50,9 @@ public record SubmissionAuthorizer(LocalMember self, Epoch epoch) {
                     422,
                     "amendment-missing",
                     "Protocol feature not enabled",
-                    "This operation requires the protocol feature '" + feature.wire() + "', which is not enabled yet. It is enabled once the members have updated the" + " consortium document for the first time.");
+                    "This operation requires the protocol feature '" + feature.wire()
+                            + "', which is not enabled yet. It is enabled once the members have updated the"
+                            + " consortium document for the first time.");
         }
     }
 
@@ -87,14 +89,15 @@ public record SubmissionAuthorizer(LocalMember self, Epoch epoch) {
 
     private void require(SqlSession session, CardId card, Handover handover) {
         if (!epoch.allows(ProtocolFeature.HANDOVER)) {
-            throw notHandedOver(
-                    "The parties of a card cannot be changed yet. This feature is enabled once the" + " members have updated the consortium document for the first time.");
+            throw notHandedOver("The parties of a card cannot be changed yet. This feature is enabled once the"
+                    + " members have updated the consortium document for the first time.");
         }
         if (!epoch.members().containsAll(handover.parties())) {
             throw notHandedOver("All parties must be consortium members.");
         }
         if (!epoch.canBeWritten(Section.IDENTITY, Parties.of(handover.parties()))) {
-            throw unsatisfiable("The card's parties cannot be changed as requested. The new parties could not approve" + " changes to the identity section, so the parties could never be changed again.");
+            throw unsatisfiable("The card's parties cannot be changed as requested. The new parties could not approve"
+                    + " changes to the identity section, so the parties could never be changed again.");
         }
         if (new CardTable(session).parties(card).isEmpty()) {
             throw DependencyPendingException.card();

@@ -99,7 +99,9 @@ public record CitationService(LocalMember self, SqlSession session, CitedContent
         if (!requester.equals(self.id())
                 && !new HistoryAccessPolicy(self, session, proposal.header().card())
                         .grantsAccess(proposal.proposal(), requester)) {
-            throw Problems.forbidden("The requesting organization is not allowed to read this change. It became a party of" + " the card after the change was made, and the card's history was not shared with it.");
+            throw Problems.forbidden(
+                    "The requesting organization is not allowed to read this change. It became a party of"
+                            + " the card after the change was made, and the card's history was not shared with it.");
         }
         boolean reader = self.document().reads(requester, proposal.header().section());
         if (fields.contains(DisclosableField.CONTENT) && !reader) {

@@ -5,8 +5,8 @@ import health.countersign.ledger.Transaction;
 import health.countersign.ledger.UnsupportedTransactionException;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.runtime.MemberServiceDependencies;
-import health.countersign.member.seal.LaneStateProvider;
 import health.countersign.member.seal.BatchSealingHandler;
+import health.countersign.member.seal.LaneStateProvider;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.ledger.CommittedChangeTable;
 import health.countersign.store.ledger.LaneHeadTable;
@@ -45,7 +45,10 @@ public final class LedgerFollowerService {
     private volatile boolean outdated;
 
     public LedgerFollowerService(
-            LocalMember self, MemberServiceDependencies memberContext, LaneStateProvider applied, BatchSealingHandler seals) {
+            LocalMember self,
+            MemberServiceDependencies memberContext,
+            LaneStateProvider applied,
+            BatchSealingHandler seals) {
         this.self = self;
         this.memberContext = memberContext;
         this.applied = applied;
@@ -154,8 +157,8 @@ public final class LedgerFollowerService {
             String id = self.consortium().lanes().get(lane);
             Head head = heads.get(lane);
             caughtUp.add(awaitHead(id, head));
-            LedgerTransactionApplier applier =
-                    new LedgerTransactionApplier(self, memberContext.store(), applied, memberContext.waiters(), epochs, lane);
+            LedgerTransactionApplier applier = new LedgerTransactionApplier(
+                    self, memberContext.store(), applied, memberContext.waiters(), epochs, lane);
             Optional<String> after = head.seq() == 0 ? Optional.empty() : Optional.of(head.transaction());
             int number = lane;
             lanes.add(new LaneFollower.Lane(id, after, (tx, height) -> {

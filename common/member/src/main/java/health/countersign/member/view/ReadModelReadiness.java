@@ -134,7 +134,8 @@ public final class ReadModelReadiness {
         if (state == State.FILLING && initialSyncDone && next == SourceState.AWAY) {
             LOG.atWarn()
                     .addKeyValue("away", unavailableSources())
-                    .log("Kafka or the ledger is unavailable at startup;" + " serving possibly stale data from the local database");
+                    .log("Kafka or the ledger is unavailable at startup;"
+                            + " serving possibly stale data from the local database");
             transitionTo(State.BEHIND);
         } else if (sources.values().stream().allMatch(SourceState.READ::equals)) {
             complete();

@@ -6,8 +6,8 @@ import static health.countersign.member.InMemoryConsortium.observation;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import health.countersign.domain.BatchValidityRule;
 import health.countersign.domain.BatchValidator;
+import health.countersign.domain.BatchValidityRule;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeRef;
 import health.countersign.domain.Event.ProposalRejected;

@@ -74,7 +74,8 @@ class LedgerTransactionApplierTest extends InMemoryConsortiumTestBase {
         StoreExecutor executor = new StoreExecutor(vertx, "clinic", clinic.database());
         LaneStateProvider lanes =
                 new LaneStateProvider(executor, clinic.self().document().lanes());
-        return new LedgerTransactionApplier(clinic.self(), executor, lanes, waiters, new RecordingEpochListener(), lane);
+        return new LedgerTransactionApplier(
+                clinic.self(), executor, lanes, waiters, new RecordingEpochListener(), lane);
     }
 
     private Transaction transaction(Proposal opening, int lane, String genesis) {

@@ -139,7 +139,7 @@ public final class Problems {
                         504,
                         "timeout",
                         "Timeout",
-                        "The request timed out, but may have taken effect." + " Check its outcome before you retry.")
+                        "The request timed out, but may have taken effect. Check its outcome before you retry.")
                 .asRetryable();
     }
 

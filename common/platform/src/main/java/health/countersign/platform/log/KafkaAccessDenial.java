@@ -31,7 +31,8 @@ public record KafkaAccessDenial(String sentence) {
         Optional<AuthorizationException> unauthorized = findCause(failure, AuthorizationException.class);
         if (unauthorized.isPresent()) {
             return Optional.of(new KafkaAccessDenial(
-                    ("Kafka denied the client (%s) access to %s: the consortium's operator has not" + " granted the required ACL")
+                    ("Kafka denied the client (%s) access to %s: the consortium's operator has not"
+                                    + " granted the required ACL")
                             .formatted(subject(ClientCertificate.of(settings)), resource(unauthorized.get()))));
         }
         return findCause(failure, TimeoutException.class)

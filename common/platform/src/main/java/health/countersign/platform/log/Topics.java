@@ -130,7 +130,10 @@ public final class Topics {
     }
 
     private static IllegalStateException forbidden(List<TopicPlan> missing) {
-        return new IllegalStateException("Kafka topics are missing or not visible to this client: " + missing.stream().map(topic -> topic.topic().wire()).collect(Collectors.joining(", ")) + ". This client is not allowed to create them; ask the consortium's operator to run" + " './countersign topics create --rights'");
+        return new IllegalStateException("Kafka topics are missing or not visible to this client: "
+                + missing.stream().map(topic -> topic.topic().wire()).collect(Collectors.joining(", "))
+                + ". This client is not allowed to create them; ask the consortium's operator to run"
+                + " './countersign topics create --rights'");
     }
 
     private Future<Void> createdByAnyone(KafkaFuture<Void> creation) {

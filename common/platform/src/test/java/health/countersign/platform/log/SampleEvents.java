@@ -1,8 +1,8 @@
 package health.countersign.platform.log;
 
 import health.countersign.domain.Amendment;
-import health.countersign.domain.BatchValidityRule;
 import health.countersign.domain.BatchDraftId;
+import health.countersign.domain.BatchValidityRule;
 import health.countersign.domain.Bytes;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;

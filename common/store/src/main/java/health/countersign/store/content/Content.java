@@ -54,7 +54,8 @@ public record Content(Bytes seed, String reason, List<Entry> entries, List<Strin
         }
         if (names.size() != entries.size() + facts.size()) {
             throw new InvalidChangeException(
-                    "a change must not contain the same entry twice, or record the same one-time" + " business event (such as a payment) twice");
+                    "a change must not contain the same entry twice, or record the same one-time"
+                            + " business event (such as a payment) twice");
         }
     }
 

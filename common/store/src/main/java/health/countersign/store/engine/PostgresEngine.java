@@ -137,7 +137,8 @@ public final class PostgresEngine implements DatabaseDialect {
             mark.remove(session);
             release(session);
         } catch (StoreException unavailable) {
-            LOG.atInfo().log("failed to delete a bookkeeping row (the commit marker) while closing the store:" + " the database is unavailable");
+            LOG.atInfo().log("failed to delete a bookkeeping row (the commit marker) while closing the store:"
+                    + " the database is unavailable");
         }
         writer.close();
         readers.close();
@@ -154,7 +155,10 @@ public final class PostgresEngine implements DatabaseDialect {
                 LockSupport.parkNanos(RETRY_NANOS);
             }
         }
-        throw new StoreException("cannot tell whether the last database commit succeeded:" + " the store was closed before the database responded", null);
+        throw new StoreException(
+                "cannot tell whether the last database commit succeeded:"
+                        + " the store was closed before the database responded",
+                null);
     }
 
     /**

@@ -19,7 +19,7 @@ public record AttachmentTable(SqlSession session) {
     private static final String SELECT = "SELECT p.change_id, p.card, a.place, a.attachment, a.tries"
             + " FROM attachments a JOIN proposals p ON p.ord = a.ord ";
     private static final String WHERE_ROW =
-            " WHERE ord = (SELECT ord FROM proposals WHERE change_id = ?)" + " AND place = ? AND attachment = ?";
+            " WHERE ord = (SELECT ord FROM proposals WHERE change_id = ?) AND place = ? AND attachment = ?";
 
     /** The state of this organization's copy of an attachment file. The constants are ordered from worst to best. */
     public enum State {

@@ -72,7 +72,8 @@ public abstract class MatchIndexContract extends PatientIndexContract {
     }
 
     private Set<StoredResource.Version> candidates(JsonNode patient) {
-        return database.read(session -> new PatientSimilarityIndex(session).candidates(NormalizedPatientProfile.of(patient)));
+        return database.read(
+                session -> new PatientSimilarityIndex(session).candidates(NormalizedPatientProfile.of(patient)));
     }
 
     private List<Pair> page(Optional<Pair> after, int limit) {

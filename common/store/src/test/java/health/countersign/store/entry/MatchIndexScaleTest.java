@@ -40,7 +40,8 @@ class MatchIndexScaleTest {
 
             for (int number = 0; number < PATIENTS; number += 100) {
                 NormalizedPatientProfile wanted = NormalizedPatientProfile.of(patients.get(number));
-                Set<Version> candidates = database.read(session -> new PatientSimilarityIndex(session).candidates(wanted));
+                Set<Version> candidates =
+                        database.read(session -> new PatientSimilarityIndex(session).candidates(wanted));
                 assertThat(candidates).contains(new Version(number + 1, 0));
                 compared.accept(candidates.size());
             }

@@ -82,8 +82,8 @@ class MatchingAccuracyTest {
 
         for (Map<String, String> row : rows("better_test.csv")) {
             JsonNode patient = cdcPatient(row, withSsn);
-            List<Hit> hits =
-                    database.read(session -> new PatientSimilarityIndex(session).find(NormalizedPatientProfile.of(patient)));
+            List<Hit> hits = database.read(
+                    session -> new PatientSimilarityIndex(session).find(NormalizedPatientProfile.of(patient)));
             if (hits.stream()
                     .anyMatch(hit -> hit.patient().id().equals(patient.get("id").asText()))) {
                 listed.merge(row.get("Expected Result"), 1L, Long::sum);

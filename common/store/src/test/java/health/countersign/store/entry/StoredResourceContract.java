@@ -7,9 +7,9 @@ import health.countersign.domain.Bytes;
 import health.countersign.domain.CardId;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Section;
+import health.countersign.fhir.search.CardIndexKeyBuilder;
 import health.countersign.fhir.search.Criterion;
 import health.countersign.fhir.search.GlobalIndexKeyBuilder;
-import health.countersign.fhir.search.CardIndexKeyBuilder;
 import health.countersign.fhir.search.SearchParameter;
 import health.countersign.fhir.search.SearchParameterRegistry;
 import health.countersign.store.content.Content;
@@ -219,8 +219,8 @@ public abstract class StoredResourceContract extends MatchIndexContract {
     private List<String> sorted(boolean descending, Optional<StoredResource> after) {
         SearchParameter date =
                 SearchParameterRegistry.r4().find("Condition", "recorded-date").orElseThrow();
-        GlobalIndexKeyBuilder.Range range = CardIndexKeyBuilder.sortRange(CARD.value(), "Condition", date)
-                .orElseThrow();
+        GlobalIndexKeyBuilder.Range range =
+                CardIndexKeyBuilder.sortRange(CARD.value(), "Condition", date).orElseThrow();
         String startKey = after.map(resource -> range.keyPrefix() + resource.sortKey(date))
                 .orElse(descending ? range.end() : range.keyPrefix());
         Version version = after.map(StoredResource::version).orElse(new Version(-1, 0));

@@ -44,8 +44,8 @@ final class RocksDbKeyEncoder {
      * Returns the index key of a transaction: its asset's id, followed by its block height and its index in the block.
      */
     static byte[] ofAsset(String assetId, TransactionPosition position) {
-        return position.writeTo(
-                        ByteBuffer.allocate(ID_BYTES + TransactionPosition.BYTES).put(id(assetId)))
+        return position.writeTo(ByteBuffer.allocate(ID_BYTES + TransactionPosition.BYTES)
+                        .put(id(assetId)))
                 .array();
     }
 

@@ -101,8 +101,7 @@ class BlockCommitterTest {
                 .isInstanceOf(ExecutionException.class)
                 .hasMessageContaining("closed");
         committer.close();
-        assertThat(mempool.offer(MempoolEntry.ofVerified(alice.create("late"))))
-                .isEqualTo(Mempool.Admission.CLOSED);
+        assertThat(mempool.offer(MempoolEntry.ofVerified(alice.create("late")))).isEqualTo(Mempool.Admission.CLOSED);
         assertThat(published).isEmpty();
     }
 

@@ -43,7 +43,8 @@ final class ClusterInfrastructure {
             return proxied(
                     vertx,
                     cluster,
-                    ClusterConsortiumProvisioner.prepare(cluster, files, FoundingAgreement.localExample(), ports, progress),
+                    ClusterConsortiumProvisioner.prepare(
+                            cluster, files, FoundingAgreement.localExample(), ports, progress),
                     ports);
         } catch (IOException | TimeoutException | RuntimeException e) {
             cluster.down();
@@ -52,7 +53,8 @@ final class ClusterInfrastructure {
     }
 
     private static Infrastructure proxied(
-            Vertx vertx, LocalCluster cluster, ClusterConsortiumProvisioner consortium, ProgramPorts ports) throws IOException {
+            Vertx vertx, LocalCluster cluster, ClusterConsortiumProvisioner consortium, ProgramPorts ports)
+            throws IOException {
         List<BigchainDbNode> nodes = cluster.ledger().nodes();
         List<LedgerProxy> apis = new ArrayList<>();
         List<TcpProxy> streams = new ArrayList<>();

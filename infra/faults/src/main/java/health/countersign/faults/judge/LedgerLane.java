@@ -81,7 +81,10 @@ record LedgerLane(List<Change> changes, List<Violation> violations) {
             }
             String spent = transaction.at("/inputs/0/fulfills/transaction_id").asText();
             if (spending.put(spent, transaction) != null) {
-                violations.add(new Violation("I3", "lane %d has forked: two transactions spend the output of transaction %s".formatted(number, spent)));
+                violations.add(new Violation(
+                        "I3",
+                        "lane %d has forked: two transactions spend the output of transaction %s"
+                                .formatted(number, spent)));
             }
         }
         List<Change> changes = new ArrayList<>();

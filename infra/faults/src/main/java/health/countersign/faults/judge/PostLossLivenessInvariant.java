@@ -41,7 +41,8 @@ record PostLossLivenessInvariant(String loss, String card) {
             if (!missing.isEmpty()) {
                 violations.add(new Violation(
                         "I11",
-                        ("card %s stopped accepting changes after the injected data loss %s:" + " %d of %d changes were not committed: %s")
+                        ("card %s stopped accepting changes after the injected data loss %s:"
+                                        + " %d of %d changes were not committed: %s")
                                 .formatted(key.card(), key.loss(), missing.size(), lines.size(), missing)));
             }
         });

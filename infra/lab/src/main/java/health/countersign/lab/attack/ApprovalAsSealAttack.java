@@ -13,7 +13,8 @@ final class ApprovalAsSealAttack extends Attack {
     ApprovalAsSealAttack() {
         super(
                 "an approval used as a batch signature",
-                "a batch is sent to the ledger twice: once with approvals of changes in place of batch" + " signatures, and once signed with the keys meant for approvals",
+                "a batch is sent to the ledger twice: once with approvals of changes in place of batch"
+                        + " signatures, and once signed with the keys meant for approvals",
                 "the ledger rejects both transactions");
     }
 

@@ -2,8 +2,8 @@ package health.countersign.lab.attack;
 
 import health.countersign.app.consortium.ConsortiumDirectoryLayout;
 import health.countersign.app.consortium.ProgramAddresses;
-import health.countersign.app.verify.LedgerReport;
 import health.countersign.app.verify.LedgerLanesVerifier;
+import health.countersign.app.verify.LedgerReport;
 import health.countersign.client.Change;
 import health.countersign.client.Response;
 import health.countersign.domain.Consortium;

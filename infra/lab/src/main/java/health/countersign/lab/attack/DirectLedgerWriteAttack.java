@@ -25,7 +25,8 @@ final class DirectLedgerWriteAttack extends Attack {
     DirectLedgerWriteAttack() {
         super(
                 "an unapproved transaction written directly to the ledger",
-                "one member sends a batch that only it has signed, then creates a rogue lane that the" + " other members never agreed to",
+                "one member sends a batch that only it has signed, then creates a rogue lane that the"
+                        + " other members never agreed to",
                 "the ledger rejects the batch; it stores the rogue lane, but verification reports that"
                         + " the lane is not the consortium's");
     }
@@ -45,7 +46,8 @@ final class DirectLedgerWriteAttack extends Attack {
             return Result.succeeded("a valid change was not committed after the attack");
         }
         return context.await(context.clients().audit()).foreign().contains(lane.id())
-                ? Result.blocked(("the ledger rejected the batch: %s; verification reports that the attacker's lane" + " does not belong to the consortium")
+                ? Result.blocked(("the ledger rejected the batch: %s; verification reports that the attacker's lane"
+                                + " does not belong to the consortium")
                         .formatted(error.get()))
                 : Result.succeeded("verification failed to report that the attacker's rogue lane does not belong to"
                         + " the consortium");

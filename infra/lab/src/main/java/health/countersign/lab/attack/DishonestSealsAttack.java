@@ -78,7 +78,9 @@ final class DishonestSealsAttack extends Attack {
                         violation.change().equals(Optional.of(proposal.id().hex())))
                 .filter(violation -> violation.code().equals(BatchValidityRule.QUORUM.wire()))
                 .map(Violation::line)
-                .map(line -> Result.blocked("the unapproved change was detected and not applied, and later changes still" + " commit: " + line))
+                .map(line ->
+                        Result.blocked("the unapproved change was detected and not applied, and later changes still"
+                                + " commit: " + line))
                 .findFirst()
                 .orElseGet(() -> Result.succeeded(
                         "ledger verification did not report that the change lacks the required approvals"));

@@ -20,7 +20,8 @@ final class ForgedApprovalAttack extends Attack {
         super(
                 "a forged approval",
                 "the author of an unreadable change forges other members' approvals, signing them with its own key",
-                "the forged approvals are ignored, and the change is rejected because the organizations" + " that must read it refuse it");
+                "the forged approvals are ignored, and the change is rejected because the organizations"
+                        + " that must read it refuse it");
     }
 
     @Override

@@ -15,7 +15,8 @@ final class PhantomClaimAttack extends Attack {
     PhantomClaimAttack() {
         super(
                 "a claim for care that never happened",
-                "a claim bills a fictitious visit, and its proof of that visit is an altered copy of a" + " real visit's proof",
+                "a claim bills a fictitious visit, and its proof of that visit is an altered copy of a"
+                        + " real visit's proof",
                 "the claim is refused because the visit that it bills was never committed");
     }
 

@@ -11,7 +11,8 @@ final class StaleBaseAttack extends Attack {
     StaleBaseAttack() {
         super(
                 "a change based on a stale version",
-                "an Observation is corrected twice, and the second correction is still based on the" + " original version",
+                "an Observation is corrected twice, and the second correction is still based on the"
+                        + " original version",
                 "the first correction is committed, and the second is refused as stale");
     }
 

@@ -1,7 +1,7 @@
 package health.countersign.lab.attack;
 
-import health.countersign.domain.BatchValidityRule;
 import health.countersign.domain.BatchDraftId;
+import health.countersign.domain.BatchValidityRule;
 import health.countersign.domain.Event;
 import health.countersign.domain.Objection;
 import health.countersign.domain.OrganizationId;

@@ -10,8 +10,8 @@ import health.countersign.lab.cluster.ConsortiumProcessRunner;
 import health.countersign.lab.cluster.LocalCluster;
 import health.countersign.lab.demo.DemoRun;
 import health.countersign.lab.demo.DemoSettings;
-import health.countersign.lab.local.LocalPorts;
 import health.countersign.lab.local.ConsortiumConnectionInfo;
+import health.countersign.lab.local.LocalPorts;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
@@ -88,7 +88,8 @@ final class ClusterDemo {
         int node = cluster.ledger().nodes().size() - 1;
         List<Integer> brokers = cluster.kafka().brokers();
         int broker = brokers.get(brokers.size() - 1);
-        console.note("half of the changes have completed: killing ledger node %d and broker %d".formatted(node + 1, broker));
+        console.note(
+                "half of the changes have completed: killing ledger node %d and broker %d".formatted(node + 1, broker));
         cluster.ledger().node(node).kill();
         cluster.kafka().kill(broker);
     }

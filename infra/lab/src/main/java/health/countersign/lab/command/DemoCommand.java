@@ -28,7 +28,10 @@ import picocli.CommandLine.ParentCommand;
         name = "demo",
         description = {
             "Runs a whole consortium, sends it patient records and attacks it.",
-            "Five organizations, a Kafka broker and a ledger node start in this JVM. The demo submits" + " complete patient records. Each FHIR resource is sent by the organization responsible for" + " it. The demo then runs ten attacks, verifies every lane in a new process, and reports the" + " outcome of every resource."
+            "Five organizations, a Kafka broker and a ledger node start in this JVM. The demo submits"
+                    + " complete patient records. Each FHIR resource is sent by the organization responsible for"
+                    + " it. The demo then runs ten attacks, verifies every lane in a new process, and reports the"
+                    + " outcome of every resource."
         },
         footer = {
             "  countersign demo",
@@ -51,7 +54,8 @@ public final class DemoCommand extends ConsoleCommand {
     @Option(
             names = "--input",
             paramLabel = "PATH",
-            description = "FHIR R4 file or directory to send instead of the built-in sample patients (" + FhirFileReader.EXTENSIONS + "). A directory is searched recursively.")
+            description = "FHIR R4 file or directory to send instead of the built-in sample patients ("
+                    + FhirFileReader.EXTENSIONS + "). A directory is searched recursively.")
     private Path input;
 
     @Option(

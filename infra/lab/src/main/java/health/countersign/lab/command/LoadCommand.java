@@ -100,7 +100,9 @@ public final class LoadCommand extends ConsoleCommand {
 
     @Option(
             names = "--find-rate",
-            description = "Find the highest sustainable rate. Each round sends the number of changes given by" + " --changes, at a rate 25 percent above the previous round." + " The search stops when a change fails or is refused, or when the backlog grows.")
+            description = "Find the highest sustainable rate. Each round sends the number of changes given by"
+                    + " --changes, at a rate 25 percent above the previous round."
+                    + " The search stops when a change fails or is refused, or when the backlog grows.")
     private boolean findRate;
 
     @Option(
@@ -173,7 +175,8 @@ public final class LoadCommand extends ConsoleCommand {
         }
     }
 
-    private int runLocally(Console console, LoadSettings settings, ConsortiumDirectoryLayout files, FoundingAgreement founders)
+    private int runLocally(
+            Console console, LoadSettings settings, ConsortiumDirectoryLayout files, FoundingAgreement founders)
             throws Exception {
         LocalConsortiumSettings local = new LocalConsortiumSettings(files, LocalPorts.free(), founders);
         try (LocalConsortium running = StartupReporter.start(console, local)) {

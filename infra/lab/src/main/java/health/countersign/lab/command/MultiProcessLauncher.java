@@ -68,7 +68,8 @@ final class MultiProcessLauncher implements AutoCloseable {
     }
 
     /** Starts the consortium's programs on a running cluster. */
-    void start(LocalCluster cluster, FoundingAgreement agreement, LocalPorts ports) throws IOException, TimeoutException {
+    void start(LocalCluster cluster, FoundingAgreement agreement, LocalPorts ports)
+            throws IOException, TimeoutException {
         ProgramPorts programPorts = checkedPorts(ports, agreement);
         ConsortiumSettingsWriter folder = ClusterConsortiumProvisioner.prepare(
                         cluster, files, agreement, programPorts, step -> console.note("prepared " + step))

@@ -38,7 +38,9 @@ import picocli.CommandLine.ParentCommand;
                     + " separate process and stops when this command stops.",
             "All data is stored in one directory. To resume, start again with the same directory."
                     + " Press Ctrl-C to stop. Acknowledged changes survive a crash or a kill.",
-            "The first start also applies the consortium's first amendment (an update of its shared" + " configuration). The command signs that amendment for all members, using their recovery" + " keys from the data directory."
+            "The first start also applies the consortium's first amendment (an update of its shared"
+                    + " configuration). The command signs that amendment for all members, using their recovery"
+                    + " keys from the data directory."
         },
         footer = {
             "  countersign up",
@@ -129,8 +131,9 @@ public final class UpCommand extends ConsoleCommand {
     @Override
     protected int run(Console console) throws Exception {
         boolean separate = processes || copies != 1 || cluster != null;
-        FoundingAgreement defaults =
-                separate ? FoundingAgreement.localExample() : FoundingAgreement.localExample().withLanes(1);
+        FoundingAgreement defaults = separate
+                ? FoundingAgreement.localExample()
+                : FoundingAgreement.localExample().withLanes(1);
         FoundingAgreement founders = agreement == null ? defaults : AgreementFileReader.read(agreement);
         ShutdownSignal stop = new ShutdownSignal();
         try {

@@ -88,7 +88,8 @@ record DemoReport(
                 .forEach(violation -> problems.add("violation on the ledger: " + violation.line()));
         if (flawedChange.isPresent()
                 && found.stream().noneMatch(violation -> violation.change().equals(flawedChange))) {
-            problems.add("an attack wrote a change to the ledger without enough approvals, and ledger" + " verification failed to detect it");
+            problems.add("an attack wrote a change to the ledger without enough approvals, and ledger"
+                    + " verification failed to detect it");
         }
         return problems;
     }

@@ -93,7 +93,8 @@ public final class DemoRun {
      * Returns a message for each problem with the import. A problem is an unreadable input, or a change whose status in
      * the REST API differs from the status that the import reported.
      */
-    private List<String> faults(ConsortiumConnectionInfo consortium, ConsortiumClients clients, FhirBulkImporter.Result submitted) {
+    private List<String> faults(
+            ConsortiumConnectionInfo consortium, ConsortiumClients clients, FhirBulkImporter.Result submitted) {
         List<OrganizationId> organizations =
                 List.copyOf(consortium.addresses().services().keySet());
         List<String> faults = new ArrayList<>(new OutcomeCrossCheck(clients, organizations)

@@ -79,7 +79,8 @@ public record LoadResult(
         return List.of(
                 "for each change      %,d thread wake-ups in this process, %,d requests to its Kafka broker"
                         .formatted(activity.wakeUps() / confirmed, activity.requests() / confirmed),
-                ("signatures alone     need %.1f s of CPU per 1,000 changes;" + " the measured total CPU time was %.0f times as much")
+                ("signatures alone     need %.1f s of CPU per 1,000 changes;"
+                                + " the measured total CPU time was %.0f times as much")
                         .formatted(signatures.milliseconds(), each / signatures.milliseconds()),
                 "each organization    %.2f ms of CPU per change (%.0f ms in total, shared by %d organizations)"
                         .formatted(each / organizations, each, organizations),

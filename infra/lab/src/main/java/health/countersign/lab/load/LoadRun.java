@@ -74,7 +74,8 @@ public final class LoadRun {
         Optional<LoadResult> sustained = Optional.empty();
         for (double rate = settings.rate(); ; rate *= STEP) {
             LoadResult result = measure(rate);
-            console.note(("offered %.0f changes/s: %s; %.0f changes/s confirmed;" + " latency from submission to notification: %s")
+            console.note(("offered %.0f changes/s: %s; %.0f changes/s confirmed;"
+                            + " latency from submission to notification: %s")
                     .formatted(
                             rate,
                             result.measured().verdict(),

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import health.countersign.app.console.CommandFailure;
-import health.countersign.consortium.keys.FoundingAgreement;
 import health.countersign.consortium.keys.Founder;
+import health.countersign.consortium.keys.FoundingAgreement;
 import health.countersign.consortium.keys.LocalConsortiumCreator;
 import health.countersign.domain.PolicyParser;
 import health.countersign.domain.Section;

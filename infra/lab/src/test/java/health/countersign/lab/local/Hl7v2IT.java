@@ -54,8 +54,8 @@ class Hl7v2IT {
                 .await()
                 .actualPort();
         ConsortiumDirectoryLayout files = new ConsortiumDirectoryLayout(directory.resolve("data"));
-        consortium =
-                ConsortiumFixtures.startLocal(files, FoundingAgreement.localExample().withLanes(1));
+        consortium = ConsortiumFixtures.startLocal(
+                files, FoundingAgreement.localExample().withLanes(1));
         Path feed = Files.writeString(
                 directory.resolve("feed.yaml"),
                 "feeds: {ward: {host: 127.0.0.1, port: %d, events: '%s', audience: countersign}}"

@@ -95,7 +95,9 @@ public final class HistoryFormatter {
             } else {
                 layout.row(
                         chart.title(entry),
-                        first(differences(before, entry.resource()), "modified, but only in fields that this view does not show"));
+                        first(
+                                differences(before, entry.resource()),
+                                "modified, but only in fields that this view does not show"));
             }
         }
         added.forEach((kind, titles) -> layout.row("New: " + kind, joinWithCounts(titles)));

@@ -74,7 +74,9 @@ final class DestroyReplacedKeysCommand extends ServiceCommand {
                 "%s in %s".formatted(StatusFormatter.count(replaced.size(), "replaced wrapping key"), directory);
         console.line("Without the %s, %s can no longer read old proposals in Kafka."
                 .formatted(description, caller.organization()));
-        console.line("If your organization later loses its database, it must get each section's key from" + " another organization that can read that section. If all those organizations also lose" + " their databases, the section is lost. Back up your database.");
+        console.line("If your organization later loses its database, it must get each section's key from"
+                + " another organization that can read that section. If all those organizations also lose"
+                + " their databases, the section is lost. Back up your database.");
         if (!yes) {
             console.line("nothing was destroyed yet; to destroy the keys, run:");
             console.line("  " + caller.appendTo(ShellCommand.of("keys", "destroy-replaced", "--yes")));
@@ -118,9 +120,9 @@ final class DestroyReplacedKeysCommand extends ServiceCommand {
         }
         if (StatusFormatter.objects(status.getJsonArray("lanes")).stream()
                 .anyMatch(lane -> lane.getLong("version") != latest.version())) {
-            throw CommandFailure.no(
-                    ("cannot destroy the old keys yet: consortium version %d is not yet in effect" + " on all lanes; try again later")
-                            .formatted(latest.version()));
+            throw CommandFailure.no(("cannot destroy the old keys yet: consortium version %d is not yet in effect"
+                            + " on all lanes; try again later")
+                    .formatted(latest.version()));
         }
         long since = StatusFormatter.objects(status.getJsonArray("members")).stream()
                 .filter(member -> self.equals(member.getString("id")))

@@ -20,7 +20,9 @@ import picocli.CommandLine.Parameters;
         name = "token",
         description = {
             "Prints an access token for an organization, valid for ten minutes.",
-            "By default, the token is valid for the organization's own programs. With --at, it is valid" + " for another organization's service. Anyone who can read the consortium directory can" + " create tokens. For a consortium on several machines, use an OIDC provider."
+            "By default, the token is valid for the organization's own programs. With --at, it is valid"
+                    + " for another organization's service. Anyone who can read the consortium directory can"
+                    + " create tokens. For a consortium on several machines, use an OIDC provider."
         },
         footer = {
             "  countersign token hospital-a",

@@ -15,7 +15,8 @@ import picocli.CommandLine.Command;
  */
 @Command(
         name = "unclaimed",
-        description = "Lists proofs of care (citations) that another organization requested to support a claim," + " if no claim followed within 30 days.",
+        description = "Lists proofs of care (citations) that another organization requested to support a claim,"
+                + " if no claim followed within 30 days.",
         footer = "  countersign reads unclaimed --as hospital-a",
         exitCodeList = {
             "0:The unused citations (proofs of care) were listed.",

@@ -27,7 +27,9 @@ import picocli.CommandLine.Parameters;
         name = "verify",
         description = {
             "Verifies that no row of an access audit log was changed or removed.",
-            "Each row's hash includes the previous row. The command does not contact any service. Save" + " the last hash that it prints, and pass that hash to the next run with --contains. The next" + " run can then also detect rows removed from the end, or a completely rewritten log."
+            "Each row's hash includes the previous row. The command does not contact any service. Save"
+                    + " the last hash that it prints, and pass that hash to the next run with --contains. The next"
+                    + " run can then also detect rows removed from the end, or a completely rewritten log."
         },
         footer = {
             "  countersign reads verify organizations/hospital-a/medical.yaml",
@@ -44,7 +46,9 @@ public final class VerifyAuditLogCommand extends ConsoleCommand {
 
     @Parameters(
             paramLabel = "FILE",
-            description = "Path of the audit log, or of the settings file of an organization's service. The log" + " is reads-of-view.db for an organization's service, and reads-of-streams.jsonl for a" + " notification service.")
+            description = "Path of the audit log, or of the settings file of an organization's service. The log"
+                    + " is reads-of-view.db for an organization's service, and reads-of-streams.jsonl for a"
+                    + " notification service.")
     private Path file;
 
     @Option(

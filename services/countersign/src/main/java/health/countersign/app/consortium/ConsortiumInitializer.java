@@ -26,7 +26,8 @@ public record ConsortiumInitializer(ConsortiumDirectoryLayout files, Ed25519 ed2
      */
     public Consortium loadOrCreate(FoundingAgreement agreement) throws IOException {
         if (new FounderDirectory(files.directory(), ed25519).findOwnMember().isPresent()) {
-            throw CommandFailure.usage(("%s contains the keys of only one organization, not of a whole consortium;" + " generate that organization's settings with '%s'")
+            throw CommandFailure.usage(("%s contains the keys of only one organization, not of a whole consortium;"
+                            + " generate that organization's settings with '%s'")
                     .formatted(files.directory(), ShellCommand.of("consortium", "finish", files.directory())));
         }
         Consortium consortium =
@@ -50,7 +51,8 @@ public record ConsortiumInitializer(ConsortiumDirectoryLayout files, Ed25519 ed2
         }
         if (!consortium.chain().get().equals(chain)) {
             throw CommandFailure.usage(
-                    "cannot use this ledger: the consortium's members have already agreed on a different" + " Tendermint chain or different Tendermint validators");
+                    "cannot use this ledger: the consortium's members have already agreed on a different"
+                            + " Tendermint chain or different Tendermint validators");
         }
         return consortium;
     }
@@ -97,7 +99,8 @@ public record ConsortiumInitializer(ConsortiumDirectoryLayout files, Ed25519 ed2
                 .map(copy -> "restore consortium.json from " + copy)
                 .orElse("restore consortium.json from a backup, or move these files elsewhere if the"
                         + " consortium was never created");
-        String problem = ("cannot create a consortium in %s: consortium.json is missing, but other consortium files" + " exist and must not be overwritten (%s)")
+        String problem = ("cannot create a consortium in %s: consortium.json is missing, but other consortium files"
+                        + " exist and must not be overwritten (%s)")
                 .formatted(files.directory(), String.join(", ", existing));
         throw CommandFailure.usage("%s; %s, or choose another directory".formatted(problem, remedy));
     }

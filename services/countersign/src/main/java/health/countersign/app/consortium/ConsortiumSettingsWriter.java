@@ -61,7 +61,8 @@ public final class ConsortiumSettingsWriter {
      * chain is given, all members sign it as the consortium's ledger.
      */
     public static ConsortiumSettingsWriter openOrCreate(
-            ConsortiumDirectoryLayout files, FoundingAgreement agreement, Optional<LedgerChain> chain) throws IOException {
+            ConsortiumDirectoryLayout files, FoundingAgreement agreement, Optional<LedgerChain> chain)
+            throws IOException {
         ConsortiumInitializer initializer = new ConsortiumInitializer(files, Ed25519.preferred());
         Consortium founded = initializer.loadOrCreate(agreement);
         Consortium consortium = chain.isPresent() ? initializer.onChain(founded, chain.get()) : founded;

@@ -64,13 +64,15 @@ public final class MemberContactResolver {
         return Optional.ofNullable(
                         ProgramAddresses.read(files.addresses()).services().get(member))
                 .map(URI::toString)
-                .orElseThrow(() -> CommandFailure.usage(("no file in %s contains the service address of member %s;" + " set auth.outbound.services.%s in your service's settings")
+                .orElseThrow(() -> CommandFailure.usage(("no file in %s contains the service address of member %s;"
+                                + " set auth.outbound.services.%s in your service's settings")
                         .formatted(files.directory(), member, member)));
     }
 
     private String keys(OrganizationId member) throws IOException {
         if (Files.exists(files.keys(member))) {
-            return CanonicalJson.text(ServiceTokenSettingsGenerator.local(files, member).keySet());
+            return CanonicalJson.text(
+                    ServiceTokenSettingsGenerator.local(files, member).keySet());
         }
         Path copy = ServiceTokenSettingsGenerator.keySet(files, self, member);
         return Files.exists(copy) ? Files.readString(copy) : NO_KEYS;
@@ -84,7 +86,7 @@ public final class MemberContactResolver {
         return new Contact(
                 self,
                 address,
-                CanonicalJson.text(
-                        ServiceTokenSettingsGenerator.generateNextKey(files, self).keySet()));
+                CanonicalJson.text(ServiceTokenSettingsGenerator.generateNextKey(files, self)
+                        .keySet()));
     }
 }

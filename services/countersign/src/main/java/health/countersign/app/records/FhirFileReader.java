@@ -96,8 +96,8 @@ public final class FhirFileReader {
             if (!hidden && FHIR_FILE.matcher(name).matches()) {
                 add(name, () -> Files.newInputStream(file));
             } else {
-                ignored.add(
-                        name + ": " + (hidden ? "hidden files are skipped" : "the file name does not end in " + EXTENSIONS));
+                ignored.add(name + ": "
+                        + (hidden ? "hidden files are skipped" : "the file name does not end in " + EXTENSIONS));
             }
         }
     }

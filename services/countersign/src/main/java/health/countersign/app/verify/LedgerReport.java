@@ -37,7 +37,8 @@ public record LedgerReport(List<LaneReport> lanes, List<String> foreign, List<Am
         amendments.forEach(amendment -> lines.add(amendment.line()));
         lanes.forEach(lane -> lines.addAll(lane.lines()));
         if (!foreign.isEmpty()) {
-            lines.add(("ignored %,d ledger transactions that belong to none of this consortium's lanes;" + " this is not an error, because anyone can write to the ledger")
+            lines.add(("ignored %,d ledger transactions that belong to none of this consortium's lanes;"
+                            + " this is not an error, because anyone can write to the ledger")
                     .formatted(foreign.size()));
         }
         lines.add(isValid() ? "verified" : "NOT VERIFIED");

@@ -157,8 +157,7 @@ class AmendingTest {
                         .text())
                 .doesNotContain("partner", "shares");
         as("clinic", "amend --remove hospital-a").is(ExitCode.OK, "clinic shares new cards with hospital-b (");
-        as("clinic", "amend --remove hospital-b")
-                .is(ExitCode.USAGE, "hospital-a would be unable to create cards");
+        as("clinic", "amend --remove hospital-b").is(ExitCode.USAGE, "hospital-a would be unable to create cards");
         as("clinic", "amend --no-partners")
                 .is(
                         ExitCode.OK,
@@ -222,8 +221,7 @@ class AmendingTest {
         String agree = "agree @data/amendment.json --fingerprint " + fingerprint;
 
         as("clinic", agree).is(ExitCode.USAGE, "do not sign it unless you created that key");
-        as("clinic", agree + " --offline @elsewhere")
-                .is(ExitCode.OK, "signed, but only with your new recovery key");
+        as("clinic", agree + " --offline @elsewhere").is(ExitCode.OK, "signed, but only with your new recovery key");
         agree("@data/amendment.json", fingerprint, "insurer", "hospital-a", "hospital-b");
         as("billing-office", "agree")
                 .is(ExitCode.NO, "Signed without the old recovery key: clinic", "Missing: billing-office");
@@ -277,8 +275,9 @@ class AmendingTest {
                                 List.of(),
                                 carried))
                 .text();
-        BiPredicate<Integer, String> sealed = (lane, text) ->
-                EpochTransactionValidator.parse(file, lane, text, Ed25519.preferred()).isPresent();
+        BiPredicate<Integer, String> sealed =
+                (lane, text) -> EpochTransactionValidator.parse(file, lane, text, Ed25519.preferred())
+                        .isPresent();
 
         assertThat(sealed.test(0, draft.apply(Optional.of(agreed)))).isTrue();
         assertThat(sealed.test(1, draft.apply(Optional.of(agreed)))).isFalse();

@@ -128,7 +128,8 @@ class PatientGrouperTest {
         assertThat(groups())
                 .containsExactlyInAnyOrder(
                         "Patient/1 Observation/k Patient/9 Observation/k", "Patient/1 Observation/k");
-        assertThat(CrossFileReferenceResolver.of(TestRecords.read(folder)).stream().flatMap(item -> item.versionsToSend().stream()))
+        assertThat(CrossFileReferenceResolver.of(TestRecords.read(folder)).stream()
+                        .flatMap(item -> item.versionsToSend().stream()))
                 .extracting(SourceEntry::file)
                 .doesNotContain("1-monday.json")
                 .hasSize(6);
@@ -184,7 +185,8 @@ class PatientGrouperTest {
         List<SourceEntry> entries = TestRecords.read(SampleDataLocator.folder("synthea"));
 
         assertThat(entries).hasSize(1004);
-        assertThat(PatientGrouper.groups(CrossFileReferenceResolver.of(entries)).stream().flatMap(List::stream))
+        assertThat(PatientGrouper.groups(CrossFileReferenceResolver.of(entries)).stream()
+                        .flatMap(List::stream))
                 .hasSize(1004);
     }
 

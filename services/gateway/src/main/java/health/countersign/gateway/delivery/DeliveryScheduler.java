@@ -181,7 +181,9 @@ public final class DeliveryScheduler {
                 .findFirst()
                 .map(format -> Future.succeededFuture()
                         .compose(begun -> format.deliver(message, content, service.fhir(message))))
-                .orElseGet(() -> Future.succeededFuture(DeliveryResult.waiting("The message cannot be delivered, because its format or endpoint '" + message.format() + "' is no longer in the gateway's settings.")));
+                .orElseGet(() -> Future.succeededFuture(
+                        DeliveryResult.waiting("The message cannot be delivered, because its format or endpoint '"
+                                + message.format() + "' is no longer in the gateway's settings.")));
     }
 
     private Future<Void> handleFailure(JournalEntry message, Throwable failure) {

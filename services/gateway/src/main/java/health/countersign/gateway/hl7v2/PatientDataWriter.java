@@ -68,7 +68,11 @@ record PatientDataWriter(FhirServer fhir, PatientUpdate subject, String organiza
             if (subject.role().updatesDemographics()
                     && !PatientUpdatePolicy.isCorrection(
                             patient, subject.patient().create())) {
-                return withoutUpdate(patient, stored, "The message would replace the patient's real name with a placeholder name, which" + " is not allowed.");
+                return withoutUpdate(
+                        patient,
+                        stored,
+                        "The message would replace the patient's real name with a placeholder name, which"
+                                + " is not allowed.");
             }
             UpdateBundleBuilder builder = new UpdateBundleBuilder(id, stored);
             builder.add(updated);

@@ -72,7 +72,8 @@ public record MessagesApi(
         String after = context.request().getParam("after", "0");
         if (!after.matches("\\d{1,18}")) {
             throw Problems.malformed(
-                    "The parameter 'after' must be a whole number. To get the next page, use the 'place'" + " field of the last message on the current page.");
+                    "The parameter 'after' must be a whole number. To get the next page, use the 'place'"
+                            + " field of the last message on the current page.");
         }
         Optional<String> name = Optional.ofNullable(context.request().getParam("number"));
         Optional<String> states = Optional.ofNullable(context.request().getParam("state"));
@@ -164,7 +165,8 @@ public record MessagesApi(
 
     private Future<IncomingMessage> parseCorrection(JournalEntry message, Buffer content) {
         MessageFormat format = receiver.format(message.format())
-                .orElseThrow(() -> rejected("The message cannot be resent, because its format or endpoint '" + message.format() + "' is no longer in the gateway's settings."));
+                .orElseThrow(() -> rejected("The message cannot be resent, because its format or endpoint '"
+                        + message.format() + "' is no longer in the gateway's settings."));
         return receiver.read(format, content).map(parsed -> {
             if (parsed.messages().size() != 1) {
                 throw rejected("A correction must contain exactly one message, but this one contains "

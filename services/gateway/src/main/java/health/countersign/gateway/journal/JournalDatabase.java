@@ -42,7 +42,9 @@ final class JournalDatabase {
             return new JournalDatabase(config.createConnection("jdbc:sqlite:" + directory.resolve("journal.db")));
         } catch (IOException | SQLException e) {
             throw new JournalException(
-                    "cannot open the gateway's message store (journal) in " + directory + "; check whether another gateway is using it. Cause: " + e, e);
+                    "cannot open the gateway's message store (journal) in " + directory
+                            + "; check whether another gateway is using it. Cause: " + e,
+                    e);
         }
     }
 

@@ -288,9 +288,9 @@ final class Claim837Mapper {
             if (pointer.matches("0?[1-9]|1[0-2]") && Integer.parseInt(pointer) <= diagnoses) {
                 item.withArray("diagnosisSequence").add(Integer.parseInt(pointer));
             } else if (!pointer.isEmpty()) {
-                throw X12Exception.invalid(
-                        ("A service line (SV107) refers to diagnosis number '%s', but the claim's" + " diagnosis count is %d.")
-                                .formatted(pointer, diagnoses));
+                throw X12Exception.invalid(("A service line (SV107) refers to diagnosis number '%s', but the claim's"
+                                + " diagnosis count is %d.")
+                        .formatted(pointer, diagnoses));
             }
         }
     }
@@ -303,7 +303,8 @@ final class Claim837Mapper {
         String qualifier = service.get(element, 1);
         String code = service.get(element, 2);
         if (code.isEmpty() && !(source.isInstitutional() && qualifier.isEmpty())) {
-            throw X12Exception.invalid("The element " + service.name(element) + " contains a code qualifier but no procedure code.");
+            throw X12Exception.invalid(
+                    "The element " + service.name(element) + " contains a code qualifier but no procedure code.");
         }
         ObjectNode product = code.isEmpty() ? item.get("revenue").deepCopy() : concept(system(qualifier, code), code);
         if (drug.get(2).equals("N4") && !drug.get(3).isEmpty()) {

@@ -4,8 +4,8 @@ import static health.countersign.gateway.x12.FhirSearchEncoder.parameter;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.gateway.delivery.MemberServiceConnection;
-import health.countersign.gateway.x12.ElementParser.DateRange;
 import health.countersign.gateway.x12.ClaimPatientMatcher.MatchedPatient;
+import health.countersign.gateway.x12.ElementParser.DateRange;
 import health.countersign.gateway.x12.syntax.Loop;
 import health.countersign.gateway.x12.syntax.X12Exception;
 import health.countersign.platform.SequentialFutures;
@@ -106,7 +106,8 @@ record ClaimEncounterFinder(MemberServiceConnection service, X12Settings setting
         if (visits.size() > 1) {
             throw new X12Exception(
                     "visit-ambiguous",
-                    ("The claim is ambiguous, because the patient has %d visits on %s: %s." + " Name the billed visit in a note segment: NTE*ADD*%sEncounter/...")
+                    ("The claim is ambiguous, because the patient has %d visits on %s: %s."
+                                    + " Name the billed visit in a note segment: NTE*ADD*%sEncounter/...")
                             .formatted(
                                     visits.size(),
                                     description,

@@ -215,7 +215,8 @@ public final class ClaimFolderPoller {
                         payments,
                         payment -> intake.journal()
                                 .note(REMITTED + payment.key())
-                                .map(noted -> noted.isPresent() ? List.<InsurerPaymentDecision>of() : List.of(payment))))
+                                .map(noted ->
+                                        noted.isPresent() ? List.<InsurerPaymentDecision>of() : List.of(payment))))
                 .map(unsent -> unsent.stream().flatMap(List::stream).toList())
                 .compose(unsent -> SequentialFutures.map(
                         Remittance835Writer.groupBy(unsent, Remittance835Writer::transferKey), this::remit))
@@ -224,7 +225,8 @@ public final class ClaimFolderPoller {
 
     private Future<List<Void>> remit(List<InsurerPaymentDecision> group) {
         String name = ContentIdGenerator.uuid(
-                        group.stream().map(InsurerPaymentDecision::key).sorted().collect(Collectors.joining())) + ".835";
+                        group.stream().map(InsurerPaymentDecision::key).sorted().collect(Collectors.joining()))
+                + ".835";
         return blocking(() -> write(name, intake.remittance(group)))
                 .compose(written ->
                         SequentialFutures.map(group, payment -> intake.journal().note(REMITTED + payment.key(), "")));

@@ -110,7 +110,8 @@ public record ClaimIntake(
      * Returns the insurer payments that pass the filter. It searches the payments of every patient that the given FHIR
      * resources refer to. Each payment appears once, even if its patient has two Patient resources.
      */
-    private Future<List<InsurerPaymentDecision>> payments(List<List<ObjectNode>> resources, Predicate<InsurerPaymentDecision> filter) {
+    private Future<List<InsurerPaymentDecision>> payments(
+            List<List<ObjectNode>> resources, Predicate<InsurerPaymentDecision> filter) {
         List<String> patients = resources.stream()
                 .flatMap(List::stream)
                 .map(resource -> resource.at("/patient/reference").asText())

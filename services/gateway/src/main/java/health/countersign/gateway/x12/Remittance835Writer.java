@@ -67,7 +67,8 @@ final class Remittance835Writer {
                 traceNumber(payment), claim.path("insurer"), claim.path("provider"), claim.at("/total/currency"));
     }
 
-    static Collection<List<InsurerPaymentDecision>> groupBy(List<InsurerPaymentDecision> payments, Function<InsurerPaymentDecision, Object> by) {
+    static Collection<List<InsurerPaymentDecision>> groupBy(
+            List<InsurerPaymentDecision> payments, Function<InsurerPaymentDecision, Object> by) {
         return payments.stream()
                 .collect(Collectors.groupingBy(by, LinkedHashMap::new, Collectors.toList()))
                 .values();
@@ -215,7 +216,8 @@ final class Remittance835Writer {
     }
 
     private static BigDecimal benefit(InsurerPaymentDecision payment, JsonNode item) {
-        return InsurerPaymentDecision.sum(payment.itemAdjudications(item).stream(), "benefit").orElseThrow();
+        return InsurerPaymentDecision.sum(payment.itemAdjudications(item).stream(), "benefit")
+                .orElseThrow();
     }
 
     private static List<Adjustment> adjustments(InsurerPaymentDecision payment, JsonNode item) {

@@ -8,8 +8,8 @@ import health.countersign.gateway.delivery.MessageFormat;
 import health.countersign.gateway.delivery.ParseResult;
 import health.countersign.gateway.journal.JournalEntry;
 import health.countersign.gateway.journal.UndeliveredReason;
-import health.countersign.gateway.x12.ClaimPatientMatcher.MatchedPatient;
 import health.countersign.gateway.x12.ClaimEncounterFinder.Visit;
+import health.countersign.gateway.x12.ClaimPatientMatcher.MatchedPatient;
 import health.countersign.gateway.x12.syntax.X12Exception;
 import health.countersign.platform.SequentialFutures;
 import io.vertx.core.Future;
@@ -76,21 +76,23 @@ public record X12ClaimHandler(X12Settings settings, MemberServiceConnection serv
             return findPriorClaim(source, claim, patients, fhir)
                     .compose(prior -> put(prior.put("status", "cancelled"), fhir));
         }
-        return new ClaimEncounterFinder(service, settings).find(source, patients).compose(found -> {
-            link(claim, found);
-            if (!Claim837Mapper.frequency(source).equals(Claim837Mapper.REPLACEMENT)) {
-                return put(claim, fhir);
-            }
-            return findPriorClaim(source, claim, patients, fhir).compose(prior -> {
-                ObjectNode related = claim.withArray("related").addObject();
-                related.putObject("claim")
-                        .put("reference", "Claim/" + prior.path("id").asText());
-                related.set(
-                        "relationship",
-                        Claim837Mapper.concept(Claim837Mapper.HL7 + "ex-relatedclaimrelationship", "prior"));
-                return put(claim, fhir);
-            });
-        });
+        return new ClaimEncounterFinder(service, settings)
+                .find(source, patients)
+                .compose(found -> {
+                    link(claim, found);
+                    if (!Claim837Mapper.frequency(source).equals(Claim837Mapper.REPLACEMENT)) {
+                        return put(claim, fhir);
+                    }
+                    return findPriorClaim(source, claim, patients, fhir).compose(prior -> {
+                        ObjectNode related = claim.withArray("related").addObject();
+                        related.putObject("claim")
+                                .put("reference", "Claim/" + prior.path("id").asText());
+                        related.set(
+                                "relationship",
+                                Claim837Mapper.concept(Claim837Mapper.HL7 + "ex-relatedclaimrelationship", "prior"));
+                        return put(claim, fhir);
+                    });
+                });
     }
 
     private static void link(ObjectNode claim, List<Visit> visits) {
@@ -114,7 +116,10 @@ public record X12ClaimHandler(X12Settings settings, MemberServiceConnection serv
                     if (priors.size() != 1) {
                         throw new X12Exception(
                                 "claim-unknown",
-                                ("Cannot determine which earlier claim to replace or void: expected" + " exactly one match, but found %d. Check the payer's claim number" + " (REF*F8 is '%s'), or the claim number (CLM01) and the service" + " dates.")
+                                ("Cannot determine which earlier claim to replace or void: expected"
+                                                + " exactly one match, but found %d. Check the payer's claim number"
+                                                + " (REF*F8 is '%s'), or the claim number (CLM01) and the service"
+                                                + " dates.")
                                         .formatted(priors.size(), number));
                     }
                     return priors.get(0);

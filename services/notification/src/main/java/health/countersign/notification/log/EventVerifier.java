@@ -57,7 +57,8 @@ record EventVerifier(Consortium consortium, ConsortiumVersionTracker versions, S
                     .addKeyValue("event", logged.event().getClass().getSimpleName())
                     .log(
                             logged.event() instanceof BatchDrafted
-                                    ? "ignored a proposed batch: the batch and the Kafka event that" + " carries it state different positions in the lane"
+                                    ? "ignored a proposed batch: the batch and the Kafka event that"
+                                            + " carries it state different positions in the lane"
                                     : "ignored an event that has an invalid signature, is in the"
                                             + " wrong lane or names an unknown consortium version"));
             return accepted;

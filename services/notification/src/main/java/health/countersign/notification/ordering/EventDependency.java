@@ -117,8 +117,9 @@ record EventDependency(Topic topic, Object key) {
         }
         List<ChangeId> changes = batch.get().changes();
         Stream<EventDependency> decisions = changes.stream()
-                .filter(change ->
-                        !state.lifecycle(change).map(NotifiedStepTracker::isDecided).orElse(true))
+                .filter(change -> !state.lifecycle(change)
+                        .map(NotifiedStepTracker::isDecided)
+                        .orElse(true))
                 .map(change -> new EventDependency(Topic.OUTCOMES, change));
         return Stream.concat(proposals(changes, state).stream(), decisions).toList();
     }

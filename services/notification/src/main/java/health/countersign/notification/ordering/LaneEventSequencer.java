@@ -153,7 +153,8 @@ public final class LaneEventSequencer {
      */
     private void emitNext(TopicBuffer buffer, List<PositionedNotification> emitted) {
         long[] before = frontier();
-        long[] lookback = cache.oldestOpen().map(NotifiedStepTracker::startOffsets).orElse(before);
+        long[] lookback =
+                cache.oldestOpen().map(NotifiedStepTracker::startOffsets).orElse(before);
         cache.apply(buffer.take(), before)
                 .forEach(notification -> emitted.add(new PositionedNotification(notification, before, lookback)));
     }

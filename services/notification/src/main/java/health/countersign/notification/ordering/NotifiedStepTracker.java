@@ -82,7 +82,8 @@ public final class NotifiedStepTracker {
     NotifiedStepTracker before(long[] from) {
         Predicate<EventPosition> earlier =
                 position -> position.offset() < from[LifecycleTopics.index(position.topic())];
-        NotifiedStepTracker part = new NotifiedStepTracker(metadata, catalog, new long[from.length], Instant.MIN, false);
+        NotifiedStepTracker part =
+                new NotifiedStepTracker(metadata, catalog, new long[from.length], Instant.MIN, false);
         part.responses.putAll(responses);
         part.responses.values().removeIf(earlier.negate());
         part.decided = decided.filter(earlier);

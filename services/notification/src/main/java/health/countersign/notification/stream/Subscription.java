@@ -82,7 +82,8 @@ public final class Subscription implements SubscriptionReader.Listener {
      * @param skipDeleted whether to skip records that the log has deleted instead of failing
      * @param since if present, records appended before this time are skipped
      */
-    public record Request(NotificationFilter filter, SubscriptionPosition from, boolean skipDeleted, Optional<Instant> since) {}
+    public record Request(
+            NotificationFilter filter, SubscriptionPosition from, boolean skipDeleted, Optional<Instant> since) {}
 
     /**
      * Records the subscription in the access audit log and then starts it. Fails with {@link CursorExpiredException} if

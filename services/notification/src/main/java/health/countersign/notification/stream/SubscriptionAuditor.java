@@ -100,6 +100,7 @@ public final class SubscriptionAuditor {
                 .addKeyValue("what", read.what())
                 .addKeyValue("reason", read.reason().orElse(""))
                 .addKeyValue("why", failure.toString())
-                .log("failed to write to the access audit log (setting 'stream.reads');" + " recording the access in this service log instead");
+                .log("failed to write to the access audit log (setting 'stream.reads');"
+                        + " recording the access in this service log instead");
     }
 }

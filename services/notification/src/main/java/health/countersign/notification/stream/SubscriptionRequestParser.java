@@ -25,7 +25,9 @@ public record SubscriptionRequestParser(SubscriptionDependencies streams) {
         if (cursor != null && !(cursor instanceof String)) {
             throw new MalformedException("/cursor", "expected a string");
         }
-        NotificationFilter parsed = filter == null ? NotificationFilter.EVERYTHING : streams.filters().of((Map<?, ?>) filter);
+        NotificationFilter parsed = filter == null
+                ? NotificationFilter.EVERYTHING
+                : streams.filters().of((Map<?, ?>) filter);
         return request(subscriber, parsed, Optional.ofNullable((String) cursor));
     }
 
@@ -53,7 +55,8 @@ public record SubscriptionRequestParser(SubscriptionDependencies streams) {
                 || LISTS.stream().anyMatch(query::contains);
     }
 
-    private Subscription.Request request(OrganizationId subscriber, NotificationFilter filter, Optional<String> cursor) {
+    private Subscription.Request request(
+            OrganizationId subscriber, NotificationFilter filter, Optional<String> cursor) {
         String from = cursor.orElse(SubscriptionDependencies.NOW);
         Optional<Instant> since = SubscriptionDependencies.parseTime(from);
         SubscriptionPosition position =

@@ -221,7 +221,8 @@ final class WebhookSubscriptionService {
                 ? rows.checkpoint().replays().size()
                 : 0;
         if (rows.parts(SubscriptionRowStore.ORDERS).size() + replays >= MAX_COMMANDS) {
-            throw limitReached("This subscription has reached its limit of " + MAX_COMMANDS + " pending requests. Wait until earlier requests have completed, then try again.");
+            throw limitReached("This subscription has reached its limit of " + MAX_COMMANDS
+                    + " pending requests. Wait until earlier requests have completed, then try again.");
         }
         String id = UUID.randomUUID().toString();
         return rows.write(

@@ -272,7 +272,8 @@ final class BatchSignatureCollector {
             return;
         }
         if (seq > ledger.seq() + 1) {
-            output.alarm("the validator missed the commit events of earlier batches:" + " it received the commit event of a later batch first");
+            output.alarm("the validator missed the commit events of earlier batches:"
+                    + " it received the commit event of a later batch first");
         }
         Optional<InFlightBatch> ours = components
                 .flight()

@@ -1,9 +1,9 @@
 package health.countersign.validator.lane;
 
 import health.countersign.domain.Amendment;
-import health.countersign.domain.BatchValidityRule;
 import health.countersign.domain.BatchDraftId;
 import health.countersign.domain.BatchValidator;
+import health.countersign.domain.BatchValidityRule;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Consortium;
 import health.countersign.domain.Event;

@@ -1,7 +1,7 @@
 package health.countersign.validator.lane;
 
-import health.countersign.domain.BatchValidityRule;
 import health.countersign.domain.BatchValidator;
+import health.countersign.domain.BatchValidityRule;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.ChangeRef;
 import health.countersign.domain.Decision;

@@ -35,7 +35,10 @@ public final class LaneMetrics {
     void stuck(int lane, int changes) {
         stuck.computeIfAbsent(
                         lane,
-                        each -> gauge(each, "countersign.validator.stuck", "approved changes that are stuck and cannot be committed"))
+                        each -> gauge(
+                                each,
+                                "countersign.validator.stuck",
+                                "approved changes that are stuck and cannot be committed"))
                 .set(changes);
     }
 

@@ -69,7 +69,8 @@ public final class LedgerWriter {
      *
      * @param verifiedLanes the verified lanes, which are closed together with this writer
      */
-    public LedgerWriter(Vertx vertx, EventLog log, Ledger ledger, VerifiedLaneLoader verifiedLanes, InstantSource clock) {
+    public LedgerWriter(
+            Vertx vertx, EventLog log, Ledger ledger, VerifiedLaneLoader verifiedLanes, InstantSource clock) {
         this.vertx = vertx;
         this.log = log;
         this.ledger = ledger;

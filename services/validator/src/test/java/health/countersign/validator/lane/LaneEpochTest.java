@@ -10,8 +10,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.domain.Amendment;
 import health.countersign.domain.Batch;
-import health.countersign.domain.BatchValidityRule;
 import health.countersign.domain.BatchDraftId;
+import health.countersign.domain.BatchValidityRule;
 import health.countersign.domain.Bytes;
 import health.countersign.domain.CardId;
 import health.countersign.domain.CardSequenceNumber;

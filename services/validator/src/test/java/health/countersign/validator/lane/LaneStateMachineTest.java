@@ -75,8 +75,8 @@ class LaneStateMachineTest {
         lane.approve(unendorsable, INSURER);
 
         assertThat(lane.published)
-                .containsExactly(
-                        LaneFixture.rejected(unendorsable, new Rejection.Unsealable(BatchValidityRule.QUORUM, List.of())));
+                .containsExactly(LaneFixture.rejected(
+                        unendorsable, new Rejection.Unsealable(BatchValidityRule.QUORUM, List.of())));
     }
 
     @Test

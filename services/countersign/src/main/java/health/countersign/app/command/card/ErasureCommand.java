@@ -56,8 +56,10 @@ public final class ErasureCommand extends CommandGroup {
             name = "propose",
             description = {
                 "Asks all organizations that hold a section or card to erase it.",
-                "The organizations that hold the data have 30 days to respond." + " If any of them refuses, nothing is erased.",
-                "If the patient has other cards linked to this one, a separate erasure is proposed for" + " each of them."
+                "The organizations that hold the data have 30 days to respond."
+                        + " If any of them refuses, nothing is erased.",
+                "If the patient has other cards linked to this one, a separate erasure is proposed for"
+                        + " each of them."
             },
             footer = {
                 "  countersign erasure propose 6f1c2f0e-… --section medical",

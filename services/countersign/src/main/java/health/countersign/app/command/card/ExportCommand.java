@@ -39,7 +39,9 @@ import picocli.CommandLine.Option;
         name = "export",
         description = {
             "Writes a pack that can be verified without network access.",
-            "A pack contains the consortium file, the ledger transactions of all lanes, and the contents" + " of the given cards. It includes only content that the organization is allowed to read." + " Verify it with 'verify --pack' or with infra/verify/Verify.java.",
+            "A pack contains the consortium file, the ledger transactions of all lanes, and the contents"
+                    + " of the given cards. It includes only content that the organization is allowed to read."
+                    + " Verify it with 'verify --pack' or with infra/verify/Verify.java.",
             "The contents of a pack are not encrypted. Protect the file like any other medical record."
         },
         footer = {
@@ -74,7 +76,9 @@ public final class ExportCommand extends ServiceCommand {
     @Option(
             names = "--tendermint",
             paramLabel = "URL",
-            description = "Tendermint RPC address of a ledger node, usually on port 26657. With this option, the" + " pack includes proof that the nodes committed each transaction." + " Required if the consortium file specifies a Tendermint chain.")
+            description = "Tendermint RPC address of a ledger node, usually on port 26657. With this option, the"
+                    + " pack includes proof that the nodes committed each transaction."
+                    + " Required if the consortium file specifies a Tendermint chain.")
     private URI tendermint;
 
     @Override

@@ -36,7 +36,8 @@ record FhirFileSubmitter(Console console, CallerOptions caller, boolean onlyCall
      *
      * @param card the target card for all entries, if the user specified one
      */
-    FhirBulkImporter.Result send(FhirFileContents records, Optional<String> card, String reason, boolean newRegistration) {
+    FhirBulkImporter.Result send(
+            FhirFileContents records, Optional<String> card, String reason, boolean newRegistration) {
 
         String query = "?reason="
                 + URLEncoder.encode(reason.isBlank() ? "imported from FHIR records" : reason, StandardCharsets.UTF_8)
@@ -44,7 +45,8 @@ record FhirFileSubmitter(Console console, CallerOptions caller, boolean onlyCall
         try (ProgressReporter progress =
                 console.progress("entries", records.entries().size())) {
             Function<Section, OrganizationId> authors = authors();
-            FhirBulkImporter.Settings settings = new FhirBulkImporter.Settings(authors, query, timeout, MAX_CONCURRENCY);
+            FhirBulkImporter.Settings settings =
+                    new FhirBulkImporter.Settings(authors, query, timeout, MAX_CONCURRENCY);
             return FutureAwaiter.run(vertx -> {
                 Map<OrganizationId, RestClient> services = Stream.of(Section.values())
                         .map(authors)

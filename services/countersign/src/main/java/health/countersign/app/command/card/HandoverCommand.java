@@ -25,7 +25,8 @@ import picocli.CommandLine.Parameters;
         name = "handover",
         description = {
             "Changes the parties of a card, for example when a patient moves to another hospital.",
-            "The card's current parties must approve the new list of parties." + " The approval rules are the same as for a change to the patient's identity section.",
+            "The card's current parties must approve the new list of parties."
+                    + " The approval rules are the same as for a change to the patient's identity section.",
             "The same patient's linked cards get the new parties too."
                     + " The command waits for the outcome on every card."
         },
@@ -34,7 +35,8 @@ import picocli.CommandLine.Parameters;
             "  countersign handover 6f1c2f0e-… --add insurer-b --remove insurer"
         },
         exitCodeList = {
-            "0:The parties were changed on this card, and on each of the patient's linked cards that" + " could be changed.",
+            "0:The parties were changed on this card, and on each of the patient's linked cards that"
+                    + " could be changed.",
             "1:A change was refused or has expired.",
             "2:Invalid usage.",
             "3:Cannot reach the service.",

@@ -32,16 +32,20 @@ final class LinkedErasureFormatter {
                         + linked.getString("change");
             case "nothing-to-erase" -> "nothing to erase";
             default ->
-                "NOT ERASED. " + linked.getString("detail", "No erasure is pending for this card.") + " To erase this card, propose the erasure through an organization that is allowed to" + " write to it.";
+                "NOT ERASED. " + linked.getString("detail", "No erasure is pending for this card.")
+                        + " To erase this card, propose the erasure through an organization that is allowed to"
+                        + " write to it.";
         };
     }
 
     private static String warning(String flag) {
         return switch (flag) {
             case "linked-card-unavailable" ->
-                "the patient has a linked card that this organization cannot access." + " Ask one of that card's parties to propose its erasure.";
+                "the patient has a linked card that this organization cannot access."
+                        + " Ask one of that card's parties to propose its erasure.";
             case "link-unconfirmed", "link-contradictory" ->
-                "a linked card should belong to the same patient, but its patient details contradict" + " this card. Check whether the link is correct.";
+                "a linked card should belong to the same patient, but its patient details contradict"
+                        + " this card. Check whether the link is correct.";
             case "possibly-same-person" -> "another card may belong to this person. Review the possible duplicates.";
             default -> flag;
         };

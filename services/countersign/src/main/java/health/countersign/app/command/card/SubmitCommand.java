@@ -38,7 +38,11 @@ import picocli.CommandLine.Parameters;
             "A file with one resource, or with several resources of the same section, becomes a single"
                     + " change to the patient's card. A Patient resource creates a new card if the patient has"
                     + " none.",
-            "Bundles, NDJSON files and folders are imported in full, into the patients' existing cards" + " or into new cards. Each entry is submitted by an organization that can write its section," + " or by the organization given with --as. It is safe to rerun the command after an" + " interruption, or every night. Nothing is submitted twice, and a changed resource becomes a" + " new version.",
+            "Bundles, NDJSON files and folders are imported in full, into the patients' existing cards"
+                    + " or into new cards. Each entry is submitted by an organization that can write its section,"
+                    + " or by the organization given with --as. It is safe to rerun the command after an"
+                    + " interruption, or every night. Nothing is submitted twice, and a changed resource becomes a"
+                    + " new version.",
             "X12 837 files are sent to the billing office's gateway, or to the gateway at --url. The"
                     + " output lists the outcome of each claim. Sending the same file again has no further effect."
         },
@@ -55,7 +59,8 @@ import picocli.CommandLine.Parameters;
             "1:A change was refused, rejected, expired or not sent. The reasons are printed.",
             "2:Invalid usage.",
             "3:Cannot reach a service.",
-            "4:Timed out waiting for a decision (see --wait), or an X12 claim is on hold until its" + " patient or visit has been recorded."
+            "4:Timed out waiting for a decision (see --wait), or an X12 claim is on hold until its"
+                    + " patient or visit has been recorded."
         })
 public final class SubmitCommand extends ServiceCommand {
     @Parameters(
@@ -82,7 +87,8 @@ public final class SubmitCommand extends ServiceCommand {
     @Option(
             names = "--base",
             paramLabel = "ENTRY=CHANGE",
-            description = "Version that a correction is based on. Give the entry, such as Observation/7, and the" + " ID of the change that last wrote that entry. May be repeated.")
+            description = "Version that a correction is based on. Give the entry, such as Observation/7, and the"
+                    + " ID of the change that last wrote that entry. May be repeated.")
     private Map<String, String> bases = new TreeMap<>();
 
     @Option(
@@ -104,7 +110,9 @@ public final class SubmitCommand extends ServiceCommand {
 
     @Option(
             names = "--new-registration",
-            description = "Declare that the data was newly collected from the patient. This skips the check that" + " refuses previously erased patients and entries." + " Never use this option in a recurring import.")
+            description = "Declare that the data was newly collected from the patient. This skips the check that"
+                    + " refuses previously erased patients and entries."
+                    + " Never use this option in a recurring import.")
     private boolean newRegistration;
 
     @Override

@@ -42,18 +42,23 @@ final class AmendmentPolicyOptions {
     @Option(
             names = "--seal",
             paramLabel = "POLICY",
-            description = "Batch signature policy: who must sign a batch. By default, the policy is unchanged," + " with one exception: a policy that requires a majority of all members is updated for" + " the new membership. With more than 32 members, the updated policy requires a" + " majority of a five-member committee.")
+            description = "Batch signature policy: who must sign a batch. By default, the policy is unchanged,"
+                    + " with one exception: a policy that requires a majority of all members is updated for"
+                    + " the new membership. With more than 32 members, the updated policy requires a"
+                    + " majority of a five-member committee.")
     private String seal;
 
     @Option(
             names = "--partners",
             paramLabel = "ID=IDS",
-            description = "Comma-separated partners of a member. When the member creates a card, its partners" + " become parties of that card. May be repeated.")
+            description = "Comma-separated partners of a member. When the member creates a card, its partners"
+                    + " become parties of that card. May be repeated.")
     private Map<String, String> partners = new TreeMap<>();
 
     @Option(
             names = "--usual-partners",
-            description = "Assign default partners to every member that could not create a card without them." + " When a member creates a card, its partners become parties of that card.")
+            description = "Assign default partners to every member that could not create a card without them."
+                    + " When a member creates a card, its partners become parties of that card.")
     private boolean usualPartners;
 
     @Option(names = "--no-partners", description = "Make every member a party to every new card.")

@@ -57,11 +57,16 @@ final class ConsortiumStatusCommand extends ServiceCommand {
         List<AmendmentFile> pending = service.pending(history, status);
         pending.forEach(file -> show(console, file));
         if (!status.json().getBoolean("amendable")) {
-            console.line("\nAmendments cannot currently be signed through this service. Either Kafka is" + " unavailable, or its ACLs are outdated and the Kafka operator must run 'topics create" + " --rights' again");
+            console.line("\nAmendments cannot currently be signed through this service. Either Kafka is"
+                    + " unavailable, or its ACLs are outdated and the Kafka operator must run 'topics create"
+                    + " --rights' again");
         } else if (pending.isEmpty()) {
             console.line(
                     history.latest().amendment().isEmpty()
-                            ? "\nThe consortium has not been amended yet. By signing the first" + " amendment, the members confirm that they have all upgraded their" + " software. To draft it, run: " + caller.appendTo(ShellCommand.of("consortium", "amend"))
+                            ? "\nThe consortium has not been amended yet. By signing the first"
+                                    + " amendment, the members confirm that they have all upgraded their"
+                                    + " software. To draft it, run: "
+                                    + caller.appendTo(ShellCommand.of("consortium", "amend"))
                             : "\nNo pending amendments");
         }
         return ExitCode.OK;

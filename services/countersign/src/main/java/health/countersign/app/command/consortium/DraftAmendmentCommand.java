@@ -79,7 +79,8 @@ final class DraftAmendmentCommand extends ConsortiumFileCommand {
     @Option(
             names = "--chain",
             paramLabel = "FILE",
-            description = "Tendermint genesis.json that lists the ledger nodes that sign blocks once this" + " amendment takes effect.")
+            description = "Tendermint genesis.json that lists the ledger nodes that sign blocks once this"
+                    + " amendment takes effect.")
     private Path chain;
 
     @Mixin
@@ -113,13 +114,15 @@ final class DraftAmendmentCommand extends ConsortiumFileCommand {
         }
         console.line("Fingerprint of this amendment: " + draft.fingerprint());
         if (newKeys.isRequested()) {
-            console.line(("the new service keys are in %s, and the new recovery key is in %s. Back up both" + " directories, and copy the service keys to every replica of your service")
+            console.line(("the new service keys are in %s, and the new recovery key is in %s. Back up both"
+                            + " directories, and copy the service keys to every replica of your service")
                     .formatted(files().keys(caller.organization()), offline.directory(files(), caller.organization())));
         }
         console.line(
                 added.isEmpty()
                         ? "next: sign the amendment, which also publishes it to the other members:"
-                        : ("next: send %s to the joining organization, which must run 'consortium" + " join' and send the file back. Then sign the returned file:")
+                        : ("next: send %s to the joining organization, which must run 'consortium"
+                                        + " join' and send the file back. Then sign the returned file:")
                                 .formatted(file));
         console.line("  "
                 + offline.appendTo(caller.appendTo(ShellCommand.of("consortium", "agree", file)))

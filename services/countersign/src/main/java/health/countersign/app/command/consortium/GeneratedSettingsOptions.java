@@ -17,7 +17,10 @@ final class GeneratedSettingsOptions {
     @Option(
             names = "--port",
             paramLabel = "PORT",
-            description = "Port of the first organization's service in DIR (default: " + ProgramPorts.DEFAULT_PORT + "). The other organizations' services use the next ports. A notification service uses" + " its organization's port plus 100. A program's management port is its own port plus" + " 1000. With more than 100 organizations, these offsets are 500 and 2000.")
+            description = "Port of the first organization's service in DIR (default: " + ProgramPorts.DEFAULT_PORT
+                    + "). The other organizations' services use the next ports. A notification service uses"
+                    + " its organization's port plus 100. A program's management port is its own port plus"
+                    + " 1000. With more than 100 organizations, these offsets are 500 and 2000.")
     private int port = ProgramPorts.DEFAULT_PORT;
 
     @Option(

@@ -46,7 +46,10 @@ final class InitCommand extends ConsortiumFileCommand {
     @Option(
             names = "--services",
             paramLabel = "URL",
-            description = "URL template with which the organizations' services reach each other, such as" + " https://records.{organization}.example. The placeholder {organization} stands for" + " the organization ID. A billing office uses these URLs to fetch proofs of care for" + " its claims. Default: on this machine.")
+            description = "URL template with which the organizations' services reach each other, such as"
+                    + " https://records.{organization}.example. The placeholder {organization} stands for"
+                    + " the organization ID. A billing office uses these URLs to fetch proofs of care for"
+                    + " its claims. Default: on this machine.")
     private String services;
 
     @Mixin
@@ -57,7 +60,8 @@ final class InitCommand extends ConsortiumFileCommand {
 
     @Override
     int execute(Console console) throws IOException {
-        FoundingAgreement founders = agreement == null ? FoundingAgreement.localExample() : AgreementFileReader.read(agreement);
+        FoundingAgreement founders =
+                agreement == null ? FoundingAgreement.localExample() : AgreementFileReader.read(agreement);
         ConsortiumDirectoryLayout files = new ConsortiumDirectoryLayout(directory);
         ProgramPorts localPorts = settings.ports(ConsortiumSettingsWriter.size(files, founders));
         ProgramPorts ports = services == null ? localPorts : localPorts.servicesAt(services);

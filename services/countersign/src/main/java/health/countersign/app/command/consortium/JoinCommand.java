@@ -110,7 +110,8 @@ final class JoinCommand extends ConsortiumFileCommand {
         if (file.contacts().size()
                 != file.amendment().document().organizations().size()) {
             throw CommandFailure.usage(
-                    ("%s lacks the addresses of some members; ask the member that drafted the amendment" + " for the original file written by 'consortium amend'")
+                    ("%s lacks the addresses of some members; ask the member that drafted the amendment"
+                                    + " for the original file written by 'consortium amend'")
                             .formatted(amendment));
         }
         if (!ProtocolFeature.supportedNames().containsAll(file.amendment().forms())) {
@@ -132,6 +133,7 @@ final class JoinCommand extends ConsortiumFileCommand {
         formatter.terms().forEach(console::line);
         console.line("");
         console.line("Fingerprint of this amendment: " + file.fingerprint());
-        console.line("not signed yet: phone the existing members and confirm that they see the same amendment" + " fingerprint. To sign, run this command again with --fingerprint");
+        console.line("not signed yet: phone the existing members and confirm that they see the same amendment"
+                + " fingerprint. To sign, run this command again with --fingerprint");
     }
 }

@@ -24,7 +24,8 @@ final class NewKeysOptions {
 
     @Option(
             names = "--lost-keys",
-            description = "Rotate all your keys when your old recovery key is lost." + " All other members must then sign the amendment.")
+            description = "Rotate all your keys when your old recovery key is lost."
+                    + " All other members must then sign the amendment.")
     private boolean lost;
 
     @Option(

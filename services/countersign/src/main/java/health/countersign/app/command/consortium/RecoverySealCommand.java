@@ -40,8 +40,12 @@ import picocli.CommandLine.Option;
 @Command(
         name = "unlock",
         description = {
-            "Puts an agreed amendment into effect when too many batch signing keys (seal keys) are lost." + " It signs with your recovery key instead.",
-            "Enough members to sign a batch must run this command at the same time. An amendment takes" + " effect through one special batch on each lane. The command signs that batch on lane 0" + " first, waits until the amendment takes effect there, and then signs on the other lanes." + " It signs no other batches."
+            "Puts an agreed amendment into effect when too many batch signing keys (seal keys) are lost."
+                    + " It signs with your recovery key instead.",
+            "Enough members to sign a batch must run this command at the same time. An amendment takes"
+                    + " effect through one special batch on each lane. The command signs that batch on lane 0"
+                    + " first, waits until the amendment takes effect there, and then signs on the other lanes."
+                    + " It signs no other batches."
         },
         footer = {
             "  countersign consortium unlock --dir data --offline /media/stick \\",
@@ -102,7 +106,8 @@ final class RecoverySealCommand extends ConsortiumFileCommand {
             }
             FutureAwaiter.run(vertx -> vertx.timer(POLL_INTERVAL_MILLIS));
         }
-        console.line("all lanes are using consortium version " + chosen.amendment().version());
+        console.line(
+                "all lanes are using consortium version " + chosen.amendment().version());
         return ExitCode.OK;
     }
 
@@ -151,7 +156,8 @@ final class RecoverySealCommand extends ConsortiumFileCommand {
         ConsortiumHistory history = service.history();
         boolean decided = history.contains(file.amendment());
         if (!decided && history.latest().version() >= file.amendment().version()) {
-            throw CommandFailure.no("not signed: this amendment is outdated, because a different amendment has already" + " taken effect on lane 0");
+            throw CommandFailure.no("not signed: this amendment is outdated, because a different amendment has already"
+                    + " taken effect on lane 0");
         }
         int count = Math.min(lanes.size(), decided ? file.before().document().lanes() : 1);
         for (int lane = 0; lane < count; lane++) {

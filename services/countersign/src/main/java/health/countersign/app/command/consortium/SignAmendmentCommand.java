@@ -171,7 +171,8 @@ final class SignAmendmentCommand extends ConsortiumFileCommand {
         signed.write(savedFile, Ed25519.preferred());
         if (!keys.hasSigned(signed.amendment(), signed.before().document())) {
             new AmendmentFormatter(signed).signatureStatus(Ed25519.preferred()).forEach(console::line);
-            console.line(("signed, but only with your new recovery key. Next: send the amendment file %s to" + " another member, who must run 'consortium agree' with it")
+            console.line(("signed, but only with your new recovery key. Next: send the amendment file %s to"
+                            + " another member, who must run 'consortium agree' with it")
                     .formatted(savedFile));
             return ExitCode.OK;
         }

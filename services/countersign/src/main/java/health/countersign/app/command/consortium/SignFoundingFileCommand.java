@@ -23,7 +23,10 @@ import picocli.CommandLine.Parameters;
         name = "sign",
         description = {
             "Shows the contents of a founding file and signs it with your keys.",
-            "Every founder must sign twice, in two rounds. The second round starts when all founders" + " have signed in the first. After signing, send DIR/founding.json to the other founders. You" + " can pass the file from one founder to the next, or send it to all at once;" + " the signed copies are merged."
+            "Every founder must sign twice, in two rounds. The second round starts when all founders"
+                    + " have signed in the first. After signing, send DIR/founding.json to the other founders. You"
+                    + " can pass the file from one founder to the next, or send it to all at once;"
+                    + " the signed copies are merged."
         },
         footer = "  countersign consortium sign data founding.json --fingerprint 5f70bf18a086…",
         exitCodeList = {

@@ -69,7 +69,8 @@ final class UpgradeCheck {
     }
 
     private static String unreachableWarning(String name) {
-        return "could not check the version of " + name + ", because it did not respond; make sure that it is upgraded before it is started again";
+        return "could not check the version of " + name
+                + ", because it did not respond; make sure that it is upgraded before it is started again";
     }
 
     private static void requireAll(String name, List<?> supported, List<String> features) {

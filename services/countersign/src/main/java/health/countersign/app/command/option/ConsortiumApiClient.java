@@ -146,11 +146,15 @@ public final class ConsortiumApiClient {
                 .getJsonArray("stranded");
         List<String> lines = new ArrayList<>();
         for (JsonObject section : StatusFormatter.objects(sections)) {
-            lines.add(("After this amendment, the parties can no longer write and approve changes to section" + " %s on %s, listed below; use 'countersign handover' to change their parties")
+            lines.add(("After this amendment, the parties can no longer write and approve changes to section"
+                            + " %s on %s, listed below; use 'countersign handover' to change their parties")
                     .formatted(section.getString("section"), StatusFormatter.count(section.getLong("count"), "card")));
             section.getJsonArray("cards").forEach(card -> lines.add("  " + card));
         }
-        return lines.isEmpty() ? List.of("No card is blocked by this amendment: the parties of every card can still write and" + " approve changes") : lines;
+        return lines.isEmpty()
+                ? List.of("No card is blocked by this amendment: the parties of every card can still write and"
+                        + " approve changes")
+                : lines;
     }
 
     /**

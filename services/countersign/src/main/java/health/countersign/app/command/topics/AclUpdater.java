@@ -23,7 +23,10 @@ import java.util.stream.Stream;
 /** Grants Kafka ACLs to the current members of the consortium and revokes those of former members. */
 record AclUpdater(Vertx vertx, OperatorSettings settings, MembershipTracker membership) {
     private static final String FOUNDERS_ONLY_NOTE =
-            "Granting ACLs to the founding members, because Kafka has no record of a consortium" + " amendment that is in effect. If the consortium was amended, Kafka has lost that record. To" + " recover, save a member service's response to GET /v1/consortium/amendments in a file." + " Then set 'amendments' in the settings to that file, and run this command again.";
+            "Granting ACLs to the founding members, because Kafka has no record of a consortium"
+                    + " amendment that is in effect. If the consortium was amended, Kafka has lost that record. To"
+                    + " recover, save a member service's response to GET /v1/consortium/amendments in a file."
+                    + " Then set 'amendments' in the settings to that file, and run this command again.";
 
     /**
      * Updates the Kafka ACLs to match the consortium's current members. ACLs that an operator removed by hand normally
@@ -78,7 +81,9 @@ record AclUpdater(Vertx vertx, OperatorSettings settings, MembershipTracker memb
         if (membership.inForce().amendment().isEmpty() && settings.amendments().isEmpty()) {
             notes.add(FOUNDERS_ONLY_NOTE);
         }
-        unknown.forEach(name -> notes.add("The ACLs of " + name + " were left in place, although it is not a known member. Kafka may have lost the record" + " that it joined the consortium. If it is not a member, remove its ACLs with Kafka's tools."));
+        unknown.forEach(name -> notes.add("The ACLs of " + name
+                + " were left in place, although it is not a known member. Kafka may have lost the record"
+                + " that it joined the consortium. If it is not a member, remove its ACLs with Kafka's tools."));
         difference.revoked().stream()
                 .map(acl -> Principal.of(acl.entry().principal()))
                 .flatMap(Optional::stream)

@@ -29,7 +29,10 @@ import picocli.CommandLine.Option;
         name = "create",
         description = {
             "Creates missing Kafka topics and checks existing ones.",
-            "Each topic has one partition per lane. The command is safe to repeat. The settings file" + " contains 'kafka' and 'consortium', in the same format as a service's settings. To" + " determine which members get ACLs, the command reads the consortium's amendments from" + " Kafka. It also reads the file named by the 'amendments' setting, if there is one."
+            "Each topic has one partition per lane. The command is safe to repeat. The settings file"
+                    + " contains 'kafka' and 'consortium', in the same format as a service's settings. To"
+                    + " determine which members get ACLs, the command reads the consortium's amendments from"
+                    + " Kafka. It also reads the file named by the 'amendments' setting, if there is one."
         },
         footer = "  countersign topics create --settings operator.yaml --rights",
         exitCodeList = {

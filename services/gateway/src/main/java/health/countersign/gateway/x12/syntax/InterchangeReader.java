@@ -144,7 +144,8 @@ public final class InterchangeReader {
         if (errors.contains(EDIStreamValidationError.CONTROL_REFERENCE_MISMATCH)) {
             envelopeErrors.add(new EnvelopeError(
                     numberCode,
-                    ("The control number in %s is '%s', which does not match the one in the corresponding" + " header segment.")
+                    ("The control number in %s is '%s', which does not match the one in the corresponding"
+                                    + " header segment.")
                             .formatted(trailer.name(2), trailer.get(2))));
         }
         return List.copyOf(envelopeErrors);
