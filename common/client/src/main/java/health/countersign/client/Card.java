@@ -8,8 +8,9 @@ import java.util.stream.Stream;
  * A card (a patient's shared record), limited to the sections that the caller's organization is allowed to read.
  *
  * @param id the card's id
- * @param entries the card's FHIR resources: the current version of each, and those that are not committed yet
- * @param json the complete response, including {@code parties}, {@code flags}, {@code remarks} and {@code receipt}
+ * @param entries the current version of each FHIR resource on the card, plus the versions that are not committed yet
+ * @param json the complete response, including the fields {@code parties}, {@code flags}, {@code remarks} and {@code
+ *     receipt}
  */
 public record Card(String id, List<Entry> entries, JsonObject json) {
     static Card of(JsonObject json) {

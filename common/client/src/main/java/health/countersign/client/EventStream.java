@@ -200,9 +200,10 @@ public final class EventStream implements AutoCloseable {
     }
 
     /**
-     * Handles the service's refusal of a subscription. If the requested position (cursor) has expired, the refusal
-     * contains the oldest available position. The listener is then told that events were missed, and the service closes
-     * the connection. A transient error causes a reconnect. Any other error ends the stream.
+     * Handles the service's refusal of a subscription. There are three cases. If the events at the requested position
+     * (cursor) were already deleted, the listener is told that it missed events; the refusal gives the oldest available
+     * position, and the service closes the connection. A transient error causes a reconnect. Any other error ends the
+     * stream.
      */
     private void refused(JsonObject message) {
         if (message.containsKey("cursor")) {

@@ -7,8 +7,8 @@ import java.util.List;
 /**
  * Selects the events that an {@link EventStream} receives, and the services that deliver them.
  *
- * @param services the URLs of the notification services; after an interruption the next one is tried, so they must
- *     accept each other's cursors
+ * @param services the URLs of the notification services. After an interruption, the stream resumes on the next service.
+ *     A cursor (stream position) from one service must therefore be valid on all of them
  * @param filter a JSON object that can restrict the events with the lists {@code types}, {@code sections}, {@code
  *     organizations} and {@code cards}, and with the field {@code own}; an empty object selects all events
  * @param cursor the start position: the cursor of the last processed event, {@link #NOW} or {@link #START}

@@ -56,7 +56,7 @@ public record Batch(
         }
     }
 
-    /** Creates a batch of changes without card sequence numbers. */
+    /** Creates a batch of changes that does not record each change's sequence number within its card. */
     public Batch(
             ConsortiumVersion consortium,
             int lane,

@@ -106,8 +106,8 @@ public final class BatchValidator {
     }
 
     /**
-     * Returns the conditions that the batch itself violates, such as its position in the lane. Does not validate the
-     * individual changes.
+     * Checks the batch as a whole, for example its position in the lane, and returns the violated rules. Does not
+     * validate the individual changes.
      */
     public List<BatchValidityRule> placementViolations(Batch batch, LaneState state) {
         List<BatchValidityRule> violated = new ArrayList<>();
@@ -185,8 +185,9 @@ public final class BatchValidator {
     }
 
     /**
-     * Returns whether a change is allowed to replace the parties of its card (a handover). The change must name the
-     * change that last set the parties as its base version. This makes two concurrent handovers conflict.
+     * Returns whether a change is allowed to replace the parties of its card (a handover). The change must refer to the
+     * earlier change that set the current parties. Two concurrent handovers thus refer to the same change, and are
+     * detected as a conflict.
      */
     public boolean mayHandOver(Header header) {
         return epoch.allows(ProtocolFeature.HANDOVER)
@@ -249,7 +250,7 @@ public final class BatchValidator {
 
     /**
      * Returns whether an approval or refusal of the change is valid. Its organization must be allowed to review the
-     * change, and its signature must verify. An approval also states what was reviewed. That must be {@code content} if
+     * change, and its signature must verify. An approval must also state the correct review scope: {@code content} if
      * the organization can read the section, and {@code header} otherwise.
      */
     public boolean isValidResponse(ReviewResponse response, Header header) {
@@ -276,8 +277,8 @@ public final class BatchValidator {
     }
 
     /**
-     * Returns whether an approval or refusal has a valid signature by its organization's key in this epoch. The signed
-     * data includes a consortium version, which can be the current one or any earlier one.
+     * Returns whether an approval or refusal is validly signed with the key that its organization has in this epoch.
+     * The signed bytes include a consortium version number. The current version and all earlier versions are accepted.
      */
     public boolean hasValidSignature(ReviewResponse response) {
         List<Epoch> all = epoch.all();

@@ -89,7 +89,8 @@ public final class CanonicalJson {
                 i = requirePair(string, i);
             }
         }
-        // Appending a substring is a bulk copy, whereas append(string, start, end) copies one char at a time.
+        // Copy the remaining characters as a substring. That is a bulk copy, whereas append(string, start, end) copies
+        // one char at a time.
         out.append(string.substring(plain)).append('"');
     }
 

@@ -94,8 +94,8 @@ public record ConsortiumDocument(
     }
 
     /**
-     * Determines which organizations must seal a batch, by replacing each role in the seal policy with the members that
-     * have it. Unlike for a change's approval, no member is excluded as the author.
+     * Determines which organizations must seal a batch. Each role in the seal policy is replaced by all members that
+     * have that role. No member is excluded, because a batch, unlike a change, has no author.
      */
     public ResolvedPolicy resolvedSealPolicy() {
         return resolveSeal(organizations, sealPolicy);

@@ -3,9 +3,10 @@ package health.countersign.domain;
 import java.util.List;
 
 /**
- * Computes the commitment, the hash that binds a change's header to its content. It covers the root of the content's
- * Merkle tree and the number of leaves. Without that number, a Merkle path could also be valid at another position in a
- * larger tree. An attacker could then pass off a leaf as a different field, or as part of a different resource.
+ * Computes the commitment, the hash that binds a change's header to its content. The hash input is the root of the
+ * content's Merkle tree and the number of leaves. The number of leaves is included because a Merkle path could
+ * otherwise also be valid at another position in a larger tree. An attacker could then pass off a leaf as a different
+ * field, or as part of a different resource.
  */
 public final class ContentCommitment {
     private ContentCommitment() {}

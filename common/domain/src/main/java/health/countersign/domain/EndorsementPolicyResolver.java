@@ -6,7 +6,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Determines which organizations must approve a change under one version of the consortium document. Results are cached
- * for the common case in which a card's parties are the consortium's founding members. Thread-safe.
+ * for the common case: cards that are shared by all founding members. Thread-safe.
  */
 public final class EndorsementPolicyResolver {
     private record Authorship(Section section, OrganizationId author) {}

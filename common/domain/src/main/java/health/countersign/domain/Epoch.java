@@ -111,7 +111,10 @@ public final class Epoch {
         return members;
     }
 
-    /** Returns a current member, or a former member as of the last epoch to which it belonged. */
+    /**
+     * Looks up a current or former member. For a former member, returns its details from the last epoch in which it was
+     * a member.
+     */
     public Optional<Organization> currentOrFormerMember(OrganizationId id) {
         Optional<Organization> found = document.organization(id);
         for (int i = earlier.size() - 1; i >= 0 && found.isEmpty(); i--) {
@@ -126,8 +129,8 @@ public final class Epoch {
     }
 
     /**
-     * Returns a card's parties as an explicit list. If the card lists no parties, the result is the consortium's
-     * founding members. Members that joined later are not included.
+     * Returns a card's parties as an explicit list. A card without a list of parties is shared by the consortium's
+     * founding members, so these are returned. Members that joined after the founding are not parties of such a card.
      */
     public Parties explicitParties(Parties parties) {
         return parties.listed().isPresent() ? parties : founders;
@@ -164,8 +167,8 @@ public final class Epoch {
     }
 
     /**
-     * Returns the recipients of a change: the parties of its card, and the organizations that may read it because the
-     * patient consented.
+     * Returns the recipients of a change: the parties of its card, and the organizations that the patient has allowed
+     * to read it.
      */
     public Parties addressees(Header header) {
         return withReaders(header.parties(), header.readers());
@@ -184,7 +187,7 @@ public final class Epoch {
                 .toList();
     }
 
-    /** Returns whether the organization may approve or refuse the change. */
+    /** Returns whether the organization is allowed to approve or refuse the change. */
     public boolean mayRespond(Header header, OrganizationId organization) {
         boolean holds = header.erasure()
                 .filter(erasure -> erasure.others().contains(organization))
@@ -253,7 +256,8 @@ public final class Epoch {
     }
 
     /**
-     * Returns whether at least one party may write the section and can get its changes approved by the other parties.
+     * Returns whether the given parties can write to the section. At least one of them must have write permission, and
+     * the others must be able to approve its changes.
      */
     public boolean canBeWritten(Section section, Parties parties) {
         return members(parties).stream()

@@ -52,15 +52,15 @@ public sealed interface Event {
     record ApprovalRefused(Refusal refusal) implements Event {}
 
     /**
-     * The validator's request to advance the time of an idle lane, because a change's deadline may have passed. A
-     * member responds by writing {@link Ticked} to the Kafka topic of approvals and refusals. The validator does not
-     * write to that topic itself.
+     * The validator's request for a clock tick on an idle lane. The validator takes the time from Kafka timestamps, so
+     * it needs a new record to see whether a change's deadline has passed. A member responds by writing {@link Ticked}
+     * to the Kafka topic of approvals and refusals. The validator does not write to that topic itself.
      */
     record TimeAsked(int lane) implements Event {}
 
     /**
-     * A clock tick. Its Kafka timestamp advances the time of an idle lane, so that the validator can detect expired
-     * proposals.
+     * A clock tick for an idle lane. The validator takes the current time from this record's Kafka timestamp, and uses
+     * it to detect expired proposals.
      */
     record Ticked(int lane) implements Event {}
 

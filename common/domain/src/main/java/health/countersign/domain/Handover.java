@@ -6,8 +6,8 @@ import java.util.List;
  * The part of a change that replaces the parties of a card. The previous parties approve the change.
  *
  * @param parties the new parties, in ascending order; never empty
- * @param history whether all new parties are allowed to read the card's earlier changes; the identity section is
- *     readable either way
+ * @param history whether all new parties are allowed to read the card's earlier changes. Earlier changes to the
+ *     patient's identity section are always readable
  */
 public record Handover(List<OrganizationId> parties, boolean history) {
     public Handover {

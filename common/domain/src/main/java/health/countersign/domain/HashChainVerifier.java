@@ -16,8 +16,8 @@ public final class HashChainVerifier {
     /**
      * Creates a verifier.
      *
-     * @param checkpoint a row's hash that was saved earlier and must still occur in the log. Without it, the verifier
-     *     cannot detect that the last rows were removed or that all rows were rewritten.
+     * @param checkpoint the hash of one row, saved earlier; the log must still contain a row with this hash. Without a
+     *     checkpoint, the verifier cannot detect that the last rows were removed or that all rows were rewritten.
      */
     public HashChainVerifier(Optional<String> checkpoint) {
         this.checkpoint = checkpoint;
@@ -33,18 +33,15 @@ public final class HashChainVerifier {
      */
     public record AuditVerdict(HashChainPosition end, boolean isIntact, boolean hasCheckpoint, long redacted) {}
 
-    /**
-     * Verifies the next row of the log against its hash. Returns false if the row was modified, and then for every
-     * following row as well.
-     */
+    /** Verifies the next row of the log against its hash. Returns false if this row or any earlier row was modified. */
     public boolean accept(HashChainPosition position, Object row) {
         return advance(position, end.next(row).equals(position));
     }
 
     /**
-     * Accepts a redacted row as the next row of the log. Its hash is not checked, because redaction changed the row
-     * after it was hashed. The caller must have checked the redacted text. The next row's hash still covers this row's
-     * original hash.
+     * Accepts the next row of the log without checking its hash, because the row was redacted after it was hashed. The
+     * caller must already have checked the redacted text. The chain stays intact, because the following row's hash
+     * covers this row's original hash.
      */
     public boolean acceptRedacted(HashChainPosition position) {
         if (advance(position, position.length() == end.length() + 1)) {

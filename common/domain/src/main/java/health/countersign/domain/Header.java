@@ -126,8 +126,8 @@ public record Header(
     }
 
     /**
-     * Returns the changes that this change depends on. These are the changes listed in {@code requires}, and those that
-     * wrote the versions that this change replaces.
+     * Returns the changes that this change depends on. There are two kinds: the changes listed in {@code requires}, and
+     * the changes whose data this change overwrites.
      */
     public Set<ChangeId> dependencies() {
         Set<ChangeId> dependencies = new HashSet<>(requires);
@@ -151,8 +151,9 @@ public record Header(
     }
 
     /**
-     * Finds this change's touch for a card-level item, such as the card's parties or a section's keys. The name must be
-     * one whose touch key can be derived without a secret, such as {@link TouchKey#CARD} or {@link TouchKey#keys}.
+     * Returns this change's touch of a card-level item, or empty if the change does not modify that item. Card-level
+     * items include the card's parties ({@link TouchKey#CARD}) and a section's keys ({@link TouchKey#keys}). Only such
+     * names are supported, because their touch keys can be derived without a secret.
      */
     public Optional<Touch> structuralTouch(String name) {
         TouchKey key = TouchKey.structural(card, name);
@@ -177,8 +178,8 @@ public record Header(
     }
 
     /**
-     * Returns the header fields that the content's encryption is bound to, as a JSON tree. These are all fields except
-     * {@code commitment} and {@code content}.
+     * Returns the header fields that are authenticated when the content is encrypted, as a JSON tree. These are all
+     * fields except {@code commitment} and {@code content}.
      */
     public Map<String, Object> boundTree() {
         Map<String, Object> tree = JsonTrees.object(

@@ -9,8 +9,8 @@ import java.util.Map;
  *
  * @param contents the committed changes of the section whose ciphertext the requester lacks, at most {@value
  *     #MAX_CONTENTS}
- * @param attempt how often this request was sent before; the number determines which organization responds first, so a
- *     retry goes to a different one
+ * @param attempt how many times this request was sent before. The count selects the reader that responds first, so each
+ *     retry is served by a different reader
  */
 public record KeyRequest(
         ConsortiumVersion consortium,
@@ -34,7 +34,7 @@ public record KeyRequest(
         }
     }
 
-    /** Returns the bytes that the reader signs. */
+    /** Returns the bytes that the requesting organization signs. */
     public byte[] signedBytes() {
         Map<String, Object> tree = tree();
         tree.remove("signature");

@@ -21,9 +21,9 @@ public record Parties(Optional<List<OrganizationId>> listed) {
     }
 
     /**
-     * Returns whether the organization is a party, assuming that it is a founding member of the consortium. A card that
-     * lists no parties is shared by the founding members, but this method then returns true for any organization. If
-     * the organization may have joined later, use {@link Epoch#isParty}.
+     * Returns whether the organization is a party. Use it only for founding members of the consortium; otherwise use
+     * {@link Epoch#isParty}. A card without a list of parties is shared only by the founding members, but for such a
+     * card this method returns true for any organization.
      */
     public boolean include(OrganizationId organization) {
         return listed.map(list -> Collections.binarySearch(list, organization) >= 0)

@@ -5,15 +5,15 @@ import java.util.Locale;
 import java.util.stream.Stream;
 
 /**
- * An optional feature that version 1 of the protocol does not have. It may be used once the members have enabled it in
- * an {@link Amendment} to the consortium document.
+ * An optional feature that version 1 of the protocol does not have. Members are allowed to use a feature once they have
+ * enabled it in an {@link Amendment} to the consortium document.
  */
 public enum ProtocolFeature {
     /** Allows a card's resources to refer to files that are stored outside Kafka. */
     ATTACHMENTS,
     /**
-     * Allows a change to name organizations that are not parties, but may read the card because the patient consented.
-     * See {@link HeaderExtensions#readers}.
+     * Allows a change to list additional readers of the card. These organizations are not parties, but have the
+     * patient's consent. See {@link HeaderExtensions#readers}.
      */
     CONSENT,
     /** Allows changes that erase a section or a whole card. See {@link Erasure}. */

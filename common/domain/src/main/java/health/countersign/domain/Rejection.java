@@ -50,7 +50,7 @@ public sealed interface Rejection {
         }
     }
 
-    /** A change that this one requires was rejected or expired. */
+    /** The change was rejected because a change that it depends on was rejected or expired. */
     record RequirementRejected(ChangeId requirement) implements Rejection {
         @Override
         public String code() {
@@ -63,7 +63,10 @@ public sealed interface Rejection {
         }
     }
 
-    /** The change cannot be sealed. Too many organizations objected that it violates the given condition. */
+    /**
+     * The change cannot be included in a sealed batch. Too many organizations refused to seal it, because it violates
+     * the given validation rule.
+     */
     record Unsealable(BatchValidityRule condition, List<OrganizationId> objecting) implements Rejection {
         public Unsealable {
             objecting = List.copyOf(objecting);

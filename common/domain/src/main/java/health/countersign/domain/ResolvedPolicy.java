@@ -21,7 +21,8 @@ public sealed interface ResolvedPolicy {
 
     /**
      * Selects a subset of the available organizations that satisfies the policy, or returns empty if there is none. For
-     * an "n of m" policy, only n sub-policies are used. Lower organization ids are preferred.
+     * an "n of m" policy, it selects just enough organizations to satisfy n of the m elements. Organizations whose ids
+     * sort first are preferred.
      */
     Optional<Set<OrganizationId>> choose(Set<OrganizationId> available);
 

@@ -193,8 +193,9 @@ public sealed interface ReviewResponse {
         }
 
         /**
-         * Returns this refusal as the JSON array for a late refusal. A refusal is late if its change is already in an
-         * earlier batch. The array therefore includes the change id, unlike the one from {@link #tuple()}.
+         * Returns the JSON array that stores this refusal in a batch if the refusal is late. A refusal is late if the
+         * refused change is already in an earlier batch. Unlike {@link #tuple()}, the array therefore includes the
+         * change id.
          */
         List<Object> lateTuple() {
             return List.of(

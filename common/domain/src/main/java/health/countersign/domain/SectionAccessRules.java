@@ -4,7 +4,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** The roles that may write and read a section, and the endorsement policy for its changes. */
+/**
+ * The access rules of a section: the roles that are allowed to write and read it, and the policy for who must approve
+ * its changes.
+ */
 public record SectionAccessRules(Set<Role> writers, Set<Role> readers, EndorsementPolicy policy) {
     public SectionAccessRules {
         writers = Set.copyOf(writers);

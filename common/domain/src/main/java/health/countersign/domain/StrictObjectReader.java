@@ -89,7 +89,10 @@ public final class StrictObjectReader {
         return typed(name, Boolean.class, "true or false");
     }
 
-    /** Requires a field to have the expected value. Used for format versions and kinds. */
+    /**
+     * Fails unless a field has the expected value. Use it for fixed fields, such as a document's format version or
+     * kind.
+     */
     public void constant(String name, Object expected) {
         Object value = raw(name);
         if (!expected.equals(value)) {

@@ -5,8 +5,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One item that a change modifies, identified by an opaque key. {@code base} is the version that the change replaces,
- * given as the id of the change that wrote it. It is empty for a new item.
+ * One item that a change modifies, such as a FHIR resource.
+ *
+ * @param key the item's opaque identifier
+ * @param base the id of the change that wrote the version being replaced; empty for a new item
  */
 public record Touch(TouchKey key, Optional<ChangeId> base) {
     List<Object> tree() {

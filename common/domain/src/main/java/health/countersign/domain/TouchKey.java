@@ -11,8 +11,8 @@ import java.util.List;
  */
 public record TouchKey(String hex) implements Comparable<TouchKey> {
     /**
-     * The name from which the touch key of the card itself is derived. A change touches that key when it creates the
-     * card or replaces its parties.
+     * The string from which the touch key for a card's list of parties is derived. A change lists that key among its
+     * touches when it creates the card or replaces its parties.
      */
     public static final String CARD = "card";
 
@@ -29,24 +29,25 @@ public record TouchKey(String hex) implements Comparable<TouchKey> {
     }
 
     /**
-     * Derives the public touch key for a card's parties ({@link #CARD}), a section's keys ({@link #keys}) or an erasure
-     * ({@link #erasure}). No secret is involved, so anyone can compute it.
+     * Derives the touch key (identifier) of a card-level item. The item is the card's parties ({@link #CARD}), a
+     * section's keys ({@link #keys}) or an erasure ({@link #erasure}). No secret is involved, so anyone can compute the
+     * result.
      */
     public static TouchKey structural(CardId card, String name) {
         return first16(Sha256.of(SigningDomain.TOUCH.bytes(List.of(card.value(), name))));
     }
 
     /**
-     * Returns the name from which the touch key for a section's encryption keys is derived. A change touches it when it
-     * creates or rotates those keys.
+     * Returns the string from which the touch key (identifier) for a section's encryption keys is derived. A change
+     * lists that identifier among its touches when it creates or rotates the encryption keys.
      */
     public static String keys(Section section) {
         return "keys|" + section.wire();
     }
 
     /**
-     * Returns the name from which the touch key for erasing a section is derived. To erase a whole card, pass the
-     * identity section.
+     * Returns the string from which the touch key (identifier) for the erasure of a section is derived. For the erasure
+     * of a whole card, pass {@code Section.IDENTITY}.
      */
     public static String erasure(Section section) {
         return "erasure|" + section.wire();

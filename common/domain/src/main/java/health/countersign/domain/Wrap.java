@@ -22,7 +22,10 @@ public record Wrap(
 
     /** The purpose of the wrapped key. */
     public enum Purpose {
-        /** The section's secret key from which touch keys are derived. It is never rotated. */
+        /**
+         * The section's secret for deriving touch keys, the opaque identifiers of the items that changes modify. It is
+         * never rotated.
+         */
         INDEX,
         /** The key from which the content encryption keys are derived. */
         SECTION;

@@ -51,7 +51,9 @@ record AsyncWriteStatusApi(StoreExecutor store, FhirRequestParser requests, Fhir
                 .onFailure(context::fail);
     }
 
-    /** Responds with 404 if the caller has a patient's token and the change is on another patient's card. */
+    /**
+     * Responds with 404 if the caller's token is limited to one patient and the change is on another patient's card.
+     */
     private static void requireVisible(SqlSession session, Caller caller, ChangeId change) {
         Optional<Set<CardId>> own = caller.patient()
                 .filter(patient -> !hasStaffScope(caller))

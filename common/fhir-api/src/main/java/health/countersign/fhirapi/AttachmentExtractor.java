@@ -49,8 +49,8 @@ record AttachmentExtractor(StoreExecutor store, AttachmentFileService files, Bin
     private static final int MAX_RESOURCE_BYTES = EventLog.MAX_RECORD_BYTES / 16 * 9;
 
     /**
-     * A Bundle whose attachments have been moved to the file store. Its Binary entries are marked as reads, so that
-     * they are not written to a card.
+     * A Bundle whose attachments have been moved to the file store. Its Binary entries are rewritten as GET entries, so
+     * that the write phase does not store them on a card.
      *
      * @param responses the key is the index of a Binary entry in the Bundle, and the value is the response for that
      *     entry
@@ -151,8 +151,9 @@ record AttachmentExtractor(StoreExecutor store, AttachmentFileService files, Bin
     }
 
     /**
-     * Adds a reference to the stored file next to each URL in a resource that points to a Binary. An unknown Binary is
-     * an error. Lenient mode accepts it, because imported records can refer to Binaries on other servers.
+     * Finds each URL in a resource that points to a Binary, and adds a reference to that Binary's stored file. An
+     * unknown Binary is an error, unless the request asks for lenient handling. Imports use lenient handling, because
+     * imported records can refer to Binaries on other servers.
      */
     private static byte[] link(SqlSession session, Sender sender, byte[] resource, Map<String, Binary> bundled) {
         Function<Digest, Optional<Binary>> lookup = file -> {

@@ -11,11 +11,11 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Adds a reference to the stored file next to each {@code url} that points to a Binary on this server. Other
- * organizations need the reference to fetch and decrypt the file.
+ * Finds each attachment {@code url} that points to a Binary on this server, and adds a reference to that Binary's
+ * stored file. Other organizations need the reference to fetch and decrypt the file.
  *
  * @param bundled the Binaries of the same Bundle; the key is a Binary's {@code fullUrl} or its id in the Bundle
- * @param lookup looks up a stored Binary; an empty result leaves the link unchanged
+ * @param lookup looks up a stored Binary; if it finds none, the attachment is left unchanged
  */
 record BinaryLinkResolver(String baseUrl, Map<String, Binary> bundled, Function<Digest, Optional<Binary>> lookup) {
 

@@ -22,8 +22,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Stores the Binaries that clients upload. A Binary belongs to no card until an entry references it in an attachment's
- * {@code url}.
+ * Stores the Binaries that clients upload. An uploaded Binary belongs to no card at first. It becomes part of a card
+ * when a resource on that card references it in an attachment's {@code url}.
  */
 record BinaryUploadService(LocalMember self, StoreExecutor store, AttachmentFileService files) {
 

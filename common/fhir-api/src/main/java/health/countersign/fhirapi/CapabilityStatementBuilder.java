@@ -73,8 +73,8 @@ record CapabilityStatementBuilder(LocalMember self, ValidationMode validation) {
             "special"));
 
     /**
-     * The {@code _revinclude} value for Provenance. Every organization supports it, whichever sections it is allowed to
-     * read.
+     * The {@code _revinclude} value for Provenance. Every organization's server supports it, regardless of which
+     * sections that organization is allowed to read.
      */
     private static final String PROVENANCE_INCLUDE = "Provenance:target";
 

@@ -79,8 +79,8 @@ public final class FhirApi {
         AttachmentExtractor attachments = new AttachmentExtractor(store, member.files(), uploads);
         new AsyncWriteStatusApi(store, requests, writer, auditor).mount(router);
         new FhirOperationsApi(store, requests, read, validation).mount(router);
-        // Reject unsupported interactions. This route must come after the supported operations and before the generic
-        // routes. The generic routes would mistake an operation's name for a type or id.
+        // Rejects unsupported interactions. This route must come after the routes of supported $operations, and before
+        // the generic routes for types and ids. Those would mistake an operation's name for a resource type or id.
         router.route("/fhir/*").handler(requests::refuseUnsupported);
         new BinaryApi(store, requests, member.files(), uploads, auditor).mount(router);
         read.mount(router);

@@ -121,7 +121,9 @@ public record FhirReadApi(LocalMember self, StoreExecutor store, FhirRequestPars
                 : response;
     }
 
-    /** Returns a FHIR reader with which a write request can read back the data that it has just written. */
+    /**
+     * Returns a FHIR reader for use during a write request. It reads back the data that the request has just written.
+     */
     public static FhirReader reader(SqlSession session, Caller caller, Permission permission, String baseUrl) {
         return reader(session, caller, permission, SearchVisibility.ALL, baseUrl);
     }

@@ -27,7 +27,10 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Extracts everything except the resources from a FHIR request: the caller, the parameters and the preferences. */
+/**
+ * Extracts the caller, the parameters and the {@code Prefer} options from a FHIR request. It does not parse the
+ * resources in the body.
+ */
 public record FhirRequestParser(
         OrganizationId self, FhirSettings settings, InstantSource clock, BinaryResponseWriter downloads) {
     private static final String PATH = "/fhir";
@@ -122,8 +125,8 @@ public record FhirRequestParser(
     }
 
     /**
-     * Returns the time until which a client waits for the outcome of its change, in epoch milliseconds. Call it as soon
-     * as the request arrives, because the client's own timeout is already running.
+     * Returns the deadline for responding to a write request, in epoch milliseconds. Call this method as soon as the
+     * request arrives, because the client's own timeout is already running.
      */
     private long deadline(RoutingContext context) {
         long requested = RequestParameterParser.waitMillis(context);

@@ -155,8 +155,8 @@ record FhirWriteApi(
     }
 
     /**
-     * Decides what to write for each entry of a Bundle, and writes it. If an identical request was made earlier, its
-     * stored decisions are reused.
+     * Decides what to write for each entry of a Bundle, and writes it. If this is a retry of an identical request, the
+     * decisions stored by the first attempt are reused.
      */
     private Future<WriteResult> planAndWrite(BundleRequest bundle, int attempts) {
         return findExisting(bundle)
@@ -274,8 +274,8 @@ record FhirWriteApi(
     }
 
     /**
-     * Sends the response to a write, and then releases the request's idempotency keys. The keys are kept if the client
-     * has disconnected. A retry then returns the original changes instead of creating new ones.
+     * Sends the response to a write, and then deletes the request's idempotency keys. If the client has disconnected,
+     * the keys are kept. The client's retry then gets the original changes instead of creating new ones.
      */
     private Future<Void> send(RoutingContext context, WriteResult result, ApiResponse response) {
         boolean disconnected = context.response().closed();

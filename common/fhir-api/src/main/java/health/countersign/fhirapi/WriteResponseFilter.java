@@ -18,7 +18,10 @@ record WriteResponseFilter(Caller caller) {
     private static final String RESOURCE = "resource";
     private static final String IDENTIFIER = "identifier";
 
-    /** Returns the response entry as the caller may see it. The argument is not modified. */
+    /**
+     * Returns the response entry without the content that the caller is not allowed to read. The argument is not
+     * modified.
+     */
     ObjectNode apply(Entry request, ObjectNode response) {
         if (request.isRead() || !response.has(RESOURCE) || mayRead(request.type())) {
             return response;
@@ -30,8 +33,8 @@ record WriteResponseFilter(Caller caller) {
     }
 
     /**
-     * Returns whether the caller is allowed to read a resource type wherever it is allowed to write it. The token's
-     * scopes decide both.
+     * Returns whether the token's scopes allow reading a resource type at least as broadly as writing it. For example,
+     * a token that writes the type for all patients must also be able to read it for all patients.
      */
     private boolean mayRead(String type) {
         FhirAccessLevel read = widest(type, Permission.READ, Permission.SEARCH);
@@ -46,9 +49,9 @@ record WriteResponseFilter(Caller caller) {
     }
 
     /**
-     * Returns whether the stored resource contains only what the caller sent. This is false in two cases. First, the
-     * sent resource was not stored, which a 200 response with an OperationOutcome indicates. Second, the server added
-     * an identifier, as it does for each reference to another card.
+     * Returns whether the stored resource contains only data that the caller sent. This is false if the server did not
+     * store the sent resource; the response is then a 200 with an OperationOutcome. It is also false if the server
+     * added an identifier, which it does for each reference to another card.
      */
     private static boolean isEcho(Entry request, ObjectNode response, JsonNode stored) {
         JsonNode result = response.path("response");

@@ -57,8 +57,8 @@ record FhirPath(UnaryOperator<List<FhirPathElement>> parent, Optional<String> na
     }
 
     /**
-     * Returns the child elements with this name. Fails if FHIR defines the name for none of the parents. A misspelled
-     * name is therefore not mistaken for an absent element.
+     * Returns the child elements with this name. Fails if the name is not a valid FHIR element of any of the parents.
+     * This check keeps a misspelled name from being mistaken for an absent element.
      */
     private static List<FhirPathElement> children(List<FhirPathElement> parents, String name) {
         if (!parents.isEmpty()

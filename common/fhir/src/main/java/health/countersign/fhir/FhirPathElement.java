@@ -60,8 +60,8 @@ record FhirPathElement(FhirPathElement parent, String key, int index, Value valu
     }
 
     /**
-     * Returns the JSON field names of the child element with this name. A choice element may also be named with its
-     * type suffix. The result is empty if there is no such element.
+     * Returns the JSON field names under which the named child element can appear. A choice element can be named with
+     * or without its type, as in {@code valueString} or {@code value}. The result is empty if there is no such element.
      */
     List<String> keys(String name) {
         if (structure == null || name.startsWith("_") || name.equals("resourceType")) {

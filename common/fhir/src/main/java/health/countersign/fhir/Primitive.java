@@ -41,7 +41,7 @@ enum Primitive {
 
     private final String fhirName;
 
-    @SuppressWarnings("ImmutableEnumChecker") // all predicates are stateless
+    @SuppressWarnings("ImmutableEnumChecker") // the format predicates are stateless, so this enum is immutable
     private final Predicate<JsonNode> format;
 
     private final String expectedFormat;

@@ -141,8 +141,8 @@ public record ResourceSubsetter(Summary summary, Set<String> elements) {
     }
 
     /**
-     * Returns whether a resource has the SUBSETTED tag that {@link #subset} adds. A SUBSETTED tag from another server
-     * is ignored; it is recognized by its different display text.
+     * Returns whether this server has tagged a resource as SUBSETTED (see {@link #subset}). Another server's SUBSETTED
+     * tag has a different display text and is ignored.
      */
     public static boolean isSubsetted(JsonNode resource) {
         ObjectNode tagged = JsonNodeFactory.instance.objectNode();

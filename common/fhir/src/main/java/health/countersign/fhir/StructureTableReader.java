@@ -45,8 +45,9 @@ final class StructureTableReader {
     }
 
     /**
-     * First pass over a line of the structure table: registers the name of the code list, resource or type that the
-     * line declares. All names must be registered before the elements are read, because types refer to each other.
+     * Registers the name of the code list, resource or type that a line of the FHIR structure file declares. This is
+     * the first of two passes over the file. Types refer to each other, so all names must be known before the second
+     * pass reads their elements.
      */
     private void declare(String[] tokens) {
         switch (tokens[0]) {

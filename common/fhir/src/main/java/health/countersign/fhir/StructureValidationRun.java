@@ -20,8 +20,9 @@ final class StructureValidationRun {
 
     private final Map<String, TypeDefinition> structures;
     /**
-     * The type of the field that holds a primitive's extensions, such as {@code _given}. Unlike other objects, this one
-     * is valid if it contains only an id. The primitive's value is in the sibling field, such as {@code given}.
+     * The FHIR type definition for JSON fields such as {@code _given}, which hold the id and extensions of a primitive
+     * value. Such an object is allowed to contain only an id, because the value itself is in the sibling field ({@code
+     * given}). Other objects with only an id are invalid.
      */
     private final TypeDefinition extensionsOfPrimitive;
 
@@ -113,8 +114,8 @@ final class StructureValidationRun {
     }
 
     /**
-     * Validates one JSON field. For a required or choice element, returns its bit in the mask of elements that are
-     * present. Returns 0 for other elements.
+     * Validates one JSON field. Returns the bit that marks the field's element as present. The caller collects these
+     * bits in a mask. Only required elements and choice elements have a bit; the result is 0 for all others.
      */
     private long checkProperty(
             JsonNode object, Map.Entry<String, JsonNode> property, TypeDefinition structure, ElementLocation location) {

@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The fields that objects of one FHIR type may have. It is populated while the FHIR definitions are loaded and never
- * changes afterwards.
+ * The definition of one FHIR type, which lists the fields that its objects can have. It is populated while the FHIR
+ * definitions are loaded and never changes afterwards.
  */
 final class TypeDefinition {
     private static final FieldDefinition.Type RESOURCE_TYPE = new FieldDefinition.Type(Primitive.CODE, null);
@@ -62,8 +62,8 @@ final class TypeDefinition {
     }
 
     /**
-     * Returns the name of the element for the lowest bit that is set in the mask. Each required or choice element has
-     * its own bit.
+     * Returns the name of the element that a bit mask identifies. Each required or choice element has its own bit. If
+     * several bits are set, the lowest one is used.
      */
     String elementOf(long slotBits) {
         return slots.get(Long.numberOfTrailingZeros(slotBits));

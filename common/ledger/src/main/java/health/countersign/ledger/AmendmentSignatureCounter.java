@@ -53,14 +53,19 @@ public final class AmendmentSignatureCounter {
     }
 
     /**
-     * Returns the members that signed an amendment with their existing recovery key, which is the one listed in the
-     * epoch {@code before}.
+     * Returns the members that signed an amendment (a new version of the consortium document) with their existing
+     * offline recovery key.
+     *
+     * @param before the epoch that the amendment replaces; it lists the existing keys
      */
     static Set<OrganizationId> agreeing(Epoch before, Amendment amendment, SignatureVerifier verifier) {
         return new AmendmentSignatureCounter(before, amendment, verifier).agreeing;
     }
 
-    /** Returns the signing status of an amendment that is {@linkplain AmendmentValidator well-formed}. */
+    /**
+     * Returns which members have signed an amendment (a new version of the consortium document), and whether their
+     * signatures are sufficient. The amendment must already have passed {@link AmendmentValidator}.
+     */
     public static AmendmentSigningStatus of(Epoch before, Amendment amendment, SignatureVerifier verifier) {
         AmendmentSignatureCounter counter = new AmendmentSignatureCounter(before, amendment, verifier);
         Set<OrganizationId> all = new TreeSet<>(before.members());
@@ -94,10 +99,10 @@ public final class AmendmentSignatureCounter {
     }
 
     /**
-     * Returns whether the amendment has all signatures that are mandatory for this member. Every member must sign the
-     * consortium's first amendment. A joining member must sign with its new recovery key. A member that changes its
-     * keys must sign with both its old and its new recovery key. If the old key is lost, the signatures of all other
-     * members replace the signature with that key.
+     * Returns whether the given member has signed as required for this amendment (a new version of the consortium
+     * document). Every member must sign the consortium's first amendment. A joining member must sign with its new
+     * recovery key. A member that changes its keys must sign with both its old and its new recovery key. If it has lost
+     * the old key, all other members must sign in place of that key.
      */
     private boolean hasRequiredSignatures(Organization member) {
         OrganizationId id = member.id();

@@ -25,8 +25,9 @@ import java.util.TreeSet;
  */
 public final class AmendmentTracker {
     /**
-     * The maximum number of amendments to retain while they still lack signatures. The limit applies separately to each
-     * set of signers. A member that floods the Kafka topic therefore evicts only its own oldest amendments.
+     * The maximum number of incompletely signed amendments (proposed versions of the consortium document) to keep in
+     * memory. Amendments are grouped by the set of members that signed them, and the limit applies to each group. A
+     * member that floods the Kafka topic therefore evicts only its own oldest amendments.
      */
     private static final int MAX_OPEN = 16;
 
@@ -77,8 +78,8 @@ public final class AmendmentTracker {
     }
 
     /**
-     * Returns the current members that signed the amendment with their existing recovery key. Signatures made with
-     * newly introduced keys are ignored, because anyone can create a key.
+     * Returns the current members that signed the amendment with their existing recovery key. Signatures made with a
+     * key that the amendment itself introduces are ignored, because anyone can create a key.
      */
     private Set<OrganizationId> backers(Amendment amendment) {
         return AmendmentSignatureCounter.agreeing(precedingEpoch(amendment).orElseThrow(), amendment, verifier);
@@ -148,8 +149,8 @@ public final class AmendmentTracker {
     }
 
     /**
-     * Returns the current epoch of lane 0 according to the members. Each member publishes a signed report when it sees
-     * a new epoch on the ledger. If the reports disagree, the epoch with the most reports is chosen.
+     * Returns the current epoch of lane 0, as reported by the members. Each member publishes a signed report when it
+     * sees a new epoch on the ledger. If the reports disagree, the epoch with the most reports is chosen.
      */
     public synchronized Epoch witnessedEpoch() {
         Epoch epoch = first;

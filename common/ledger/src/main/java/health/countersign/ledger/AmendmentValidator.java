@@ -68,9 +68,9 @@ public final class AmendmentValidator {
     }
 
     /**
-     * Checks the restrictions on the consortium's first amendment. It is not allowed to change members or policies,
-     * except to remove members. Its purpose is to prove that every member's software supports epochs. Removal is
-     * allowed so that a member that never upgrades cannot block it.
+     * Checks the restrictions on the first amendment (new version) of the consortium document. That amendment exists to
+     * prove that every member's software supports epochs. It is not allowed to change members or policies, except to
+     * remove members. Removal is allowed so that a member that never upgrades cannot block the amendment.
      */
     private Optional<String> checkFirstAmendment() {
         boolean removes = next.organizations().size() < old.organizations().size();

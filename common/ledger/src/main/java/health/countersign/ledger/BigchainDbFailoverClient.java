@@ -49,8 +49,8 @@ final class BigchainDbFailoverClient {
         WebClientOptions options = new WebClientOptions()
                 .setFollowRedirects(false)
                 .setConnectTimeout((int) timeout)
-                // The idle timeout closes a connection after this client has abandoned a response and stopped reading
-                // it.
+                // Set an idle timeout. It closes a connection whose response this client has stopped reading, which
+                // would otherwise stay open.
                 .setIdleTimeoutUnit(TimeUnit.MILLISECONDS)
                 .setIdleTimeout(2 * (int) timeout);
         this.client = WebClient.create(vertx, options, new PoolOptions().setHttp1MaxSize(CONNECTIONS));

@@ -47,7 +47,8 @@ final class CommitNotificationClient {
         this.client = vertx.createWebSocketClient(new WebSocketClientOptions()
                 .setConnectTimeout((int) timeout)
                 .setMaxMessageSize(LIMITS.bytes())
-                // The idle timeout detects a node that died without closing the connection: it stops answering pings.
+                // Set an idle timeout to detect a node that died without closing the connection. Such a node no longer
+                // answers pings, so the connection becomes idle.
                 .setIdleTimeoutUnit(TimeUnit.MILLISECONDS)
                 .setReadIdleTimeout((int) READ_IDLE_TIMEOUT.toMillis()));
     }

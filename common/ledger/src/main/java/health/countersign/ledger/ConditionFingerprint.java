@@ -4,9 +4,9 @@ import java.util.Base64;
 import java.util.HexFormat;
 
 /**
- * The compact form of a ledger spending condition, which defines the signatures needed to spend an output. It has the
- * condition's type, hash and cost, but not its keys. Signed inputs and condition URIs refer to a condition in this
- * form.
+ * A compact summary of a ledger spending condition. A spending condition defines the signatures needed to spend a
+ * transaction output. The summary has the condition's type, hash and cost, but not its keys. Transaction inputs and
+ * condition URIs use it to refer to a condition.
  *
  * @param threshold true for an m-of-n condition, false for a single key
  * @param hash the SHA-256 hash, as 64 lower-case hex digits

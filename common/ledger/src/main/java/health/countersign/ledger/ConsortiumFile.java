@@ -45,7 +45,7 @@ public final class ConsortiumFile {
         if (!(verifier instanceof Ed25519)) {
             return parseAndVerify(json, verifier);
         }
-        synchronized (ConsortiumFile.class) { // concurrent callers wait instead of repeating the work
+        synchronized (ConsortiumFile.class) { // lock so that concurrent callers verify the file only once
             return VERIFIED.get(Digest.of(json), unknown -> parseAndVerify(json, verifier));
         }
     }

@@ -25,7 +25,7 @@ public final class EpochRegistry {
         entered.add(EpochTransactionRules.of(Epoch.first(consortium), verifier));
     }
 
-    /** Returns the latest epoch that lane 0 has entered. */
+    /** Returns the latest epoch that has started on lane 0. */
     public EpochTransactionRules latest() {
         return entered.get(entered.size() - 1);
     }

@@ -15,8 +15,8 @@ public sealed interface Fulfillment {
     record Signed(String publicKey, Signature signature) implements Fulfillment {}
 
     /**
-     * The fulfillment of an m-of-n condition: fulfillments for m subconditions, and fingerprints (hashes) of the
-     * remaining ones.
+     * The signatures that satisfy an m-of-n spending condition. It holds a fulfillment (signatures) for each of the m
+     * satisfied subconditions. For each other subcondition, it holds only a fingerprint (hash).
      */
     record Threshold(List<Fulfillment> fulfilled, List<ConditionFingerprint> others) implements Fulfillment {
         public Threshold {

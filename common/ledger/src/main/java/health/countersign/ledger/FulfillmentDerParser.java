@@ -33,8 +33,9 @@ final class FulfillmentDerParser {
     }
 
     /**
-     * Parses a fulfillment. Throws {@link MalformedFulfillmentException}, or the exception of a constructor that
-     * rejects one of its parts.
+     * Parses the DER bytes of a fulfillment (the signatures of a transaction input). Invalid input causes a {@link
+     * MalformedFulfillmentException}. An invalid part, such as a key or signature, can instead cause the exception that
+     * the part's constructor throws.
      */
     static Fulfillment read(byte[] der) {
         if (der.length > Fulfillment.MAX_BYTES) {

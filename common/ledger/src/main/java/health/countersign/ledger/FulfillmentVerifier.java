@@ -8,7 +8,10 @@ import java.util.List;
 final class FulfillmentVerifier {
     private FulfillmentVerifier() {}
 
-    /** Returns whether every signature in the input's fulfillment is valid for the input's message. */
+    /**
+     * Returns whether all signatures of a transaction input are valid. Each is verified against the digest that the
+     * input's signers must sign.
+     */
     static boolean verifies(Transaction tx, int input, SignatureVerifier verifier) {
         List<Fulfillment.Signed> signatures = tx.fulfillments().get(input).signatures();
         byte[] message = tx.message(input);

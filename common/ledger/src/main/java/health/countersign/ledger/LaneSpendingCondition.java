@@ -17,8 +17,8 @@ import java.util.TreeSet;
 
 /**
  * Defines the signatures that the ledger requires on a lane's next transaction. The signers must satisfy the seal
- * policy, which lists the organizations that must sign a batch. They all sign with their online seal keys, or all with
- * their offline recovery keys. The recovery keys ensure that losing online keys never blocks a lane.
+ * policy, which lists the organizations that must sign a batch. Normally they all sign with their online seal keys. If
+ * those keys are lost, they can all sign with their offline recovery keys instead, so the lane is never blocked.
  */
 public final class LaneSpendingCondition {
     /** The type of key with which the organizations sign. */
@@ -83,8 +83,9 @@ public final class LaneSpendingCondition {
     }
 
     /**
-     * Returns the organization that owns the given public key. {@code branch} selects whether seal keys or recovery
-     * keys are searched.
+     * Returns the organization that owns the given public key.
+     *
+     * @param branch the type of key to search: online seal keys or offline recovery keys
      */
     public Optional<OrganizationId> owner(Branch branch, String publicKey) {
         return keys.get(branch).entrySet().stream()
@@ -99,12 +100,12 @@ public final class LaneSpendingCondition {
     }
 
     /**
-     * Combines signatures into the fulfillment (multi-signature) of a transaction input. Returns empty if there are too
-     * few signatures. To keep the result deterministic, it uses only as many as the seal policy needs and prefers the
-     * lowest organization ids.
+     * Combines the organizations' signatures into the multi-signature (fulfillment) of a transaction input. Returns
+     * empty if there are too few signatures. Surplus signatures are dropped, and those of the lowest organization ids
+     * are kept, so the result is deterministic.
      *
-     * @param signatures each organization's verified signature over the input's message; {@code branch} specifies
-     *     whether they were made with seal keys or recovery keys
+     * @param branch whether the signatures were made with online seal keys or offline recovery keys
+     * @param signatures the key is an organization, and the value is its verified signature for the input
      */
     public Optional<SignedFulfillment> fulfill(Branch branch, Map<OrganizationId, Signature> signatures) {
         Branch other = branch == Branch.SEAL ? Branch.RECOVERY : Branch.SEAL;

@@ -46,14 +46,14 @@ public final class LaneTransactionBuilder {
         return lock;
     }
 
-    /** Returns whether the seal policy names the organization. */
+    /** Returns whether the organization is one of the batch signers that the consortium's seal policy names. */
     public boolean isSealer(OrganizationId organization) {
         return sealers.contains(organization);
     }
 
     /**
-     * Returns the unsigned first (genesis) transaction of a lane. Each founding member signs the returned transaction's
-     * {@code message(0)} with its seal key.
+     * Returns the unsigned first (genesis) transaction of a lane. The founding members then sign its digest, {@code
+     * message(0)}, with their seal keys.
      */
     public TransactionBody genesis(int lane) {
         if (lane < 0 || lane >= document.lanes()) {
@@ -95,8 +95,8 @@ public final class LaneTransactionBuilder {
     }
 
     /**
-     * Returns the signature condition for a lane's first (genesis) transaction. It requires the seal key of every
-     * signing founder.
+     * Returns the signature condition for a lane's first (genesis) transaction. Each founding member that {@code
+     * genesisSigners()} returns must sign with its seal key.
      */
     SpendingCondition genesisCondition() {
         List<SpendingCondition> keys = genesisSigners()
@@ -106,8 +106,8 @@ public final class LaneTransactionBuilder {
     }
 
     /**
-     * Builds the unsigned transaction that writes a batch to a lane. If the batch starts a new epoch, the transaction's
-     * output requires the signatures that the new epoch defines.
+     * Builds the unsigned transaction that writes a batch to a lane. The transaction's output defines who must sign the
+     * lane's next transaction. If the batch starts a new epoch, those signers are taken from the new epoch.
      */
     public UnsignedTransaction draft(String laneId, Batch batch) {
         LaneSpendingCondition after = batch.amendment()

@@ -171,9 +171,9 @@ final class LaneTransactionFetcher {
     }
 
     /**
-     * Fills the gap between the last delivered transaction and the first one in {@code links}. It fetches the missing
-     * transactions, newest first, and prepends each to {@code links}. The result is false if too many are missing to
-     * hold in memory.
+     * Fetches the transactions that are missing between the last one delivered to the handler and the first one in
+     * {@code links}. They are fetched newest first, and each is prepended to {@code links}. The future yields false if
+     * the missing transactions are too many to hold in memory.
      */
     private Future<Boolean> collectAncestors(Deque<Transaction> links) {
         Transaction first = links.element();
@@ -208,8 +208,9 @@ final class LaneTransactionFetcher {
     }
 
     /**
-     * Reads the blocks from {@code height} to {@code last}, and passes this lane's transactions in them to the handler.
-     * It completes a single promise instead of chaining futures, because the number of blocks is unbounded.
+     * Reads the blocks from {@code height} to {@code last}, and passes this lane's transactions to the handler. It
+     * completes {@code done} at the end. A single promise is used because a chain of futures would grow with every
+     * block.
      */
     private void walkBlocks(long height, long last, Promise<Void> done) {
         if (height > last || closed) {

@@ -76,9 +76,9 @@ public final class LedgerVerifier {
     }
 
     /**
-     * Verifies the next transaction of a lane and applies each valid change to the lane's state. Even an invalid
-     * transaction becomes the lane's latest transaction if it spends the previous one's output, because the ledger has
-     * committed it.
+     * Verifies the next transaction of a lane and applies each valid change to the lane's state. A transaction that
+     * spends the previous transaction's output always becomes the lane's latest transaction. This holds even if it is
+     * invalid, because the ledger has already committed it.
      *
      * @throws UnsupportedTransactionException if the transaction cannot be verified; the state is then unchanged
      */
@@ -208,8 +208,9 @@ public final class LedgerVerifier {
     }
 
     /**
-     * Returns whether the batch uses a feature that was added after version 1 of the protocol. During the consortium's
-     * first epoch, every change in such a batch is invalid, because older releases cannot read the batch.
+     * Returns whether the batch uses a feature that was added after version 1 of the protocol. Such features are not
+     * allowed in the consortium's first epoch, because older releases cannot read them. A batch that uses one in that
+     * epoch has all its changes treated as invalid.
      */
     private static boolean usesLaterFeature(Batch batch) {
         return !batch.numbers().isEmpty()
@@ -218,9 +219,8 @@ public final class LedgerVerifier {
     }
 
     /**
-     * Returns whether the transaction's batch has a newer format than this program can read. The result is always false
-     * in the consortium's first epoch. A newer format requires an amendment of the consortium, which starts a new
-     * epoch.
+     * Returns whether the transaction's batch has a newer format than this program can read. Members can enable a newer
+     * format only by starting a new epoch. The result is therefore always false in the consortium's first epoch.
      */
     private static boolean isOfLaterFormat(Transaction tx, LaneState state) {
         return state.version() > 1
@@ -235,8 +235,9 @@ public final class LedgerVerifier {
     }
 
     /**
-     * Returns whether the signers satisfy the seal policy, counting organizations rather than keys. Seal keys and
-     * recovery keys are counted separately and cannot be mixed.
+     * Returns whether enough organizations have signed to satisfy the seal policy, which defines who must sign a batch.
+     * Each organization counts once. The policy must be met with online seal keys alone or with offline recovery keys
+     * alone.
      */
     private static boolean satisfiesSealPolicy(Fulfillment fulfillment, LaneSpendingCondition lock) {
         for (LaneSpendingCondition.Branch branch : LaneSpendingCondition.Branch.values()) {

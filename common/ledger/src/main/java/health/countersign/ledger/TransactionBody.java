@@ -100,8 +100,9 @@ public final class TransactionBody {
     }
 
     /**
-     * Returns the canonical JSON with {@code null} in place of the id and the signatures. To compute the message to
-     * sign, append the reference to the spent output to this string and hash the result.
+     * Returns the canonical JSON with {@code null} in place of the id and the signatures. This string is the basis of
+     * the digest that signers sign. The digest is the hash of this string followed by the reference to the output that
+     * the input spends.
      */
     public String text() {
         return parts.text(unsigned());

@@ -53,9 +53,9 @@ record AmendmentApi(
     private static final ObjectMapper JSON = new ObjectMapper();
 
     /**
-     * Mounts the routes that need no token. Amendments (new versions of the consortium document) need none, because
-     * they are already public on the ledger. CORS preflight requests for the consortium's status need none either.
-     * Dashboards on other origins cause these requests, and browsers send them without a token.
+     * Mounts the routes that need no access token. These are the routes for amendments (new versions of the consortium
+     * document), which are already public on the ledger. They also include the CORS preflight for the consortium's
+     * status. Browsers send that preflight without a token when a dashboard runs on another origin.
      */
     void mountOpen(Router router) {
         router.get("/v1/consortium/amendments").handler(this::listInForce);
@@ -91,8 +91,8 @@ record AmendmentApi(
     }
 
     /**
-     * Returns which members have signed an amendment (a new version of the consortium document). A signature that
-     * arrives just after the amendment took effect is not an error.
+     * Returns which members have signed an amendment (a new version of the consortium document). This also succeeds if
+     * the amendment has just taken effect, so that a member who signs late gets no error.
      */
     private AmendmentSigningStatus signatureStatus(Amendment amendment) {
         Epoch latest = self.epoch();

@@ -42,8 +42,9 @@ record AuditLogPage(long after, int limit) {
     }
 
     /**
-     * Renders a page of the report on unclaimed access. The report lists audit log entries from all cards. In each
-     * entry, an organization requested proof that a patient was treated, but did not submit a claim afterward.
+     * Renders a page of the report on unclaimed access, which covers the audit logs of all cards. An access is
+     * unclaimed if an organization requested proof of a patient's treatment but never submitted an insurance claim
+     * afterward.
      */
     ApiResponse unclaimed(List<LoggedAccess> page) {
         return page(

@@ -25,9 +25,9 @@ import io.vertx.ext.web.RoutingContext;
 import java.util.Optional;
 
 /**
- * Handles {@code GET /v1/cards/{card}/visits}, which finds the visit that a bill refers to. If this organization has no
- * read access to medical data, it forwards requests from its own users to an organization that has. Every request is
- * recorded in the access audit log, regardless of its result.
+ * Handles {@code GET /v1/cards/{card}/visits}, which finds the visit that a bill refers to. This organization might not
+ * be allowed to read medical data. In that case, it forwards its own users' requests to an organization that is allowed
+ * to. Every request is recorded in the access audit log, regardless of its result.
  */
 record BillableVisitSearchApi(
         LocalMember self, StoreExecutor store, ClaimCitationCollector citations, AccessAuditor auditor) {
@@ -53,7 +53,10 @@ record BillableVisitSearchApi(
                 .onFailure(context::fail);
     }
 
-    /** Returns whether this service can search the visits locally. Throws if the requester is not authorized here. */
+    /**
+     * Returns whether this service can search a card's visits in its own database, instead of forwarding the search to
+     * another organization. Throws if the requester is not authorized to use this service for the search.
+     */
     private boolean canSearchLocally(SqlSession session, CardId card, OrganizationId requester) {
         if (!self.shares(session, card, requester)) {
             throw Problems.notFound();

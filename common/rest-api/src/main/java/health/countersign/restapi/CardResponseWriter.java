@@ -16,14 +16,13 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
- * Sends a card or its history as an HTTP response. A large attachment is sent both inline and as a file reference, so
- * that older clients keep working. Clients built from commit 5511a7d0 read the inline {@code data}. Clients built from
- * commit 9781805c read the file reference in {@code _data}.
+ * Sends a card or its history as an HTTP response. A large attachment is sent twice, to support two older client
+ * versions: inline in {@code data}, and as a file reference in {@code _data}. Clients built from Git commit 5511a7d0
+ * read the inline data. Clients built from Git commit 9781805c read the file reference.
  */
 record CardResponseWriter(StoreExecutor store, AttachmentFileService files) {
     /**
-     * A serialized response, with a list of the attachment fields in it that hold a file reference instead of inline
-     * data.
+     * A serialized HTTP response, and a list of its attachments whose content is in a separate file instead of inline.
      */
     private record Serialized(ApiResponse response, List<AttachmentField> references) {
         static Serialized of(ObjectNode body) {

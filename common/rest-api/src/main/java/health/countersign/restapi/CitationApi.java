@@ -46,8 +46,8 @@ record CitationApi(
         AccessAuditor auditor,
         CitedContentCache contents) {
     /**
-     * The default access reason for the audit log. It is used if the request gives no reason and the calling
-     * organization is allowed to write claims.
+     * The reason for access that the audit log records if a request states none. This default applies only to
+     * organizations that are allowed to write insurance claims.
      */
     private static final String CLAIM = "claim";
 
@@ -119,10 +119,9 @@ record CitationApi(
     }
 
     /**
-     * A citation (proof that a card entry was committed), and the visit for which it was requested.
+     * A citation (proof that a card entry was committed), and the patient visit that it was requested for.
      *
-     * @param visit the name under which the card stores the billed visit; a claim can use this name to refer to the
-     *     visit
+     * @param visit the reference to the billed visit on the card, for use in an insurance claim
      */
     private record CitationResult(Citation citation, Optional<String> visit) {
         private String what() {

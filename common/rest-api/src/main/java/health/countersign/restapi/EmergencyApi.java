@@ -84,9 +84,9 @@ record EmergencyApi(
     }
 
     /**
-     * Returns the card's parties that are allowed to write the Consent that grants emergency access. If another
-     * organization's service sent the request, fails with 404 unless this organization is one of those parties. Such a
-     * request is never forwarded again.
+     * Returns the card's parties that are allowed to write the Consent that grants emergency access. A request that
+     * another organization forwarded is never forwarded again. It therefore fails with 404 unless this organization is
+     * one of those parties.
      */
     private List<OrganizationId> writers(SqlSession session, CardId card, boolean own) {
         Epoch epoch = self.epoch();

@@ -102,8 +102,8 @@ final class EmergencyPatientSearchApi {
     }
 
     /**
-     * Returns the other organizations that register patients. Emergency patient searches are sent only to them, so that
-     * an insurer does not learn who is in an emergency room.
+     * Returns the other organizations that are allowed to register patients. Emergency patient searches are sent only
+     * to these organizations, so that insurers do not learn who is in an emergency room.
      */
     private List<OrganizationId> otherRegistrars() {
         Epoch epoch = self.epoch();

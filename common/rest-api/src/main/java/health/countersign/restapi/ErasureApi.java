@@ -80,8 +80,8 @@ record ErasureApi(
     }
 
     /**
-     * Returns the section that the request asks to erase. If the request is for the whole card, returns the {@code
-     * identity} section, which stands for the whole card.
+     * Returns the card section that the request asks to erase. A request to erase the whole card is represented by the
+     * {@code identity} section.
      */
     private static Section section(StrictObjectReader fields) {
         boolean whole = fields.has("wholeCard") && fields.bool("wholeCard");

@@ -59,8 +59,8 @@ record IdempotencyKeyHandler(StoreExecutor work, InstantSource clock) {
         String digest = digest(context);
         ResponseRecorder responseRecorder = (session, change, response) -> new IdempotencyKeyTable(session)
                 .put(key, new StoredResult(digest, change, encode(response)), any -> true, clock.millis());
-        // Look the key up on the database's write connection, because read connections see recent requests only after a
-        // commit.
+        // Look up the idempotency key on the database's write connection. A read connection would miss recent requests
+        // whose database transaction has not committed yet.
         return work.write(session -> new IdempotencyKeyTable(session)
                         .find(key)
                         .map(storedResult -> replay(session, storedResult, digest)))
@@ -72,9 +72,8 @@ record IdempotencyKeyHandler(StoreExecutor work, InstantSource clock) {
     }
 
     /**
-     * Returns the stored response to a repeated request. Fails with 409 (in progress) if the change from the first
-     * request has not appeared in Kafka yet. This also applies if another replica of the service handled the first
-     * request.
+     * Returns the stored response to a repeated request. Fails with 409 (in progress) until the original request's
+     * change has appeared in Kafka. It does not matter which replica of the service handled the original request.
      */
     private static ApiResponse replay(SqlSession session, StoredResult storedResult, String digest) {
         if (!storedResult.digest().equals(digest)) {

@@ -15,8 +15,8 @@ import java.util.List;
 /** Fetches transactions from the organization's ledger node, up to the size limit of one response. */
 record LedgerPageFetcher(Ledger ledger) {
     /**
-     * The size limit for one response page of ledger transactions. No more transactions are fetched once their total
-     * length reaches it, so the last ones can exceed it.
+     * The size limit in bytes for one page of ledger transactions in a response. Fetching stops once the limit is
+     * reached, so a page can be slightly larger.
      */
     private static final long MAX_BYTES = 16_000_000;
     /** The number of transactions that are fetched concurrently. */

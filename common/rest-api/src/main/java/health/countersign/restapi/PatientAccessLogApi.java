@@ -26,8 +26,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The endpoint that shows a patient who read their card at a given organization. The patient calls their own
- * organization's service. That service forwards the request to the organization whose audit log is requested.
+ * The endpoint that lets a patient see who at a given organization has read the patient's card. The patient calls their
+ * own organization's service. That service forwards the request to the given organization, which holds the audit log.
  */
 record PatientAccessLogApi(LocalMember self, StoreExecutor store, RemoteAuditLogClient remote, AccessAuditor auditor) {
     private static final Logger LOG = LoggerFactory.getLogger(PatientAccessLogApi.class);

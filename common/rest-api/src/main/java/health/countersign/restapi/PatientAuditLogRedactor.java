@@ -5,15 +5,15 @@ import health.countersign.store.audit.AuditLogTable.AccessEvent;
 import java.util.regex.Pattern;
 
 /**
- * Removes information about other people from an audit log entry before a patient sees it. A query that concerns
- * several patients is logged for each of them, so its parameters and free-text purpose can name other people. Entries
- * are redacted when they are read, so that older entries are covered too.
+ * Removes information about other people from an audit log entry before a patient sees it. A query about several
+ * patients appears in the log of each of them. Its parameters and its free-text purpose can therefore name other
+ * people. Redaction happens when the log is read, so that it also covers older entries.
  */
 final class PatientAuditLogRedactor {
     /**
-     * Matches the part of an audit log description that may name other patients. The match starts at a URL query
-     * string, at the first {@code name=value} pair, or at the search text after the word {@code trace}. It extends to
-     * the end of the description.
+     * Matches the end of an audit log description, from the point where search terms begin. These terms can name other
+     * patients. They begin at a URL query string, at the first {@code name=value} pair, or after the leading word
+     * {@code trace}.
      */
     private static final Pattern QUERY = Pattern.compile("(\\?| [^ ?=]*=|(?<=^trace) ).*", Pattern.DOTALL);
 

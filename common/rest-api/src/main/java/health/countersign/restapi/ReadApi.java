@@ -167,8 +167,9 @@ record ReadApi(
     }
 
     /**
-     * Responds with a card's access audit log. Before reading, it migrates the card's entries from the legacy audit
-     * table in the read model. A replica that still runs Countersign's first release may have written entries there.
+     * Responds with a card's access audit log. First moves the card's entries from the legacy audit table into the
+     * current log. The legacy table can gain entries while any replica of this service still runs Countersign's first
+     * release.
      */
     private void reads(RoutingContext context) {
         CardAccessPolicy reader = CardAccessPolicy.of(context, self.id());

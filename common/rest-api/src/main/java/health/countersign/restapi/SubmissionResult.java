@@ -24,9 +24,9 @@ import java.util.List;
  */
 record SubmissionResult(ApiResponse response, List<OutboxRecord> linked) {
     /**
-     * Extends a change of a card's parties to the same patient's linked cards, by signing an equivalent change for each
-     * of them. Other kinds of change are not extended. The response gets a warning for each linked card that could not
-     * be included.
+     * Applies a change of one card's parties to the patient's other (linked) cards as well, by signing an equivalent
+     * change for each. Does nothing for other kinds of change. Adds a warning to the response for each linked card that
+     * could not be included.
      */
     static SubmissionResult withLinkedCards(
             LocalMember self, SqlSession session, Submitter submitter, Submission submission, OutboxRecord signed) {

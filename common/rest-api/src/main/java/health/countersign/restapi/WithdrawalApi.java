@@ -26,8 +26,8 @@ import java.time.InstantSource;
 import java.util.Optional;
 
 /**
- * Handles {@code DELETE /v1/proposals/{change}}, which withdraws a proposal that does not have enough approvals yet.
- * The validator decides whether the withdrawal came in time, so the request waits for its outcome.
+ * Handles {@code DELETE /v1/proposals/{change}}, which withdraws a proposed change that does not have enough approvals
+ * yet. The validator decides whether the withdrawal came in time. The response is sent once that decision is known.
  */
 record WithdrawalApi(
         LocalMember self,

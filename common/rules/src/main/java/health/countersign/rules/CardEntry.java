@@ -17,8 +17,8 @@ public record CardEntry(String type, String id, JsonNode resource, Section secti
     }
 
     /**
-     * Returns the entry's type and id, such as {@code Observation/123}. This name identifies the entry in a change's
-     * touches and in references within the card.
+     * Returns the entry's type and id, such as {@code Observation/123}. References within the card use this name. A
+     * change also uses it to list the entry among its touches.
      */
     public String name() {
         return type + "/" + id;

@@ -16,11 +16,11 @@ import java.util.stream.Stream;
 /**
  * A decrypted change as input to the review rules. Its content has been checked against its signed header.
  *
- * @param touches a map whose key is a touched name, such as {@code Observation/123} or {@code paid|Claim/9}. The value
- *     is the last change to that name that the author saw, or empty for a new name. The caller has checked that the
- *     names match the header's touches exactly.
- * @param citations fields of other resources that the author disclosed with proofs; only those verified against the
- *     ledger are included
+ * @param touches the names that the change modifies, with their previous versions. The key is a name, such as {@code
+ *     Observation/123} or {@code paid|Claim/9}. The value is the last change to that name that the author saw, or empty
+ *     for a new name. The caller has checked that the names match the header's touches exactly.
+ * @param citations fields of other resources that the author disclosed to the reviewers, with proof that they were
+ *     committed; only fields whose proof was verified against the ledger are included
  */
 public record ProposedChange(
         CardId card,
@@ -68,17 +68,19 @@ public record ProposedChange(
     }
 
     /**
-     * Returns the version on which this change's update of a name, such as {@code Observation/123}, is based. A version
-     * is identified by the change that wrote it. Returns empty if the name is new, or if this change does not touch it.
+     * Returns the id of the earlier change whose version of an entry this change replaces. Returns empty if the entry
+     * is new, or if this change does not touch it.
+     *
+     * @param name the entry's name, such as {@code Observation/123}, or another name that a change can touch
      */
     public Optional<ChangeId> base(String name) {
         return touches.getOrDefault(name, Optional.empty());
     }
 
     /**
-     * Returns the resource type of a reference's target. The type is taken from the reference itself if possible.
-     * Otherwise the target is looked up among the resources that the change includes proofs for, and then among the
-     * resources that it writes.
+     * Returns the resource type that a reference points to. The type is taken from the reference itself if possible.
+     * Otherwise the target is looked up in two places, in this order: the committed resources that the change cites as
+     * evidence, and the resources that the change writes.
      */
     public Optional<String> typeOf(FhirReference reference) {
         return reference

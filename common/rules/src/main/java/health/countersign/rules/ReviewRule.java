@@ -37,9 +37,9 @@ public interface ReviewRule {
     }
 
     /**
-     * Creates a finding, which reports one defect at a JSON pointer. The pointer is truncated before the first field
-     * name that does not look like a FHIR element name. Such a name could contain patient data, and findings are sent
-     * unencrypted.
+     * Creates a finding, which reports one defect at a JSON pointer. Findings are sent unencrypted, so the pointer must
+     * not contain patient data. It is therefore cut off before the first segment that does not look like a FHIR element
+     * name.
      */
     private static ReviewFinding finding(String code, String pointer) {
         return new ReviewFinding(code, JsonPointerSanitizer.safePrefix(pointer));

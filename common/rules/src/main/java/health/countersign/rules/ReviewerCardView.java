@@ -7,9 +7,8 @@ import java.util.stream.Stream;
 
 /**
  * One organization's view of a card while it reviews a change. It holds the current resources of the sections that the
- * organization can read, including resources from earlier changes that are still pending. A resource can have several
- * pending versions. In that case, the view shows the version on which the reviewed change is based. If there is no such
- * version, it shows the latest.
+ * organization can read. This includes resources from earlier changes that are not committed yet. If a resource has
+ * several uncommitted versions, the view shows the one that the reviewed change builds on, or else the latest.
  */
 public interface ReviewerCardView {
     /** Returns whether this organization can read the section. If not, this view has none of its entries. */
@@ -21,9 +20,9 @@ public interface ReviewerCardView {
     Optional<CardEntry> find(FhirReference reference);
 
     /**
-     * Resolves a reference to a resource that the reviewed change can rely on. The resource must be committed, or come
-     * from a change that the reviewed change depends on. Other pending changes are ignored, because they may already
-     * have been rejected.
+     * Resolves a reference among the resources that the change under review builds on. These are the committed
+     * resources and the resources written by the change's dependencies. Other uncommitted changes are ignored, because
+     * they might already have been rejected.
      */
     Optional<CardEntry> findInBase(FhirReference reference);
 

@@ -240,8 +240,8 @@ public final class MemberServiceRuntime {
     }
 
     /**
-     * Runs an indexing step repeatedly until it reports that no work remains. This indexes the entries that an earlier
-     * release wrote, before FHIR clients query them.
+     * Indexes the entries that an earlier release wrote, before FHIR clients query them. The given step is repeated
+     * until it reports that no work remains.
      */
     private Future<Void> reindex(Predicate<ResourceIndex> step) {
         return store.write(session -> step.test(new ResourceIndex(session, self.id())))
@@ -271,7 +271,7 @@ public final class MemberServiceRuntime {
     }
 
     /**
-     * Returns the registry of the other members' service URLs, which they publish in updates of the consortium
+     * Returns the registry of the other members' service URLs. Members publish their URLs by updating the consortium
      * document.
      */
     MemberEndpointRegistry endpoints() {
@@ -289,7 +289,7 @@ public final class MemberServiceRuntime {
         return readiness;
     }
 
-    /** Ends all long-polling waits in preparation for shutdown. */
+    /** Ends all waiting long-poll requests in preparation for shutdown. */
     public void endWaiting() {
         waiters.stop();
     }

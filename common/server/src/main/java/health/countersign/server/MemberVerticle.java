@@ -34,8 +34,8 @@ public final class MemberVerticle extends VerticleBase {
     private static final String STORE = "store";
     private static final String VIEW = "view";
     /**
-     * The time allowed for stopping the background work, in seconds. It is a small part of the 30 s available for
-     * shutdown. If Kafka is unavailable, pending requests take most of the 30 s, and closing the Kafka clients also
+     * The time allowed for stopping the background work, in seconds. It is short, because the whole shutdown must fit
+     * into 30 seconds. If Kafka is unavailable, pending requests need most of that time. Closing the Kafka clients also
      * takes time.
      */
     private static final long STOP_TIMEOUT_SECONDS = 5;

@@ -52,14 +52,15 @@ public record ChangeContentEraser(SqlSession session) {
             Map.entry("signed_proposals", "UPDATE signed_proposals SET ciphertext = NULL WHERE ord IN " + MARKED),
             Map.entry("section_keys", "DELETE FROM section_keys WHERE change_id IN " + MARKED_IDS),
             Map.entry("outbox", "DELETE FROM outbox WHERE change_id IN " + MARKED_IDS),
-            // Delete only the idempotency records of FHIR requests, because only they contain patient data. The other
-            // records contain just an id. They are kept, so that a repeated request is still recognized.
+            // Delete the stored idempotency keys of FHIR requests only, because only their rows contain patient data.
+            // The rows of other requests contain just an id. They are kept, so that a repeated request is still
+            // recognized.
             Map.entry(
                     "idempotency", "DELETE FROM idempotency WHERE key LIKE 'fhir %' AND change_id IN " + MARKED_IDS)));
 
     /**
-     * The statement that schedules the erased attachment files for deletion and removes their encryption keys from the
-     * table {@code loose_files}.
+     * The SQL statement that schedules erased attachment files for deletion. It also removes their encryption keys from
+     * {@code loose_files}, the table of files that may be unreferenced.
      */
     private static final String DELETE_FILES = OrphanFileTable.expireNowSql(" FROM attachments WHERE ord IN " + MARKED);
 

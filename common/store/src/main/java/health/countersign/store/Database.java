@@ -43,8 +43,8 @@ public final class Database implements AutoCloseable {
     /**
      * Opens the database, creates it if it does not exist, and migrates its tables.
      *
-     * @param timeout the time after which callers give up. A write waits for the write lock for only half this time, so
-     *     that its caller still receives the error.
+     * @param timeout how long callers wait for a result. The database's lock timeout is limited to half of this, so
+     *     that a caller receives the lock error before it gives up.
      */
     public static Database open(StoreSettings settings, Duration timeout) throws IOException, SQLException {
         Duration lockTimeout = timeout.dividedBy(2);
@@ -116,9 +116,9 @@ public final class Database implements AutoCloseable {
     }
 
     /**
-     * Makes all earlier writes visible to {@link #readCommitted}. The future completes when they are visible. It also
-     * completes if the database is unavailable for writes, so that records can still be read in an emergency when the
-     * disk is full.
+     * Makes all earlier writes visible to {@link #readCommitted}. The future completes when they are visible, or when
+     * the database turns out not to accept writes. A full disk therefore does not block the reading of patient records
+     * in an emergency.
      */
     public CompletableFuture<Void> makeVisible() {
         return writer.makeVisible().exceptionally(failure -> {

@@ -21,9 +21,9 @@ public record ErasureTable(SqlSession session) {
     public record LatestErasure(Section section, ChangeId change, boolean wholeCard) {
 
         /**
-         * Returns whether this erasure applies to the data that the given change wrote to the erased section. If the
-         * whole card was erased, it always applies. Otherwise it does not apply to a change that lists the erasure as a
-         * dependency, because that change was written afterward.
+         * Returns whether this erasure applies to the data that the given change wrote to the erased section. An
+         * erasure of the whole card applies to every change. An erasure of a section spares the changes that were
+         * written after it. Such changes list the erasure as a dependency.
          */
         boolean covers(Header header) {
             return wholeCard || !header.dependencies().contains(change);
@@ -63,9 +63,9 @@ public record ErasureTable(SqlSession session) {
     }
 
     /**
-     * Returns whether any recorded erasure applies to the data that a change holds for the given section. That section
-     * can differ from the change's own section. For example, a change that adds parties to a card carries the keys of
-     * other sections.
+     * Returns whether any recorded erasure applies to a change's data for the given section. A change can hold data for
+     * sections other than the one that it writes to. For example, a change that adds parties to a card carries the keys
+     * of other sections.
      */
     public boolean cover(Header header, Section section) {
         return of(header.card()).stream().anyMatch(latest -> latest.section() == section && latest.covers(header));

@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Runs the steps of an erasure that need the data before it is deleted. Writes tombstones (hashes that block a later
- * import of the erased data) and redacts the audit log.
+ * Writes tombstones and redacts the audit log when data is erased. A tombstone is a hash that blocks a later import of
+ * the erased data. Both steps need the data, so they run before it is deleted.
  */
 record ErasureTombstoneWriter(SqlSession session) {
     private static final String PATIENT = "Patient";
@@ -56,8 +56,9 @@ record ErasureTombstoneWriter(SqlSession session) {
     }
 
     /**
-     * Redacts the audit log for cards that were erased by an earlier Countersign release. The Patient resources of
-     * these cards are already deleted, so only each card's own audit entries are redacted.
+     * Redacts the audit log for cards that were erased by an earlier Countersign release. Only the audit entries of
+     * those cards are redacted. Other entries cannot be searched for the patients' details, because the Patient
+     * resources are already deleted.
      */
     void catchUp() {
         session.map(

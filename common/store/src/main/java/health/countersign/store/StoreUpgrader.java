@@ -22,8 +22,8 @@ record StoreUpgrader(DatabaseDialect engine) {
      */
     String run(AuditLogContinuityCheck.StoreState storeState, boolean allowNewAuditLog)
             throws IOException, SQLException {
-        // Move old audit log entries out of the read model's tables before migrating the schema. If that migration
-        // tells the operator to delete the read model, any entries still in it would be lost.
+        // Move old audit log entries out of the read model's tables first. The schema migration that follows may tell
+        // the operator to delete the read model, which would destroy those entries.
         Optional<String> next = Optional.of("")
                 .filter(first ->
                         withSession(engine.reader(), session -> new LegacyAuditLogMigration(session).isPending()));

@@ -11,9 +11,9 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /**
- * Starts and stops a BigchainDB network on this machine. It has one node, or four nodes of which one may fail. All
- * state is stored in one directory, so that another process can find the network even while it is stopped. All methods
- * block.
+ * Starts and stops a BigchainDB network on this machine. The network has one node or four; four nodes tolerate one
+ * failure. All state is stored in one directory, so that another process can find the network even while it is stopped.
+ * All methods block.
  */
 public final class BigchainDbNetwork {
     private static final String STATE_FILE = "network.properties";
@@ -26,12 +26,13 @@ public final class BigchainDbNetwork {
     }
 
     /**
-     * Creates the network if its directory has none, starts the processes that are not running, and waits until every
-     * node responds.
+     * Starts the network and waits until every node responds. The network is created first if its directory contains
+     * none. Processes that are already running are reused.
      *
      * @param progress receives one line for each step
      * @throws IllegalArgumentException if the directory contains a network of a different size
-     * @throws health.countersign.processes.ProcessFailedException if a process fails; it includes the end of the log
+     * @throws health.countersign.processes.ProcessFailedException if a process fails; the exception includes the end of
+     *     that process's log
      */
     public static BigchainDbNetwork start(NetworkSettings settings, NodePrograms programs, Consumer<String> progress) {
         BigchainDbNetwork network = find(settings.directory()).orElseGet(() -> create(settings, programs));

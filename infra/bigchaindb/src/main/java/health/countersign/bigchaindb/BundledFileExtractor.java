@@ -26,7 +26,7 @@ final class BundledFileExtractor {
         write(BUILD, directory);
     }
 
-    /** Writes the start script and the modules that it loads to the directory. */
+    /** Writes the script that starts BigchainDB, and the Python modules that it loads, to the directory. */
     static void writeScripts(Path directory) {
         write(SCRIPTS, directory);
     }

@@ -6,14 +6,14 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * Settings for a network of nodes on this machine, which always listen on 127.0.0.1.
+ * Settings for a BigchainDB network on this machine. Its nodes always listen on 127.0.0.1.
  *
  * @param directory the directory for all network data; created if missing
- * @param validators the number of nodes: 1, or 4, which is the minimum that tolerates one failure
+ * @param validators the number of nodes, 1 or 4. Four is the minimum that tolerates one failure.
  * @param firstPort the first port, from 1 to 65000, with ten ports reserved per node; 0 selects free ports. An existing
  *     network keeps its ports.
- * @param mongoDb the URI of a MongoDB server without a database name, such as {@code mongodb://127.0.0.1:27017}, on
- *     which each node uses its own database; if empty, each node runs a stand-in
+ * @param mongoDb the URI of a MongoDB server without a database name, such as {@code mongodb://127.0.0.1:27017}. Each
+ *     node gets its own database on that server. If empty, each node runs a built-in MongoDB substitute.
  */
 public record NetworkSettings(Path directory, int validators, int firstPort, Optional<String> mongoDb) {
     private static final int PORTS_PER_NODE = 10;

@@ -15,8 +15,8 @@ public final class LoopbackPortChooser {
     /**
      * Returns the port to listen on.
      *
-     * @param wanted a port from 1 to 65535, or 0 to choose automatically: {@code previous} if it is free, and otherwise
-     *     any free port
+     * @param wanted a port from 1 to 65535, or 0 to choose automatically. The automatic choice is {@code previous} if
+     *     that port is free, and otherwise any free port.
      * @param previous the port that the server used when it last ran, or 0
      * @throws EmbeddedStartException if {@code wanted} is not 0 and is in use
      */
@@ -49,7 +49,8 @@ public final class LoopbackPortChooser {
 
     private static boolean isFree(int port) {
         try (ServerSocket socket = new ServerSocket()) {
-            // Treat a port in TIME_WAIT, as left by a killed process, as free, because a server can bind to it.
+            // Treat a port in the TIME_WAIT state as free, because a server can bind to it. A killed process leaves its
+            // ports in that state.
             socket.setReuseAddress(true);
             socket.bind(new InetSocketAddress(InetAddress.getAllByName(LOOPBACK)[0], port), 1);
             return true;

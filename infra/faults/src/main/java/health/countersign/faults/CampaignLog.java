@@ -20,7 +20,7 @@ import java.util.Set;
 record CampaignLog(Path file) {
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    /** Returns the seeds that were already run and checked. */
+    /** Returns the random seeds of the fault injection runs that have already been completed and checked. */
     Set<Long> seeds() throws IOException {
         Set<Long> seeds = new HashSet<>();
         if (Files.exists(file)) {

@@ -31,8 +31,8 @@ final class QuiescenceWaiter {
     private static final long SUBSCRIBER_POLL_MILLIS = 250;
 
     /**
-     * The interval between polls of a card's history. It is long because history requests are expensive: one costs the
-     * service more than processing all changes that are still in flight.
+     * The interval between polls of a card's history. The interval is long, because history requests are expensive. A
+     * single request costs the service more than processing all changes that are in flight.
      */
     private static final long HISTORY_POLL_MILLIS = 1_000;
 
@@ -83,8 +83,8 @@ final class QuiescenceWaiter {
         });
         boolean settled;
         int before;
-        // Poll all replicas again until no new changes turn up. One replica may list a change that was still unknown
-        // when the other replicas were polled.
+        // Repeat the polling until no replica reports a new change. If one replica reveals a change, the replicas that
+        // were polled earlier must be checked for that change too.
         do {
             before = countChanges(cards);
             settled = Future.all(replicas.organizations().stream()

@@ -15,9 +15,9 @@ import java.util.Optional;
 import org.apache.commons.io.file.PathUtils;
 
 /**
- * Creates and locates a PostgreSQL server's data directory, named {@code data} inside the server's directory. If this
- * JVM runs as root, PostgreSQL runs as another user, who might not have access to that location. In that case, {@code
- * data} is a symbolic link to a directory under {@code /var/tmp}.
+ * Creates and locates a PostgreSQL server's data directory. It is named {@code data} and is inside the server's
+ * directory. If this JVM runs as root, PostgreSQL runs as another user. If that user cannot access the server's
+ * directory, {@code data} is a symbolic link to a directory under {@code /var/tmp}.
  */
 record DataDirectory(Path directory) {
     private static final Path FALLBACK_DIRECTORY = Path.of("/var/tmp");

@@ -48,8 +48,8 @@ record PostgresOsAccount(Optional<UserPrincipal> other) {
         command.add(ExecutableLocator.require("setpriv", "apt-get install util-linux")
                 .toString());
         command.addAll(List.of("--reuid=" + POSTGRES, "--regid=" + POSTGRES, "--clear-groups", "--"));
-        // Start in the root directory, which every account can access. PostgreSQL's programs must be able to return to
-        // their initial working directory.
+        // Run the command in the root directory, which every account can access. PostgreSQL's programs need access to
+        // the directory in which they were started.
         command.addAll(List.of(
                 ExecutableLocator.require("env", "apt-get install coreutils").toString(), "--chdir=/"));
         command.addAll(arguments);

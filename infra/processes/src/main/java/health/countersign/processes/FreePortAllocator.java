@@ -62,8 +62,9 @@ public final class FreePortAllocator {
             return Optional.of(FileChannel.open(
                     file, StandardOpenOption.CREATE, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS));
         } catch (IOException readOnly) {
-            // Allocate ports without reserving them, because the lock file cannot be opened. This typically happens in
-            // a container with a read-only temporary directory, and a container does not share its ports.
+            // Continue without a lock file, because it cannot be opened. Ports are then allocated without being
+            // reserved against other processes. This typically happens in a container with a read-only temporary
+            // directory. It is harmless there, because a container does not share its ports.
             return Optional.empty();
         }
     }

@@ -5,9 +5,9 @@ import health.countersign.rules.RuleSettings;
 import health.countersign.rules.rule.SharedRuleCatalog;
 
 /**
- * The rules by which a billing office reviews changes. They check that an insurer's claim responses match the office's
- * claims. They also check the office's own claims and payments before submission, just as the other members will. They
- * do not read the medical section.
+ * The rules by which a billing office reviews changes. The rules check that an insurer's claim responses match the
+ * office's claims. They also check the office's own claims and payments before submission, with the same checks that
+ * the other members apply later. No rule reads the medical section.
  */
 public final class BillingRules {
     private BillingRules() {}

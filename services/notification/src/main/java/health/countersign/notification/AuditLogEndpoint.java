@@ -19,8 +19,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Handles {@code GET /v1/reads?card=}: lists who in the caller's organization was notified about a card by this
- * service.
+ * Handles {@code GET /v1/reads?card=}, which returns entries of the access audit log. They show who in the caller's
+ * organization this service has notified about the given card.
  */
 record AuditLogEndpoint(
         Vertx vertx, NotificationAccessPolicy accessPolicy, AuditLogFile file, SubscriptionAuditor auditor)

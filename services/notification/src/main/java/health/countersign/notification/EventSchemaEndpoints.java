@@ -15,20 +15,26 @@ import java.util.Map;
 import org.apache.commons.io.function.Uncheck;
 
 /**
- * Builds and serves the JSON Schemas that events refer to, and the AsyncAPI document. Both take their schemas from the
- * OpenAPI document.
+ * Builds and serves two documents: the JSON Schemas of the notification events, and the AsyncAPI document. Both take
+ * their schemas from the OpenAPI document.
  */
 final class EventSchemaEndpoints {
 
     private static final String COMPONENTS = "#/components/schemas/";
     private static final String DEFINITIONS = "#/$defs/";
 
-    /** The event types that report on a webhook subscription itself. */
+    /**
+     * The event types that report on a webhook subscription rather than on a change: lost events, a test event, or a
+     * disabled subscription.
+     */
     private static final List<String> ANNOUNCEMENTS = List.of("gap", "test", "disabled");
 
     private EventSchemaEndpoints() {}
 
-    /** Adds routes for both documents. They need no authentication and allow cross-origin requests. */
+    /**
+     * Adds the routes for the JSON Schemas and the AsyncAPI document. The routes need no authentication and allow
+     * cross-origin requests.
+     */
     static void mount(Router router) {
         Map.of(CloudEventBuilder.SCHEMAS, schemas(), "/asyncapi.json", asyncApi())
                 .forEach((path, document) -> router.get(path)

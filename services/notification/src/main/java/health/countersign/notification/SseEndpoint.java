@@ -108,8 +108,8 @@ final class SseEndpoint {
     }
 
     /**
-     * Rejects the request. A reconnecting EventSource gives up on any status other than 200, so for a retryable problem
-     * it gets an empty stream with a retry delay.
+     * Rejects a request for an SSE stream. If a reconnecting EventSource should try again later, it gets an empty
+     * stream with a retry delay instead of an error. Any status other than 200 would make it give up.
      */
     private static void reject(RoutingContext context, Problem problem) {
         if (problem.retryable() && isReconnect(context)) {

@@ -9,16 +9,17 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Creates the event ids of one SSE stream. Each id is a cursor from which the stream can resume. For a browser, the id
- * also authorizes reconnects. A browser opens its stream with a one-time ticket in the URL, and its EventSource
- * reconnects to that same URL. The used ticket is then accepted only together with an event id. EventSource sends the
- * id in a header that is not logged.
+ * Creates the event ids of one SSE stream. Each id is a cursor from which the stream can resume.
+ *
+ * <p>For a browser, the id also serves as a credential. The browser opens its stream with a one-time ticket in the URL,
+ * and reconnects to the same URL. The server accepts the used ticket again only together with an event id. EventSource
+ * sends that id in a header, which is not logged.
  */
 record SseEventIdFactory(
         CursorCodec cursors, OrganizationId subscriber, Optional<Ticket> ticket, StreamTicketService tickets) {
     /**
-     * How long a browser can use an SSE event id to reconnect, if page scripts can see that id. A script could put the
-     * id into a URL, and URLs are logged. The limit therefore equals the maximum lifetime of an access token.
+     * How long an SSE event id that is visible to page scripts authorizes a browser to reconnect. It equals the maximum
+     * lifetime of an access token, because a script could leak the id into a logged URL.
      */
     private static final Duration VISIBLE_ID_LIFETIME = Duration.ofMinutes(10);
 

@@ -9,7 +9,10 @@ import io.vertx.core.json.Json;
 import java.util.List;
 import java.util.Map;
 
-/** Writes a subscription's notifications as server-sent events; the id of each is the cursor after it. */
+/**
+ * Writes a subscription's notifications as server-sent events. Each event's id is the cursor for resuming the stream
+ * after that event.
+ */
 final class SseSink implements Subscription.Sink {
     private static final int QUEUE_BYTES = 512 * 1024;
     private static final int RETRY_MILLIS = 2_000;

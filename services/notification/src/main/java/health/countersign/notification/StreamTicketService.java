@@ -38,8 +38,8 @@ final class StreamTicketService {
     private final AesGcm key;
     private final Duration session;
     /**
-     * The one-time tickets that have already been used, by their text. Each is retained until it is too old to open a
-     * stream.
+     * The one-time tickets that have already been used, keyed by the ticket string. Each is retained until it is too
+     * old to open a stream.
      */
     private final Map<String, Instant> used = new HashMap<>();
 

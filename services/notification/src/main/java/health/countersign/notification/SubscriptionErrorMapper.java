@@ -17,8 +17,9 @@ import java.util.Set;
 /** Maps the failures that prevent a subscription from starting to problem responses. */
 record SubscriptionErrorMapper(CursorCodec cursors) {
     /**
-     * The JSON pointers to the top-level parts of a subscription request. A parse error at one of them means that the
-     * request is malformed. An error at any other pointer means that a filter value is invalid.
+     * The JSON pointers to the top-level fields of a subscription request. They are used to classify parse errors. An
+     * error at one of these pointers is reported as a malformed request. An error elsewhere is reported as an invalid
+     * filter value.
      */
     private static final Set<String> REQUEST_POINTERS = Set.of("", "/type", "/id", "/window", "/cursor", "/filter");
 

@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Sends one subscription's notifications to its WebSocket. If the client has set a window, at most that many
- * notifications may be unacknowledged.
+ * Sends one subscription's notifications to its WebSocket. The client can set a window, which limits the number of
+ * unacknowledged notifications.
  */
 final class WebSocketSink implements Subscription.Sink {
     private final StreamSocket socket;

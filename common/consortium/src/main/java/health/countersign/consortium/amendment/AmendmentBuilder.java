@@ -55,8 +55,8 @@ public final class AmendmentBuilder {
     }
 
     /**
-     * Fails if the consortium has never been amended. Its first amendment (update of members and policies) must change
-     * nothing, and serves only to prove that all members have upgraded their software.
+     * Fails if the consortium has never been amended. Members and policies can be edited only from the second amendment
+     * on. The first amendment changes nothing: it only proves that all members have upgraded their software.
      */
     public void requireFirstAmendment() {
         if (before.amendment().isEmpty()) {
@@ -94,8 +94,8 @@ public final class AmendmentBuilder {
     }
 
     /**
-     * Assigns default partners to the members that need them. A member's partners are the other parties of the cards
-     * that it creates. A member needs the defaults if its current partners are not enough to approve a new card.
+     * Gives a member the default partners if its current partners are too few to approve a new card. This is done for
+     * every member. A member's partners are the other parties of the cards that it creates.
      */
     public void useDefaultPartners() {
         useDefaultPartners = true;
@@ -222,9 +222,9 @@ public final class AmendmentBuilder {
     }
 
     /**
-     * Returns the default policy for who must seal a batch. It applies if the administrator specifies none. The current
-     * policy is normally kept. It is recomputed for the new membership only if it requires a majority of all members,
-     * and the consortium now has at most {@code MAX_SIGNERS} members.
+     * Returns the policy for who must seal a batch, for use when the administrator specifies none. This is normally the
+     * current policy. There is one exception: the current policy is a majority of all members, and there are at most
+     * {@code MAX_SIGNERS} members before this amendment. The policy is then recomputed for the new membership.
      */
     private EndorsementPolicy defaultSealPolicy() {
         EndorsementPolicy old = before.document().sealPolicy();
@@ -232,7 +232,8 @@ public final class AmendmentBuilder {
                 || !old.equals(FoundingAgreement.majority(before.members()))) {
             return old;
         }
-        // Sort new members last as candidates for signing batches, because their services are not running yet.
+        // Put new members last, so that existing members are preferred as batch signers. The services of new members
+        // are not running yet.
         return DefaultSealPolicy.policyFor(members.values().stream()
                 .sorted(Comparator.comparing(
                         member -> before.document().organization(member.id()).isEmpty()))

@@ -100,9 +100,9 @@ public record AmendmentFile(
     }
 
     /**
-     * Returns the known contact details (service address and token verification keys) of the members after the
-     * amendment. They come from signed amendments and from the list that one member supplied in {@link
-     * #introduction()}. If both have details for a member, the amendments take precedence.
+     * Returns the service address and token verification keys of each member after the amendment, as far as they are
+     * known. The preferred source is the signed amendments. The fallback is the contact list in this file ({@link
+     * #introduction()}), which one member supplied.
      */
     public List<Contact> contacts() {
         Map<OrganizationId, Contact> all = new TreeMap<>();

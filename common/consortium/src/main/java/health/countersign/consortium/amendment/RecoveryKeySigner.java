@@ -48,8 +48,8 @@ public final class RecoveryKeySigner {
 
     /**
      * Signs an amendment with this organization's offline recovery key. If the amendment replaces that key, both the
-     * old and the new key sign. If the old key is lost, only the new key signs. A key can be absent if the file already
-     * contains its signature.
+     * old and the new key sign. If the old key is lost, only the new key signs. A key is not needed again if the file
+     * already contains its signature.
      */
     public AmendmentFile sign(AmendmentFile file) {
         ConsortiumDocument old = file.before().document();

@@ -13,9 +13,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A signed list of all members' service addresses and token verification keys. One member signs it with its approval
- * key and passes it to a joining organization. The signature is needed because no other signed document contains these
- * details for the founding members.
+ * A signed list of all members' service addresses and token verification keys. One member signs the list and passes it
+ * to a joining organization. It signs with its approval key, the key that also signs approvals of changes. The
+ * signature is needed because no other signed document contains these details for the founding members.
  */
 public record SignedMemberContacts(OrganizationId by, List<Contact> contacts, Signature signature) {
     public SignedMemberContacts {

@@ -130,7 +130,8 @@ public record FounderDirectory(Path directory, Ed25519 ed25519) {
 
     /**
      * Adds this founder's signatures to the draft of the new consortium, and stores the result in {@link
-     * #foundingFile}. Signing has two rounds, and the second is signed only once all founders have signed the first.
+     * #foundingFile}. Each founder signs in two rounds. The second round begins only when all founders have signed in
+     * the first.
      */
     public FoundingFile sign(FoundingFile file) throws IOException {
         requireNamedIn(file);

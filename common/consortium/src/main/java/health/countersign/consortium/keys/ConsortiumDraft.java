@@ -23,8 +23,8 @@ import java.util.stream.IntStream;
 
 /**
  * A new consortium that is still waiting for its founders' signatures. Each founder signs in two rounds. In round 1, it
- * signs the consortium document and the first (genesis) transaction of each lane. In round 2, it signs the annex, which
- * lists the ids of these transactions. Two rounds are needed because the ids depend on all signatures from round 1.
+ * signs the consortium document and the first (genesis) transaction of each lane. In round 2, it signs the list of
+ * these transactions' ids (the annex). Two rounds are needed because the ids depend on all signatures from round 1.
  */
 public final class ConsortiumDraft {
     private static final String CHAIN = "ledger";

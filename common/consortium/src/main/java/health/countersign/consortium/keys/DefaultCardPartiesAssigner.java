@@ -43,10 +43,10 @@ public final class DefaultCardPartiesAssigner {
     }
 
     /**
-     * Chooses default partners. The key is a member that is allowed to create cards. The value lists its partners, the
-     * other parties of those cards. Each member gets a few partners, enough to write and approve every section.
-     * Candidates with the same roles are chosen in turn, so that each becomes a party of about the same number of
-     * cards.
+     * Chooses each member's default partners: the other parties of the cards that it creates. In the result, the key is
+     * a member that is allowed to create cards, and the value lists its partners. Each member gets a few partners,
+     * enough to write and approve every section. Members with the same roles take turns as partners, so that each
+     * shares about the same number of cards.
      */
     public static Map<OrganizationId, List<OrganizationId>> defaults(ConsortiumDocument document) {
         DefaultCardPartiesAssigner partners = new DefaultCardPartiesAssigner(document);
@@ -76,9 +76,10 @@ public final class DefaultCardPartiesAssigner {
     }
 
     /**
-     * Chooses a minimal set of partners, the other parties of the cards that {@code opener} creates. It repeatedly adds
-     * the next candidate from each list in {@code queues}, until every section can be written and approved. At worst,
-     * this adds all members. It then removes the partners that are not needed.
+     * Chooses a minimal set of partners for the member {@code opener}. Its partners are the other parties of the cards
+     * that it creates. Candidates are taken from the lists in {@code queues} in turn, until the parties can write and
+     * approve every section. At worst, this adds all members. Partners that turn out to be unnecessary are then
+     * removed.
      */
     private List<OrganizationId> minimalPartners(OrganizationId opener, List<List<OrganizationId>> queues) {
         Set<OrganizationId> chosen = document.sections().values().stream()
@@ -106,9 +107,9 @@ public final class DefaultCardPartiesAssigner {
     }
 
     /**
-     * Returns the sections that a card's parties could not write and approve. The parties are the card's creator,
-     * {@code opener}, and the given {@code partners}. A section is omitted if even all members together could not write
-     * it.
+     * Returns the sections that a card's parties could not write and approve. The parties are the card's creator
+     * ({@code opener}) and the organizations in {@code partners}. A section is not reported if it could not be written
+     * even with all members as parties.
      */
     public List<Section> blockedSections(OrganizationId opener, Collection<OrganizationId> partners) {
         Parties parties = parties(opener, partners);

@@ -29,8 +29,8 @@ import java.util.stream.Stream;
  * @param lanes the number of lanes, which can never be changed
  * @param ledger the name of the ledger's chain
  * @param partners the key is a member, and the value lists the other parties of the cards that it creates. An empty map
- *     shares new cards with all members. If the map is absent and there are more than {@value #MAX_WITHOUT_PARTNERS}
- *     founders, the {@linkplain DefaultCardPartiesAssigner#defaults default partners} apply
+ *     makes all members parties of every new card. Without a map, a consortium of more than {@value
+ *     #MAX_WITHOUT_PARTNERS} founders gets {@linkplain DefaultCardPartiesAssigner#defaults automatically chosen lists}
  */
 public record FoundingAgreement(
         String id,
@@ -42,9 +42,9 @@ public record FoundingAgreement(
         Optional<Map<OrganizationId, List<OrganizationId>>> partners) {
     private static final int MAX_WITHOUT_PARTNERS = 32;
     /**
-     * The maximum size of the consortium document, in bytes. An amendment contains a new version of the document and is
-     * limited to 160 KiB. The difference leaves room for the list of ledger nodes, service addresses and token
-     * verification keys.
+     * The maximum size of the consortium document, in bytes. It is 8 KiB below the 160 KiB limit for an amendment,
+     * which contains a new version of the document. The amendment needs those 8 KiB for the list of ledger nodes,
+     * service addresses and token verification keys.
      */
     private static final int MAX_BYTES = 152 * 1024;
 
@@ -64,8 +64,7 @@ public record FoundingAgreement(
     }
 
     /**
-     * Creates an agreement that leaves the partners unspecified. A member's partners are the other parties of the cards
-     * that it creates.
+     * Creates an agreement that does not specify which members share each member's new cards. The defaults then apply.
      */
     public FoundingAgreement(
             String id,
@@ -214,8 +213,8 @@ public record FoundingAgreement(
     }
 
     /**
-     * Returns a copy with a different number of lanes. If one process runs everything, one lane is sufficient and
-     * cheapest.
+     * Returns a copy with a different number of lanes. If all services run in a single process, one lane is enough and
+     * uses the fewest resources.
      */
     public FoundingAgreement withLanes(int count) {
         return new FoundingAgreement(id, founders, sections, sealPolicy, count, ledger, partners);

@@ -30,8 +30,8 @@ import java.util.stream.Stream;
 
 /**
  * The directory that holds an organization's private keys, with one file for each key purpose. Only the owning user can
- * access the directory and its files. Keys created by rotation are appended to one additional file. Old keys are kept;
- * only wrapping keys (which decrypt wraps) can be destroyed.
+ * access the directory and its files. Keys created by rotation are appended to one additional file. Old keys are kept
+ * after a rotation. The only keys that can be destroyed are wrapping keys, which decrypt wraps.
  */
 public record KeyDirectory(Path directory, Ed25519 ed25519) {
     /** The purpose of a key. Each purpose has its own key and file. */
@@ -57,8 +57,8 @@ public record KeyDirectory(Path directory, Ed25519 ed25519) {
     private static final List<KeyPurpose> WORKING = List.of(KeyPurpose.APPROVAL, KeyPurpose.SEAL, KeyPurpose.WRAPPING);
 
     /**
-     * The placeholder that is written to the original wrapping key's file when that key is destroyed. The file is not
-     * deleted, because deployments mount it by name.
+     * The content that overwrites the file of the organization's first wrapping key (the private key that decrypts
+     * wraps) when that key is destroyed. The file is not deleted, because deployments mount it by name.
      */
     private static final Map<String, Object> DESTROYED = Map.of("v", 1L, "use", "wrapping", "destroyed", true);
 
@@ -85,8 +85,9 @@ public record KeyDirectory(Path directory, Ed25519 ed25519) {
     }
 
     /**
-     * Returns the oldest usable generation of the approval, seal and wrapping keys. A generation is usable until its
-     * wrapping key is destroyed.
+     * Returns the organization's oldest usable set of private keys. Each key rotation adds a set, with keys for
+     * approving changes, sealing batches and decrypting wraps. A set is usable until its key for decrypting wraps is
+     * destroyed.
      *
      * @throws MalformedException if a key file is malformed or accessible to other users
      */
@@ -126,8 +127,9 @@ public record KeyDirectory(Path directory, Ed25519 ed25519) {
     }
 
     /**
-     * Returns each generation of the approval, seal and wrapping keys, newest first. A generation is skipped if its
-     * wrapping key is missing, so its signing keys are no longer used either.
+     * Returns the organization's usable sets of private keys, newest first. Each key rotation adds a set, with keys for
+     * approving changes, sealing batches and decrypting wraps. If a set's key for decrypting wraps is missing, the
+     * whole set is skipped.
      */
     private List<OrganizationKeys> workingKeys() throws IOException {
         List<OrganizationKeys> all = new ArrayList<>();
@@ -170,8 +172,8 @@ public record KeyDirectory(Path directory, Ed25519 ed25519) {
     }
 
     /**
-     * Overwrites and removes the private keys of the given wrapping keys. All other keys are preserved, even if the
-     * operation is interrupted.
+     * Overwrites and removes the private keys that match the given public wrapping keys. Wrapping keys are the key
+     * pairs that encrypt and decrypt wraps. All other keys are preserved, even if the operation is interrupted.
      *
      * @throws IllegalArgumentException if no wrapping key would be left
      */
@@ -256,7 +258,8 @@ public record KeyDirectory(Path directory, Ed25519 ed25519) {
     }
 
     /**
-     * Generates one more generation of keys for the given purposes, and replaces the file of rotated keys atomically.
+     * Generates a new key for each given purpose, and adds it to the file of keys created by rotation. The file is
+     * replaced atomically.
      */
     private List<PublicKey> addGeneration(List<KeyPurpose> purposes) throws IOException {
         Map<KeyPurpose, byte[]> fresh = new EnumMap<>(KeyPurpose.class);

@@ -20,9 +20,10 @@ public record NewSectionKeys(SectionKeys keys, List<Wrap> wraps) {
 
     /**
      * Generates a new encryption key for a section, and wraps it for every party that is allowed to read the section.
-     * The section's index key, from which touch keys are derived, is wrapped for them too.
+     * These parties also get a wrap of the section's index key, the secret from which the identifiers of touches are
+     * derived.
      *
-     * @param index the section's existing index key; if empty, the first one is generated
+     * @param index the section's existing index key; if empty, a new one is generated
      */
     public static NewSectionKeys generate(
             Epoch epoch, CardId card, Section section, Parties parties, KeyWrapper author, Optional<Bytes> index) {

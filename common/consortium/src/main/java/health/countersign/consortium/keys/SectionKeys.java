@@ -13,8 +13,8 @@ import health.countersign.domain.Wrap;
  */
 public record SectionKeys(Bytes index, Bytes section) {
     /**
-     * Derives the opaque touch key for a name. The name identifies a FHIR resource, or a one-time business event such
-     * as paying a claim.
+     * Derives the opaque identifier (touch key) under which a change header lists a modified item. The {@code name} of
+     * the item denotes a FHIR resource, or a one-time business event such as paying a claim.
      */
     public TouchKey touch(String name) {
         return TouchKey.of(index.array(), name);

@@ -42,8 +42,8 @@ public final class WrappingKey {
     }
 
     /**
-     * Decrypts the key in a wrap. Returns empty if the wrap was encrypted to another key or under other metadata, or if
-     * the decrypted key does not match the wrap's key id.
+     * Decrypts the key in a wrap. Returns empty in three cases: the wrap was encrypted for a different private key, its
+     * metadata was altered, or the decrypted key does not match the wrap's key id.
      */
     public Optional<byte[]> unwrap(Wrap wrap) {
         return Hpke.open(pair, info(wrap), wrap.sealed().array())

@@ -28,8 +28,8 @@ final class BillingCardResolver {
     private static final Set<Section> BILLING_SECTIONS = Set.of(Section.BILLING, Section.INSURANCE);
     private static final String CLAIM = "Claim";
     /**
-     * The names of the fields that can reference a Claim by identifier. They are also looked for inside the details of
-     * a payment.
+     * The names of the fields that can reference a Claim by identifier. These fields are searched both at the top level
+     * of a resource and in a payment's {@code detail} elements.
      */
     private static final List<String> CLAIM_FIELDS = List.of("claim", "request");
 

@@ -68,9 +68,9 @@ public record ReferenceCanonicalizer(
     }
 
     /**
-     * Returns the reference to store for a target on the same card as the referencing resource, or empty for a target
-     * elsewhere. A subject reference to the Patient on a linked card (another card of the same person) is redirected to
-     * this card's Patient.
+     * Returns the reference string to store if the target is on the same card as the referencing resource. Returns
+     * empty if the target is on another card. There is one exception: a subject reference can point to the Patient on
+     * another card of the same person. It is then redirected to this card's Patient.
      */
     private Optional<String> localReference(FoundReference found, Target target) {
         if (target.card().equals(card)) {

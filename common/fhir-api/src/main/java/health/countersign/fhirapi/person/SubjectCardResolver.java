@@ -64,7 +64,8 @@ public final class SubjectCardResolver {
     }
 
     /**
-     * Rejects a Patient that matches none of the current request's Patients, which were registered with {@code add}.
+     * Rejects the given Patient if it does not match any Patient in the current request. The request's Patients are
+     * those that were passed to {@code add}.
      */
     public void requireCompatible(JsonNode patient) {
         if (!patientCandidates.isCompatible(patient)) {
@@ -104,7 +105,10 @@ public final class SubjectCardResolver {
         return cardResolver.card(resource, card);
     }
 
-    /** Finds a resource's card by following its references to patient-specific resources, such as an Encounter. */
+    /**
+     * Finds a resource's card indirectly, through a resource that it references. That resource must belong to one
+     * patient, as an Encounter does.
+     */
     public Optional<CardId> ofCare(JsonNode resource) {
         return cardResolver
                 .claims(resource)
@@ -199,8 +203,8 @@ public final class SubjectCardResolver {
     }
 
     /**
-     * Returns whether a resource type can stand for people, which is true for Patient and Group. A Group can contain
-     * several people, so it must not default to one patient's card.
+     * Returns whether the resource type is Patient or Group, the types of subject that represent people. A Group can
+     * contain several people, so a resource about a Group is not assigned to one patient's card by default.
      */
     private static boolean isPerson(String type) {
         return type.equals(PATIENT) || type.equals("Group");

@@ -86,8 +86,9 @@ public final class SubjectPatientFinder {
     }
 
     /**
-     * Returns whether a Patient could be an updated version of a Patient in the current request. Also returns true if
-     * the given Patient has no identifying data, or if the request has no Patients.
+     * Returns whether the given Patient could be the same person as a Patient in the current request, possibly with
+     * updated details. Also returns true if the given Patient has no identifying data, or if the request has no
+     * Patients.
      */
     boolean isCompatible(JsonNode patient) {
         return bundled.isEmpty()
@@ -115,9 +116,9 @@ public final class SubjectPatientFinder {
     }
 
     /**
-     * Selects one card from the matching Patients: the card that was committed first. Returns empty if the Patients are
-     * different people. One person can have two cards if two hospitals register them at the same time. Until those
-     * cards are linked, every organization must choose the same one.
+     * Selects the card that was committed first among the cards of the matching Patients. Returns empty if the Patients
+     * are different people. One person can have two cards if two hospitals register that person at the same time. Until
+     * those cards are linked, every organization must choose the same one.
      */
     Optional<CardId> selectCard(List<Candidate> found) {
         List<CardId> cards = found.stream().map(Candidate::card).distinct().toList();
@@ -158,7 +159,10 @@ public final class SubjectPatientFinder {
                         + each.path("value").asText());
     }
 
-    /** Returns whether an identifier in the form {@code system|value} is a filler that identifies nobody. */
+    /**
+     * Returns whether an identifier is a dummy value that was entered because the real one was unknown. The identifier
+     * has the form {@code system|value}.
+     */
     public static boolean isPlaceholder(String identifier) {
         Identifier parsed = Identifier.ofSearch(identifier);
         return PlaceholderDetector.isIdentifier(parsed.system(), parsed.value());

@@ -25,7 +25,8 @@ import java.util.function.Predicate;
 
 /**
  * Finds the card to which each entry of a Bundle is written. An entry with a subject goes to that patient's card. An
- * entry without a subject goes to the card of an entry that it references or that references it.
+ * entry without a subject takes the card of a related entry. Two entries are related if either one references the
+ * other.
  */
 public final class BundleCardResolver {
     private static final String PATIENT = "Patient";
@@ -43,8 +44,9 @@ public final class BundleCardResolver {
     private final Map<String, List<Integer>> byBirthDate = new HashMap<>();
 
     /**
-     * A Bundle entry, with its resource id on this server ({@code name}).
+     * A Bundle entry whose card is to be determined.
      *
+     * @param name the resource's id on this server
      * @param card the card of the stored resource that the entry updates; empty unless that resource has been
      *     identified with certainty
      */
@@ -222,8 +224,8 @@ public final class BundleCardResolver {
     }
 
     /**
-     * Assigns a card to each entry without a subject. Such an entry gets the card of an entry that it references, or
-     * else of an entry that references it.
+     * Assigns a card to each Bundle entry without a subject. Such an entry takes the card of an entry that it
+     * references. If there is none, it takes the card of an entry that references it.
      */
     private void propagate() {
         BundleReferenceGraph linker = new BundleReferenceGraph(items, indexes);
@@ -265,8 +267,8 @@ public final class BundleCardResolver {
     }
 
     /**
-     * Records that the entry {@code target} must also be written to the cards of the entry {@code index}, which
-     * references it. Returns whether {@code target} gained a card.
+     * Adds the cards of the Bundle entry {@code index} to those of the entry {@code target}, which it references. The
+     * target is then written to each of these cards. Returns whether {@code target} gained a card.
      */
     private boolean addCopy(int index, int target) {
         if (failures.containsKey(target)) {

@@ -39,7 +39,7 @@ final class BundleConditionEvaluator {
 
     /**
      * Returns the searches of conditional writes that found no match. The key is the index of the Bundle entry, and the
-     * value is its search. Each search must still find no match when its resource is created.
+     * value is its search. The entry's resource is created later, and only if the search still finds no match.
      */
     Map<Integer, ConditionalWriteSearch> unmatched() {
         return unmatched;
@@ -104,8 +104,8 @@ final class BundleConditionEvaluator {
     }
 
     /**
-     * Records that a conditional write found no match, without running its search. This is used on a retry, when an
-     * earlier attempt at the same request has already decided to create the resource.
+     * Records that the search of a conditional write found no match, without running the search. Use it when retrying a
+     * request whose earlier attempt has already decided to create the resource.
      */
     void markUnmatched(int index, IntFunction<String> names) {
         if (bundle.entries().get(index).condition().isPresent()) {

@@ -26,7 +26,9 @@ final class BundlePlanningWorkspace {
     private final ResourceRepository resources;
     private final BundleRequest bundle;
     private final List<EntryPlanState> drafts = new ArrayList<>();
-    /** The cards whose existing data the response reveals. They must be audited as read. */
+    /**
+     * The cards whose existing data the response reveals. A read of each card must be recorded in the access audit log.
+     */
     private final Set<CardId> disclosedCards = new HashSet<>();
 
     BundlePlanningWorkspace(ResourceRepository resources, BundleRequest bundle) {
@@ -40,8 +42,8 @@ final class BundlePlanningWorkspace {
     }
 
     /**
-     * Returns a snapshot of all entries to plan. The Bundle's own entries come first, followed by the copies made for
-     * entries that go to several cards.
+     * Returns a snapshot of all entries to plan. The Bundle's own entries come first. They are followed by copies, one
+     * for each additional card to which an entry is written.
      */
     List<EntryPlanState> all() {
         return List.copyOf(drafts);
@@ -91,8 +93,9 @@ final class BundlePlanningWorkspace {
     }
 
     /**
-     * Returns the entries latest first, so that the latest of several versions wins. The order is by {@code
-     * meta.lastUpdated}, and then by reverse position in the Bundle.
+     * Returns the Bundle's entries, most recently updated first. If a Bundle has several versions of one resource, the
+     * latest is thus the one that is written. Entries are sorted by {@code meta.lastUpdated}; on a tie, the later
+     * position in the Bundle comes first.
      */
     List<EntryPlanState> latestFirst() {
         List<EntryPlanState> latestFirst = new ArrayList<>(drafts);
@@ -119,8 +122,8 @@ final class BundlePlanningWorkspace {
     }
 
     /**
-     * Finds the stored resource that a reference points to. During a file import, an id that is not globally unique is
-     * looked up only on the card specified in the request.
+     * Finds the stored resource that a reference points to. Ids in imported files are not always globally unique. Such
+     * an id is looked up only on the card that the import request specifies.
      */
     Optional<StoredResource> findStored(FhirReference reference) {
         Sender sender = bundle.sender();

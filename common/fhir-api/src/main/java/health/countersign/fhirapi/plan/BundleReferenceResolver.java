@@ -47,9 +47,9 @@ final class BundleReferenceResolver {
     }
 
     /**
-     * Finds a Bundle entry by type and id alone. Entries are skipped if their {@code fullUrl} names a different server
-     * than that of the referencing entry. Of the rest, an entry without a {@code fullUrl} is preferred. Otherwise there
-     * must be exactly one match.
+     * Finds the Bundle entry with the given {@code Type/id}. Entries that come from a different server than the
+     * referencing entry are ignored; the {@code fullUrl} identifies the server. Among the remaining matches, an entry
+     * without a {@code fullUrl} is preferred. If there is no such entry, the match must be unique.
      */
     private Optional<Integer> byPath(Entry from, String path) {
         List<Integer> candidates = paths.getOrDefault(path, List.of()).stream()

@@ -52,9 +52,9 @@ public record BundleRequest(Sender sender, Kind kind, String fingerprint, List<E
             boolean lenient,
             ErasedDataCheckMode registration) {
         /**
-         * Returns the builder for this request's response entries. For a file import, the locations in these entries
-         * use ids that are valid across the consortium. The importer needs such ids for its later requests to other
-         * organizations.
+         * Returns the builder for this request's response entries. For a file import, their {@code location} URLs use
+         * resource ids that are valid on every member's server. The importing client needs these ids for its later
+         * requests to other organizations.
          */
         public BundleResponseEntryBuilder responses() {
             return new BundleResponseEntryBuilder(baseUrl, lenient);
@@ -95,9 +95,8 @@ public record BundleRequest(Sender sender, Kind kind, String fingerprint, List<E
         }
 
         /**
-         * Returns this entry with an id, generating one if necessary. An id is needed if the entry has neither an id
-         * nor a globally unique {@code fullUrl}. It is derived from the entry's position in this Bundle, so a repeated
-         * request gets the same id.
+         * Returns this entry, with a generated id if it has neither an id nor a globally unique {@code fullUrl}. The
+         * generated id is derived from the entry's position in the Bundle, so a repeated request gets the same id.
          */
         private Entry withDefaultId(String seed) {
             return sentId.isEmpty() && !SourceResourceIdentity.isGlobalUrl(fullUrl)

@@ -97,8 +97,8 @@ public record BundleResponseEntryBuilder(String baseUrl, boolean shared) {
     }
 
     /**
-     * Returns the versioned URL of a resource. If {@code shared} is set, the URL uses the id that is valid across the
-     * consortium, not the id that is unique only within the card.
+     * Returns the versioned URL of a resource. If {@code shared} is true, the URL uses the resource's consortium-wide
+     * id. Otherwise it uses the id that is unique only within the resource's card.
      */
     private String location(RenderedResource resource) {
         String name = shared && !FhirReference.isGloballyUnique(resource.name())
@@ -122,10 +122,7 @@ public record BundleResponseEntryBuilder(String baseUrl, boolean shared) {
         return entry;
     }
 
-    /**
-     * Returns the error response for a Bundle entry that was not stored because the Patient that it refers to could not
-     * be created.
-     */
+    /** Returns the error response for a Bundle entry whose Patient could not be created. The entry is not stored. */
     public static ObjectNode withoutCard() {
         return refused(Problem.of(
                 422,
@@ -135,8 +132,8 @@ public record BundleResponseEntryBuilder(String baseUrl, boolean shared) {
     }
 
     /**
-     * Returns the error response for a Bundle entry that was not stored because the Patient that it refers to was not
-     * written. If the Patient failed with 503, this entry gets the same response, so that the client retries both.
+     * Returns the error response for a Bundle entry whose Patient was not written. The entry is not stored either. If
+     * the Patient failed with 503, this entry gets the same response, so that the client retries both.
      */
     static ObjectNode withoutPatient(EntryDecision patient) {
         return patient.response()

@@ -57,7 +57,9 @@ final class EntryCardAssigner {
         entryPlan.entryLocation = matcher.locate(entryPlan.card, entryPlan);
     }
 
-    /** Copies an entry without a subject, such as a practitioner, to each card that references it. */
+    /**
+     * Copies a Bundle entry without a subject, such as a Practitioner, to the card of each entry that references it.
+     */
     private void copyToOtherCards(EntryPlanState entryPlan) {
         if (entryPlan.entryLocation.twin().isEmpty()) {
             cards.all(entryPlan.index).stream()

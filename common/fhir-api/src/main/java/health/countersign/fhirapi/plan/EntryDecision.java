@@ -21,8 +21,8 @@ import java.util.OptionalInt;
  * @param opens whether the entry creates that card
  * @param base the version that the entry replaces
  * @param response the response, if nothing is written
- * @param sameAs the index of another Bundle entry. This entry either shares that entry's response, or is a copy of it
- *     for another card
+ * @param sameAs the index of the Bundle entry that this entry duplicates. A duplicate either reuses that entry's
+ *     response, or writes the same resource to an additional card
  */
 public record EntryDecision(
         String name,

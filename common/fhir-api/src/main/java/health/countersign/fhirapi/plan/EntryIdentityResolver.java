@@ -81,7 +81,7 @@ final class EntryIdentityResolver {
 
     /**
      * Returns the searches of conditional writes that found no match. The key is the index of the Bundle entry, and the
-     * value is its search. Each search must still find no match when its resource is written.
+     * value is its search. The entry's resource is written later, and only if the search still finds no match.
      */
     Map<Integer, ConditionalWriteSearch> unmatchedConditions() {
         return conditions.unmatched();

@@ -56,7 +56,10 @@ final class EntryPlanState {
         return item.sent().tree();
     }
 
-    /** Returns when the source system last updated the resource, or {@code Instant.MIN} if that is unknown. */
+    /**
+     * Returns the time at which the source system last updated the resource, or {@code Instant.MIN} if that time is
+     * unknown.
+     */
     Instant updated() {
         return item == null ? Instant.MIN : UpdateClassifier.lastUpdated(tree()).orElse(Instant.MIN);
     }

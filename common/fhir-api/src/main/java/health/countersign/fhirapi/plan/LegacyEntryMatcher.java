@@ -13,9 +13,9 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Finds resources that older releases stored on a card, by comparing content. They cannot be looked up by id, because
- * those releases did not derive ids from the source URL or UUID. They used a random id, or the id from the imported
- * file with a twelve-digit suffix if necessary.
+ * Finds the stored resource that matches a Bundle entry, if an older release stored that resource. It compares content,
+ * because a lookup by id is not possible. The current release derives ids from the resource's source URL or UUID. Older
+ * releases used a random id, or the id from the imported file with a twelve-digit suffix if necessary.
  */
 final class LegacyEntryMatcher {
     private final Map<JsonNode, List<StoredResource>> byContent = new HashMap<>();

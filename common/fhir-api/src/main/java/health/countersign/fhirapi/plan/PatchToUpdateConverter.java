@@ -28,9 +28,9 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 
 /**
- * Converts each PATCH in a request to an equivalent update. The update applies only to the version that was patched, so
- * it cannot overwrite a concurrent change. Each patch is audited as a read, because even a failed patch reveals
- * something about the resource's content.
+ * Converts each PATCH in a request to an equivalent update. The update fails if the resource has changed since the
+ * patch was applied, so it cannot overwrite a concurrent change. Each patch is recorded in the audit log as a read,
+ * because even a failed patch reveals something about the resource's content.
  */
 public final class PatchToUpdateConverter {
     private final SqlSession session;
@@ -40,7 +40,10 @@ public final class PatchToUpdateConverter {
     private final Set<String> updated = new HashSet<>();
     private final List<PatchRead> reads = new ArrayList<>();
 
-    /** A read that a patch performed, for the audit log. It has no cards if the resource to patch was not found. */
+    /**
+     * An audit log record of the read that a PATCH performed. Its list of cards is empty if the resource to patch was
+     * not found.
+     */
     public record PatchRead(List<CardId> cards, String what) {}
 
     /** The request with its patches replaced by updates, and the reads to audit. */

@@ -54,8 +54,8 @@ public final class PatientCardFinder {
     private record KnownPatient(String id, JsonNode tree) {}
 
     /**
-     * Returns the existing card of a Patient, or empty for a new patient. A matching identifier alone is not enough to
-     * select a card whose Patient is already committed.
+     * Returns the existing card of a Patient, or empty for a new patient. A match on a business identifier alone is
+     * accepted only for a card whose Patient is not committed yet.
      *
      * @throws health.countersign.platform.http.ProblemException if the card cannot be determined yet
      */
@@ -117,9 +117,9 @@ public final class PatientCardFinder {
     }
 
     /**
-     * Returns whether a received Patient is the same person as a Patient already on this server. The same source URL or
-     * UUID is enough, unless the demographics show that it was reused for someone else. The same plain id in an
-     * imported file needs more support from the demographics.
+     * Returns whether a received Patient is the same person as a Patient already on this server. An equal source URL or
+     * UUID counts as a match, unless the demographics show a different person. An equal id from an imported file is
+     * weaker evidence, so the demographics must also support the match.
      */
     private boolean isSamePerson(SourceResourceIdentity source, JsonNode patient, KnownPatient known) {
         JsonNode stored = known.tree();

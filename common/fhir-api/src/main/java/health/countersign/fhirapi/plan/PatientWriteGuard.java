@@ -28,9 +28,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Ensures that a patient's token writes only to that patient's own cards. The check runs before any other patient is
- * looked up. A request that names another person gets the same 403 whether or not that person exists. The response
- * therefore cannot reveal who is a patient.
+ * Ensures that an access token issued to a patient writes only to that patient's own cards. The check runs before any
+ * other patient is looked up. A request that names another person gets the same 403 whether or not that person exists.
+ * The response therefore cannot reveal who is a patient.
  */
 final class PatientWriteGuard {
     private static final String PATIENT = "Patient";
@@ -67,8 +67,8 @@ final class PatientWriteGuard {
         }
         boolean byId = entry.isUpdate() && entry.condition().isEmpty();
         boolean exists = byId && isOwn(resources.find(entry.type(), entry.urlId()));
-        // A patient is allowed to choose a new resource's id only if it is a UUID. With a guessable id, a successful
-        // write would reveal that no other card uses that id.
+        // A patient who creates a resource is allowed to choose its id only if the id is a UUID. Otherwise the patient
+        // could probe guessable ids: a successful write would reveal that no other card uses the id.
         boolean mayCreate = !entry.type().equals(PATIENT) && (!byId || FhirReference.isUuid(entry.urlId()));
         require((exists || mayCreate) && sender.card().map(ownCards::contains).orElse(true));
     }
@@ -163,8 +163,9 @@ final class PatientWriteGuard {
     }
 
     /**
-     * Returns whether a reference certainly points to the calling patient's own data. A display name or a contained
-     * Patient is not enough, because resolving it would search all patients.
+     * Returns whether a reference certainly points to the calling patient's own data. Returns false for a reference
+     * that has only a display name or points to a contained Patient. Resolving such a reference would require a search
+     * of all patients.
      */
     private static boolean namesOwn(JsonNode reference, Predicate<String> isOwnTarget, Set<String> ownIdentifiers) {
         String text = reference.path(REFERENCE).asText();

@@ -54,8 +54,8 @@ final class ResourceNormalizer {
     }
 
     /**
-     * Returns a resource normalized for comparison. References that use an id that is unique only within the card are
-     * converted to consortium-wide ids. This is needed because not every organization knows the ids within a card.
+     * Returns a resource normalized for comparison. A reference can use an id that is unique only within the card. Such
+     * an id is replaced by the target's consortium-wide id, because some organizations know only that id.
      */
     static ObjectNode onCard(CardId card, JsonNode resource) {
         ObjectNode content = of(resource).deepCopy();

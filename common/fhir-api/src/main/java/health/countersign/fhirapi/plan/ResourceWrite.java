@@ -15,11 +15,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * An entry that a client asked to write.
+ * A resource that a client asked to write to a card.
  *
- * @param opens whether the entry creates its card
- * @param resource the parsed entry
- * @param base the version that it replaces; empty for a new entry
+ * @param opens whether writing this resource also creates the card
+ * @param resource the parsed resource
+ * @param base the stored version that this write replaces; empty for a new resource
  */
 public record ResourceWrite(
         CardId card, boolean opens, Content.Entry entry, JsonNode resource, Optional<ChangeId> base) {

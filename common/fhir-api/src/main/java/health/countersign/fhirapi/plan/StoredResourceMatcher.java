@@ -64,8 +64,8 @@ final class StoredResourceMatcher {
     }
 
     /**
-     * Locates a Bundle entry on a card by its id. This is used on a retry, when an earlier attempt at the same request
-     * has already assigned the id.
+     * Returns where a Bundle entry is stored on a card, given the resource id that clients see. It is used when a
+     * request is retried, because the first attempt has already assigned that id.
      */
     EntryLocation locateById(CardId card, String type, String name) {
         Optional<StoredResource> known =
@@ -118,9 +118,9 @@ final class StoredResourceMatcher {
     }
 
     /**
-     * Returns whether a new resource can use {@code id}, the id that it has in an imported file. It cannot if a pending
-     * change uses that id for a different resource. It also cannot if the same resource is already stored under the
-     * fallback id {@code next}.
+     * Returns whether a new resource can be stored under {@code id}, the id that it had in an imported file. The result
+     * is false if a pending change uses {@code id} for a different resource. It is also false if this resource is
+     * already stored under {@code next}, the next fallback id to try.
      */
     private boolean isFree(
             CardId card, SourceResourceIdentity source, EntryPlanState entryPlan, String id, String next) {
@@ -151,9 +151,9 @@ final class StoredResourceMatcher {
     }
 
     /**
-     * Returns whether a received resource is a version of the given stored resource. If only other organizations have
-     * written the stored resource, the content must also be equal. Equal content is not required for types that this
-     * organization is not allowed to write.
+     * Returns whether a received resource is a version of the given stored resource. Normally a likely match is enough.
+     * A stricter test applies if this organization is allowed to write the resource type but has never written the
+     * stored resource. The two must then be equal, apart from references and {@code meta.source}.
      */
     private boolean isSame(SourceResourceIdentity source, JsonNode sent, StoredResource stored) {
         JsonNode known = resources.tree(stored);

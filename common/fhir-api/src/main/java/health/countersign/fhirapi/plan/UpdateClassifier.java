@@ -119,9 +119,9 @@ final class UpdateClassifier {
     }
 
     /**
-     * Returns the id of the change that wrote the version which an update replaces. The result is empty if the client
-     * named no version. The update then replaces this organization's own latest version, even one that is not committed
-     * yet.
+     * Returns the version that an update replaces, as the id of the change that wrote that version. Returns empty if
+     * the client named no version. In that case, the update replaces this organization's own latest version, whether
+     * committed or pending.
      *
      * @throws health.countersign.platform.http.ProblemException if the client has not seen the current version
      */

@@ -49,8 +49,8 @@ public final class CardReferenceResolver {
                                 ? resources.find(reference.type().orElseThrow(), reference.id())
                                 : Optional.empty());
             case CONDITIONAL -> identifier(text).flatMap(value -> byIdentifier(reference.type(), value));
-            // Resolve an absolute Patient URL on this card. By approving the entry, the reviewers accepted that the URL
-            // means this card's patient.
+            // Treat an absolute Patient URL as a reference to the Patient with that id on this card. This is safe,
+            // because the reviewers accepted the URL as this card's patient when they approved the entry.
             case EXTERNAL -> {
                 Matcher matcher = PATIENT_AT_SERVER.matcher(text);
                 yield matcher.matches()
@@ -78,8 +78,8 @@ public final class CardReferenceResolver {
     }
 
     /**
-     * Returns whether a reference that is unresolved on this card would lead clients to the wrong resource. That
-     * happens if a resource on another card has the same type and id.
+     * Returns whether clients would follow a dangling reference to the wrong resource. The reference has no target on
+     * this card. It is misleading if a resource on another card has the same type and id.
      */
     boolean isMisleading(FhirReference reference) {
         return reference

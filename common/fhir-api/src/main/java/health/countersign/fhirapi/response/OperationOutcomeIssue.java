@@ -94,8 +94,8 @@ public record OperationOutcomeIssue(
     }
 
     /**
-     * Returns a copy of the problem whose issues point at entries of the request Bundle, instead of entries of the
-     * rejected change.
+     * Returns a copy of the problem in which each issue is located by its entry in the request Bundle. The original
+     * issues are located by their entry in the rejected change.
      *
      * @param indexes for each entry of the change, its index in the Bundle
      */

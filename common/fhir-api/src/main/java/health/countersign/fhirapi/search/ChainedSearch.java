@@ -30,8 +30,8 @@ import java.util.stream.Stream;
  */
 final class ChainedSearch {
     /**
-     * The maximum number of examined cards that a chained search lists in the access audit log. Up to this limit, each
-     * examined card is logged as read.
+     * The maximum number of examined cards that a chained search records as read in the access audit log. If the search
+     * examines more cards, they are not listed individually.
      */
     private static final int MAX_TRACKED_CARDS = 100;
 
@@ -72,8 +72,7 @@ final class ChainedSearch {
     /**
      * The resource types and cards that were examined to evaluate a search's chained parameters.
      *
-     * @param evaluatedCards the cards on which the parameters were evaluated; an empty set if there are too many to
-     *     track
+     * @param evaluatedCards the cards on which the parameters were evaluated; an empty set if there were more than 100
      * @param referencedCards other cards that were reached through references
      */
     record ChainResult(List<Step> steps, Set<CardId> evaluatedCards, Set<CardId> referencedCards) {
@@ -81,10 +80,10 @@ final class ChainedSearch {
     }
 
     /**
-     * A search parameter compiled to a predicate.
+     * A chained search parameter, compiled to a predicate.
      *
-     * @param cards supplies the only cards that can contain matches; its result is empty if no index can narrow the
-     *     search to a few cards
+     * @param cards supplies the set of cards to which the search can be limited; it supplies an empty Optional if no
+     *     index can narrow the search to a few cards
      */
     record ChainPredicate(Predicate<StoredResource> holds, Supplier<Optional<Set<CardId>>> cards) {}
 
@@ -130,7 +129,8 @@ final class ChainedSearch {
     /**
      * Compiles a chained parameter to a predicate on resources of the given type.
      *
-     * @throws health.countersign.platform.http.ProblemException if the caller may not read any target type of the chain
+     * @throws health.countersign.platform.http.ProblemException if the caller is allowed to read none of the resource
+     *     types that the chain can refer to
      */
     ChainPredicate of(String type, ChainedParameter chain) {
         ChainPredicate chainPredicate = chain(type, chain);
@@ -235,9 +235,9 @@ final class ChainedSearch {
     }
 
     /**
-     * Returns whether a chained parameter matched at least one related resource. If that resource is on a different
-     * card than {@code from}, its card is recorded for the access audit log. The search result discloses information
-     * about that card too.
+     * Returns whether a chained parameter matched at least one resource related to {@code from}. If the matching
+     * resource is on another card, that card is recorded for the access audit log. The reason is that the search result
+     * also discloses information about that card.
      */
     private boolean hasLinkedMatch(Stream<StoredResource> linked, StoredResource from) {
         Optional<CardId> card = linked.findFirst().map(StoredResource::card);

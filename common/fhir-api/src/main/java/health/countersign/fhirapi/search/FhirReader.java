@@ -54,11 +54,11 @@ public final class FhirReader {
     }
 
     /**
-     * One page of results, with the data that the access audit log needs about it.
+     * One page of results, with the data to record about it in the access audit log.
      *
      * @param cards the cards about which the Bundle discloses information
-     * @param auditText the description for the access audit log; it includes the query if the cards alone do not show
-     *     what the caller learned
+     * @param auditText the description for the access audit log. It includes the search query when the list of cards
+     *     alone would not show which information was disclosed.
      * @param warningsFor warnings that the Bundle may be incomplete
      */
     public record Page(ObjectNode bundle, Set<CardId> cards, String auditText, List<SearchWarning> warningsFor) {}
@@ -196,9 +196,9 @@ public final class FhirReader {
     }
 
     /**
-     * Returns a suffix for a search's audit log description, such as " by Condition". It lists the resource types that
-     * the chained parameters examined. They are audited because, for example, finding a Patient by diagnosis also
-     * reveals the diagnosis.
+     * Returns a suffix for a search's description in the audit log, such as " by Condition". The suffix lists the
+     * resource types that the chained parameters examined. These types are logged because a match discloses their data:
+     * finding a Patient by diagnosis also reveals the diagnosis.
      */
     private static String chainedTypesSuffix(SearchResult searchResult) {
         List<String> types = searchResult.scope().chainResult().steps().stream()

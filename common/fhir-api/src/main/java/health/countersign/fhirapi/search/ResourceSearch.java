@@ -100,10 +100,10 @@ public record ResourceSearch(
     }
 
     /**
-     * Compiles the conditions of a query and passes them to {@code finder}, which runs the search.
+     * Compiles the conditions of a query to predicates, and calls {@code finder} to run the search.
      *
-     * @param finder receives two arguments: the cards to which the search is limited (empty if they are not known), and
-     *     all compiled conditions
+     * @param finder runs the search. Its first argument is the cards to which the search is limited, or empty if they
+     *     are not known. Its second argument is the predicates.
      */
     private SearchResult find(
             SearchQuery query, BiFunction<Optional<Set<CardId>>, List<SearchPredicate>, SearchResult> finder) {
@@ -259,8 +259,9 @@ public record ResourceSearch(
     }
 
     /**
-     * Returns the cards to record in the access audit log for a count-only search. A count over a few patients
-     * discloses something about each of them. Returns an empty set if too many cards were counted.
+     * Returns the cards to record in the access audit log for a search that returns only a count. These are the cards
+     * of the counted resources, because a count over a few patients discloses information about each of them. Returns
+     * an empty set if there are more cards than the maximum page size.
      */
     private static Set<CardId> countedCards(List<Match> matches, PageRequest page) {
         Set<CardId> cards = page.count() > 0

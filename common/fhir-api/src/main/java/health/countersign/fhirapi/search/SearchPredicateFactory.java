@@ -28,8 +28,8 @@ import java.util.stream.Collectors;
  */
 record SearchPredicateFactory(ResourceRepository resources, String baseUrl, Optional<Set<CardId>> visible) {
     /**
-     * The search parameters that refer to the patient. They match a whole card, because all its entries are about the
-     * same patient.
+     * The names of the search parameters that refer to a resource's patient. Such a parameter matches every resource on
+     * that patient's card, because a card holds the data of only one patient.
      */
     private static final Set<String> PATIENT_PARAMETERS = Set.of("patient", "subject", "beneficiary");
 
@@ -111,9 +111,9 @@ record SearchPredicateFactory(ResourceRepository resources, String baseUrl, Opti
     }
 
     /**
-     * Adds the reference strings that can point to {@code target} to the map {@code texts}. The key is a card, and the
-     * value is the strings to look for on that card. The target's own card uses its card-local id. Other cards use its
-     * consortium-wide id.
+     * Adds to {@code texts} the reference strings that can point to {@code target}. In that map, the key is a card, and
+     * the value is the set of strings to search for on that card. On the target's own card, references use the target's
+     * card-local id. On other cards, they use its consortium-wide id.
      */
     private void addReferenceTexts(StoredResource target, Map<CardId, Set<String>> texts) {
         texts.computeIfAbsent(target.card(), card -> new HashSet<>())

@@ -133,8 +133,8 @@ public record SearchQuery(
     }
 
     /**
-     * Returns a copy of this query with one more parameter, which belongs to a FHIR operation. The parameter is added
-     * so that the paging links repeat it.
+     * Returns a copy of this query with an additional parameter of a FHIR operation, such as {@code $lastn}. The paging
+     * links are built from the query, so they then include that parameter.
      */
     public SearchQuery with(String name, String value) {
         List<Map.Entry<String, String>> all = new ArrayList<>(applied);

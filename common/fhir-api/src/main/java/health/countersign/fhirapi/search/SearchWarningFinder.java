@@ -70,8 +70,9 @@ record SearchWarningFinder(SqlSession session, SearchVisibility visibility) {
     }
 
     /**
-     * Adds warnings if a patient of these cards may have another card that the response does not cover. An unreadable
-     * change in the identity section also causes a warning, because that change might link another card.
+     * Adds warnings if the response might omit another card of the same patient. It also warns if this organization
+     * cannot read a change in the identity section of one of the given cards. Such a change might link the card to
+     * another card.
      */
     private void collectIdentity(SearchWarningCollector collector, Set<CardId> cards) {
         collector.addUnreadable(cards.stream()
@@ -229,8 +230,8 @@ record SearchWarningFinder(SqlSession session, SearchVisibility visibility) {
     }
 
     /**
-     * Returns the pending entries that might match a search. If the given list has reached its size limit, it is
-     * returned unfiltered. Such a list may have been truncated, so a match cannot be ruled out.
+     * Returns the pending entries that might match a search. The list {@code changes} was loaded with a size limit. If
+     * it has reached that limit, all its entries are returned, because a matching entry might have been cut off.
      */
     private static Stream<PendingEntry> possibleMatches(List<PendingEntry> changes, Predicate<StoredResource> filter) {
         return changes.stream()

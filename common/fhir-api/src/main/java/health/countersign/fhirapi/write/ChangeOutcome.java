@@ -16,7 +16,7 @@ public sealed interface ChangeOutcome {
      */
     record Failed(Problem problem, int part) implements ChangeOutcome {}
 
-    /** The author has proposed the same content again under another id. */
+    /** The change was superseded. Its author resubmitted the same content as a new change with a different id. */
     record Replaced(ChangeId by) implements ChangeOutcome {}
 
     /**

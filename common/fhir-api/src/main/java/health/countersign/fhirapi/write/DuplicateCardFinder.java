@@ -57,8 +57,8 @@ final class DuplicateCardFinder {
     }
 
     /**
-     * Finds duplicate cards of the given Patients, and returns the links to propose between the cards. A pair of cards
-     * is included only if this organization created the newer one.
+     * Finds other cards that belong to the same people as the given Patients, and returns the links to propose between
+     * those cards. Two cards are linked only if this organization created the newer card.
      */
     List<Link> links(List<StoredResource> patients) {
         List<Link> links = new ArrayList<>();
@@ -95,8 +95,8 @@ final class DuplicateCardFinder {
     }
 
     /**
-     * Returns whether a pending change on the card already links to the given Patient. A patient merge proposes a link
-     * on each of the two cards at once. One link can still be pending when the other is committed.
+     * Returns whether a pending change on the card already links to the given Patient. Merging two patients proposes
+     * one link on each of their cards. One of these links can still be pending after the other is committed.
      */
     private boolean hasPendingLink(CardId card, StoredResource patient) {
         String name = PATIENT + "/" + ResourceIndex.globalId(patient.card(), PATIENT, patient.id());
@@ -126,9 +126,9 @@ final class DuplicateCardFinder {
     }
 
     /**
-     * Builds a new Patient resource that links the source's card to the target's card. The link is kept out of the
-     * original Patient, because a nightly re-import would overwrite it there. The new resource also links to the source
-     * Patient, so that reviewers can see that it describes the same person.
+     * Builds an additional Patient resource that links the card of {@code source} to the card of {@code target}. The
+     * link is not added to {@code source} itself, because the next import of that Patient would overwrite it. The new
+     * resource also links to {@code source}, so that reviewers can see that both describe the same person.
      */
     private Link link(StoredResource source, StoredResource target) {
         String id = UUID.nameUUIDFromBytes(

@@ -49,7 +49,10 @@ final class EntryResponseCollector {
         return undecided;
     }
 
-    /** Gives these entries an error response if their card could not be created. Returns whether it did. */
+    /**
+     * Gives the listed Bundle entries an error response if their card could not be created. Returns true if the entries
+     * were refused.
+     */
     boolean refuseIfCardFailed(List<Integer> group) {
         ObjectNode response = failedCards.get(bundle.write(group.get(0)).card());
         if (response != null) {
@@ -113,9 +116,9 @@ final class EntryResponseCollector {
     }
 
     /**
-     * Returns the resource version that was written for a Bundle entry. A single-resource request has only one version,
-     * which is returned without comparing ids. An older Countersign release might have stored that resource under a
-     * different id.
+     * Returns the resource version that was written for a Bundle entry. If the request wrote a single resource, that
+     * version is returned without checking its id. The check is skipped because an older Countersign release might have
+     * stored the resource under a different id.
      */
     private WrittenVersion version(int index, Map<String, WrittenVersion> all) {
         return isSingle()

@@ -41,9 +41,9 @@ public record FhirIdempotencyKey(IdempotencyKeyTable.Key key, boolean undecidedO
     }
 
     /**
-     * Acquires this key for a change. Runs on the store's writer thread.
+     * Reserves this idempotency key for a change. Runs on the database's writer thread.
      *
-     * @param answered the changes whose client has received its response
+     * @param answered the changes for which the client has already received a response; their keys can be reused
      * @throws IdempotencyKeyTable.DuplicateRequestException if another change holds the key
      */
     void acquire(SqlSession session, IdempotencyKeyTable.StoredResult storedResult, Set<ChangeId> answered, long now) {

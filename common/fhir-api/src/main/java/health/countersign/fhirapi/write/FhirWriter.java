@@ -63,8 +63,9 @@ public final class FhirWriter {
     /**
      * The deadlines of a submission, in epoch milliseconds.
      *
-     * @param until the deadline for an overloaded server to accept the change; after it, the change is rejected
-     * @param referenceDeadline the deadline for referenced entries to arrive from other organizations
+     * @param until the time until which to wait if the server is too busy to accept the change; after this time, the
+     *     change is rejected
+     * @param referenceDeadline the time until which to wait for referenced entries to arrive from other organizations
      */
     record Deadlines(long until, long referenceDeadline) {}
 

@@ -73,11 +73,12 @@ final class IdempotentSubmitter {
     }
 
     /**
-     * Submits one change for each group of entries, all atomically. If an identical earlier request has already
-     * submitted them, that request's change is returned instead. The future fails only for an internal error.
+     * Submits one change for each group of Bundle entries, to be committed together atomically. If an identical earlier
+     * request has already submitted the entries, that request's change is returned instead. The future fails only for
+     * an internal error.
      *
-     * @param round how often this request has already resubmitted entries; it keeps a resubmission from being mistaken
-     *     for a client's retry
+     * @param round the number of times that the server has already resubmitted entries of this request. It
+     *     distinguishes a resubmission by the server from a retry by the client.
      */
     Future<SubmitResult> submit(List<List<Integer>> groups, int round) {
         List<Integer> indexes = groups.stream().flatMap(List::stream).toList();
@@ -169,9 +170,8 @@ final class IdempotentSubmitter {
     }
 
     /**
-     * Reuses the change that an identical request created. This works only if the other request's write plan was
-     * loaded, because that plan maps the change to Bundle entries. Otherwise the result tells the caller to plan the
-     * Bundle again.
+     * Reuses the change that an identical request created. This requires the other request's write plan, which maps the
+     * change to Bundle entries. If that plan was not loaded, the result tells the caller to plan the Bundle again.
      */
     private SubmitResult join(ChangeId change) {
         return planStored ? new SubmitResult.Submitted(change) : new SubmitResult.PlanObsolete();

@@ -106,8 +106,8 @@ final class IdentifierComparison {
     }
 
     /**
-     * Returns whether the reference points to the given Patient. Ids are unique only within one server. If the
-     * Patient's {@code meta.source} names its server, an absolute reference must therefore name the same server.
+     * Returns whether the reference points to the given Patient. Resource ids are unique only within one server. An
+     * absolute reference must therefore name the server in the Patient's {@code meta.source}, if that field names one.
      */
     private static boolean refersTo(String reference, JsonNode patient, Set<String> references) {
         Matcher url = PATIENT_URL.matcher(reference);

@@ -85,9 +85,10 @@ public record IdentityDecision(IdentityGrade grade, List<IdentityReason> reasons
     }
 
     /**
-     * Returns whether an incoming message can be filed under the stored patient that was found by the message's patient
-     * identifier. One typing error or a placeholder name is tolerated, because the sender has already chosen the
-     * patient. A different family name is tolerated only if the birth date agrees.
+     * Returns whether the patient in an incoming message is similar enough to the stored patient with the same
+     * identifier. If so, the message can be added to that patient's record. One typing error or a placeholder name is
+     * tolerated, because the sender has already chosen the patient. A different family name is tolerated only if the
+     * birth date agrees.
      */
     public boolean confirmsAddressee() {
         return !contradicts()
@@ -98,9 +99,9 @@ public record IdentityDecision(IdentityGrade grade, List<IdentityReason> reasons
     }
 
     /**
-     * Returns whether an incoming message can be filed under a stored patient that was found by an identifier without a
-     * system. Any organization could have assigned such an identifier. The full name, the family name or the birth date
-     * must therefore agree too.
+     * Returns whether an incoming message can be added to a stored patient's record when the matching identifier has no
+     * system. Such an identifier is weak evidence, because any organization could have assigned it. The full name, the
+     * family name or the birth date must therefore agree too.
      */
     public boolean confirmsAddresseeByDemographics() {
         return confirmsAddressee()
@@ -120,9 +121,9 @@ public record IdentityDecision(IdentityGrade grade, List<IdentityReason> reasons
     }
 
     /**
-     * Returns whether the identifier by which the stored patient was found can be trusted. An identifier that relatives
-     * can share is trusted only if the names agree. A placeholder identifier is trusted only if both the names and the
-     * birth dates agree.
+     * Returns whether the identifier that two Patients have in common is reliable enough to select the stored patient.
+     * An identifier that relatives can share, such as an insurance number, also requires the names to agree. A
+     * placeholder identifier, such as 000000000, requires both the names and the birth dates to agree.
      */
     boolean isAddressReliable() {
         if (has(IDENTIFIER_SHARED) || !has(FAMILY_IDENTIFIER_SHARED, PLACEHOLDER_IDENTIFIER)) {

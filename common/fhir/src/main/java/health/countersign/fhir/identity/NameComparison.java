@@ -22,8 +22,8 @@ import java.util.function.BiPredicate;
 import java.util.function.Function;
 
 /**
- * Compares all names of one Patient with all names of another. Systems disagree about which word is the family name, so
- * each word is looked up in both the given and the family part of the other name.
+ * Compares all names of one Patient with all names of another. Source systems sometimes swap given and family names.
+ * Each word is therefore looked up in both parts of the other name.
  *
  * @param multipleBirth whether either Patient is a twin; if so, similar given names are treated as different
  */
@@ -126,8 +126,8 @@ record NameComparison(List<PersonName> names, List<PersonName> otherNames, boole
     }
 
     /**
-     * Returns whether the first given name of {@code name} occurs in {@code other}. If it is only an initial, it is
-     * compared only with the first given name of {@code other}. An initial could match any other word by chance.
+     * Returns whether the first given name of {@code name} is one of the words of {@code other}. An initial is compared
+     * only with the first given name of {@code other}, because it could match another word by chance.
      */
     private static boolean occurs(PersonName name, PersonName other, BiPredicate<String, String> matches) {
         String first = name.given().get(0);

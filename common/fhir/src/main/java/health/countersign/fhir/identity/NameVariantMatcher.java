@@ -8,8 +8,8 @@ import java.util.regex.Pattern;
 /** Recognizes nicknames, alternative spellings and typing errors in {@link PersonName#normalize normalized} words. */
 public final class NameVariantMatcher {
     /**
-     * The minimum length of a given name in which one different letter counts as a typing error. Shorter names are
-     * excluded, because siblings often have names such as Mika and Mila.
+     * The minimum length that two given names must have for a one-letter difference to count as a typing error. Shorter
+     * names that differ in one letter, such as Mika and Mila, often belong to siblings.
      */
     private static final int MIN_GIVEN_LENGTH_FOR_SUBSTITUTION = 6;
 

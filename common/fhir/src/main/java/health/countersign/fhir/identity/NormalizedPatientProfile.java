@@ -63,8 +63,8 @@ public final class NormalizedPatientProfile {
     /** An identifier whose value has no punctuation. The system may be empty. */
     record Identifier(String system, String value) {
         /**
-         * The minimum length at which two identifier values are compared even if their systems differ. Senders use
-         * different names for the same system, and long values are rarely equal by chance.
+         * The minimum length of an identifier value that can match an equal value from a different identifier system.
+         * Senders use different names for the same system, and long values are rarely equal by chance.
          */
         private static final int MIN_LENGTH_WITHOUT_SYSTEM = 9;
 
@@ -115,7 +115,10 @@ public final class NormalizedPatientProfile {
         return PatientMatcher.compare(this, this).grade() != MatchGrade.CERTAINLY_NOT;
     }
 
-    /** Returns whether the Patient has a real given name, a real family name and a birth date with a day. */
+    /**
+     * Returns whether the Patient has a given name, a family name and a complete birth date (year, month and day).
+     * Placeholders such as "Unknown" do not count.
+     */
     public boolean hasFullNameAndBirthDate() {
         return names.stream().anyMatch(PersonName::isFull) && birthDate().isPresent();
     }
@@ -133,7 +136,10 @@ public final class NormalizedPatientProfile {
         return limited(names.stream().flatMap(name -> name.given().stream().limit(1)));
     }
 
-    /** Returns each family name as one word, and also the parts of a double name. */
+    /**
+     * Returns the family names. A name of several words is returned joined into one word, and also as its separate
+     * parts.
+     */
     Set<String> familyNames() {
         return limited(names.stream()
                 .flatMap(name -> Stream.concat(Stream.of(String.join("", name.family())), name.family().stream()))

@@ -86,9 +86,9 @@ public final class PatientMatcher {
     }
 
     /**
-     * Changes the evidence from "different name" to "resembling name" if the names are similar, such as Mika and Mila.
-     * {@link PatientIdentityComparator} treats such names as different, because they might belong to siblings. This
-     * matcher only warns of possible duplicates, so it can be more tolerant.
+     * Reclassifies "different name" evidence as "resembling name" if the names are similar, such as Mika and Mila. The
+     * evidence comes from {@link PatientIdentityComparator}, which is strict because such names might belong to
+     * siblings. This class only warns of possible duplicates, so it can be more tolerant.
      */
     private static void addResemblingNames(
             Set<MatchEvidence> evidence, NormalizedPatientProfile one, NormalizedPatientProfile other) {

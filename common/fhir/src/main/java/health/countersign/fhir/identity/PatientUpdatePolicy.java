@@ -62,10 +62,10 @@ public final class PatientUpdatePolicy {
     }
 
     /**
-     * Returns whether an incoming Patient is allowed to update the stored Patient with the same identifier. An
-     * identifier can be mistyped, so only routine corrections are allowed: naming an unidentified patient or a newborn,
-     * or changing the family name. If the name is unchanged, the update can instead correct one of birth date, sex and
-     * birth order. A placeholder never replaces a real name.
+     * Returns whether an incoming Patient is allowed to update the stored Patient with the same identifier. Only
+     * routine corrections are allowed, because a mistyped identifier could select the wrong patient. An update can name
+     * an unidentified patient or a newborn, or change the family name. Alternatively, it can keep the name and correct
+     * one other field: birth date, sex or birth order. A placeholder never replaces a real name.
      */
     public static boolean isCorrection(JsonNode stored, JsonNode update) {
         IdentityDecision decision = PatientIdentityComparator.compare(stored, update);
@@ -102,8 +102,8 @@ public final class PatientUpdatePolicy {
     }
 
     /**
-     * Returns whether both Patients have the same birth date. A placeholder date counts too: if the record has no other
-     * data, an unchanged date suggests that it still describes the same person.
+     * Returns whether both Patients have the same birth date, even if it is a placeholder such as 1900-01-01. When a
+     * Patient has no other data, an unchanged placeholder suggests that the update describes the same person.
      */
     private static boolean keepsBirthDate(JsonNode earlier, JsonNode later) {
         return earlier.has("birthDate") && earlier.get("birthDate").equals(later.get("birthDate"));

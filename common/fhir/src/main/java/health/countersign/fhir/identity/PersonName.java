@@ -73,8 +73,8 @@ public record PersonName(List<String> given, List<String> family, boolean struct
     }
 
     /**
-     * Returns whether the given words refer to this name. They do if they contain the whole name. They also do if they
-     * consist of the family name and some of the given names.
+     * Returns whether the words in {@code other} refer to this name. The result is true if they include every word of
+     * this name. It is also true if they consist of the family name and some of the given names.
      */
     boolean isMeantBy(List<String> other) {
         List<String> words = words();
@@ -91,8 +91,8 @@ public record PersonName(List<String> given, List<String> family, boolean struct
     }
 
     /**
-     * Returns the values of a repeating FHIR element. A single value is accepted in place of an array, because the
-     * automatic review of a change passes in JSON that has not been validated.
+     * Returns the values of a repeating FHIR element. A single value is accepted in place of an array, because review
+     * rules call this method on JSON that has not been validated.
      */
     static Stream<JsonNode> elements(JsonNode node) {
         return node.isArray() ? node.valueStream() : Stream.of(node).filter(value -> !value.isMissingNode());

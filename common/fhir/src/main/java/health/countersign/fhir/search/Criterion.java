@@ -103,7 +103,7 @@ public record Criterion(SearchParameter parameter, String modifier, List<String>
         if (code.isEmpty()) {
             return found -> found.endsWith(IndexedSearchValues.TAB + system);
         }
-        // Also match the bare code, because elements of type code are stored without a system.
+        // Also match the code without its system, because FHIR elements of type "code" are indexed without a system.
         return Set.of(code, IndexedSearchValues.token(system, code))::contains;
     }
 

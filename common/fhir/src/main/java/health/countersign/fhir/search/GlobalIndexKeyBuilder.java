@@ -42,9 +42,9 @@ public final class GlobalIndexKeyBuilder {
         }
 
         /**
-         * Returns one index key range for each value of the search criterion. {@code range} computes each range, and
-         * {@code prefix} is prepended to both of its bounds. Returns empty if {@code range} has no result for one of
-         * the values.
+         * Returns one index key range for each value of the search criterion. The function {@code range} converts a
+         * value to a key range, and {@code prefix} is prepended to the start and end keys. Returns empty if any value
+         * cannot be converted.
          */
         static Optional<List<Range>> all(Criterion criterion, Function<String, Optional<Range>> range, String prefix) {
             List<Range> ranges = criterion.values().stream()
@@ -137,8 +137,8 @@ public final class GlobalIndexKeyBuilder {
     }
 
     /**
-     * Encodes the day of a timestamp as a positive decimal number for use in an index key. The encoded days sort
-     * chronologically as strings, unless a day before 1970 is compared with a day from 1970 onward.
+     * Encodes the day of a timestamp as a positive decimal number for use in an index key. String order equals date
+     * order among days from 1970 onward, and also among days before 1970. It does not hold between these two groups.
      */
     private static String day(long millis) {
         long days = Math.floorDiv(millis, TimeUnit.DAYS.toMillis(1));

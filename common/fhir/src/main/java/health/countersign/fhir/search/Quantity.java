@@ -9,7 +9,7 @@ import java.util.Optional;
  * The value of a Quantity, Range or Money element: a single number or an interval.
  *
  * @param low the lower bound; empty if there is none, as in {@code <5}
- * @param strict whether the single bound is exclusive
+ * @param strict true if a value with only one bound excludes that bound, as in {@code <5}
  */
 record Quantity(
         Optional<BigDecimal> low, Optional<BigDecimal> high, boolean strict, String system, String code, String unit) {

@@ -7,8 +7,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A parsed FHIR reference (R4, 2.3.0.1), classified by where its target is: on the same card, inside the resource,
- * behind a search, or on another server.
+ * A parsed FHIR reference (R4, 2.3.0.1). Its kind tells whether it is a reference within the card, a reference to a
+ * contained resource, a conditional reference, or a reference to another server.
  *
  * @param type the target's resource type, if the reference states it
  * @param id the target's id; empty for conditional references
@@ -20,7 +20,7 @@ public record FhirReference(Kind kind, Optional<String> type, String id) {
         LOCAL,
         /** A reference to a contained resource: {@code #…}. */
         FRAGMENT,
-        /** A search for a server to resolve: {@code Practitioner?identifier=…}. */
+        /** A conditional reference, which identifies its target by a search: {@code Practitioner?identifier=…}. */
         CONDITIONAL,
         /** Another server's resource. */
         EXTERNAL

@@ -9,9 +9,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * A path of field names joined by dots, with optional alternatives: {@code context.encounter}, {@code
- * performedPeriod|performedDateTime}. Arrays are traversed. The first alternative that is present in the resource
- * applies.
+ * A path of field names joined by dots, such as {@code context.encounter}. It selects every item of an array along the
+ * way. A path can list alternatives, as in {@code performedPeriod|performedDateTime}. The first alternative that is
+ * present in the resource is used.
  */
 public record FieldPath(List<List<String>> alternatives) {
     private static final String EMPTY_PATH = "-";

@@ -101,8 +101,8 @@ public final class CommitProofVerifier {
 
     /**
      * Returns whether a Merkle path leads from a leaf to the given root. A block has one Merkle tree of transactions
-     * and one of their results. This method serves both, because they have the same size and order. The size is taken
-     * from the signed block header.
+     * and one of their results. Both trees have the same size and order, so this method works for either. The tree size
+     * is taken from the signed block header.
      */
     private static boolean leadsToRoot(
             Digest leaf, TransactionProof proof, List<Digest> path, BlockProof block, String root) {

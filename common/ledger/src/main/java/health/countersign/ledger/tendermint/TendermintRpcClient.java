@@ -45,7 +45,8 @@ public final class TendermintRpcClient {
                 vertx,
                 new WebClientOptions()
                         .setFollowRedirects(false)
-                        // The idle timeout closes a connection whose response was abandoned and is no longer read.
+                        // Set an idle timeout. It closes connections on which the client has stopped reading a
+                        // response.
                         .setIdleTimeout(2 * (int) TIMEOUT.toSeconds()));
     }
 

@@ -60,8 +60,8 @@ public final class AmendmentHandler {
     private boolean rerun;
 
     /**
-     * Whether Kafka lost the latest records of the topic for amendments (new consortium versions). If so, events that
-     * {@link #tracker} has already received may have to be published again.
+     * Whether Kafka lost the latest records of the topic for amendments (new consortium versions). If so, the lost
+     * events may have to be published again, even though this service has already seen them.
      */
     private boolean truncated;
 
@@ -106,9 +106,10 @@ public final class AmendmentHandler {
     }
 
     /**
-     * Subscribes to the Kafka topic for consortium updates, unless already subscribed. Returns whether this service is
-     * allowed to read and write the topic. If the result is true, the service has read all records that existed when it
-     * subscribed.
+     * Subscribes to the Kafka topic for consortium updates, unless already subscribed.
+     *
+     * @return true once this service has read all records that existed when it subscribed; false if the service is not
+     *     allowed to read and write the topic
      */
     public Future<Boolean> ensureSubscribed() {
         if (reader.failed() && !stopped) {

@@ -25,8 +25,8 @@ public record InlineAttachmentWriter(AttachmentFileService files, boolean keepsR
      * restored.
      *
      * @param all every reference to an attachment file in the response body, in order
-     * @param replaced the references to process: a {@code _data} reference is expanded to inline {@code data}, and a
-     *     {@code _url} reference is removed
+     * @param replaced the file references to rewrite. A reference in the JSON field {@code _data} is expanded to inline
+     *     {@code data}. A reference in the field {@code _url} is removed.
      */
     public Future<Void> send(
             RoutingContext context, ApiResponse response, List<AttachmentField> all, List<AttachmentField> replaced) {

@@ -6,8 +6,8 @@ import io.vertx.core.Handler;
 import io.vertx.ext.web.RoutingContext;
 
 /**
- * Lets requests through only when the read model can serve queries. Until it has caught up, it would report existing
- * data as absent.
+ * Lets requests through only when the read model (the local database of cards) can serve queries. While that database
+ * is still loading from Kafka and the ledger, queries would report existing data as absent.
  */
 public record ReadinessHandler(ReadModelReadiness readiness) implements Handler<RoutingContext> {
     private static final String BEHIND = ReadinessHandler.class.getName();

@@ -78,8 +78,8 @@ public final class RequestParameterParser {
     }
 
     /**
-     * Returns the query parameter {@code earlier}, a cursor for paging backward through the audit log. Its value is the
-     * number of entries that are older than the caller's previous page.
+     * Returns the query parameter {@code earlier}, a cursor for paging backward through the audit log. The value n
+     * selects a page that ends with the nth oldest entry.
      */
     public static Optional<Long> earlier(RoutingContext context) {
         return matching(context, "earlier", "a count of audit log entries", "\\d{1,18}")
@@ -105,8 +105,8 @@ public final class RequestParameterParser {
     }
 
     /**
-     * Returns the query parameter {@code encounter} of a request for proof of a clinical entry. It names the Encounter
-     * that the caller is billing. Services on earlier releases do not send it.
+     * Returns the query parameter {@code encounter}, which names the Encounter that the caller is billing. Callers send
+     * it when they request proof of a clinical entry. Services on earlier releases omit it.
      */
     public static Optional<FhirReference> visit(RoutingContext context) {
         Predicate<FhirReference> visit = reference ->

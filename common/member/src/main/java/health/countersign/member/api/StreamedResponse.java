@@ -9,8 +9,8 @@ import io.vertx.ext.web.RoutingContext;
 import java.io.IOException;
 
 /**
- * An HTTP response that streams files. The headers are sent with the first chunk, so an earlier failure still gets an
- * error status.
+ * An HTTP response that streams files. The headers are held back until the first chunk is ready. A failure before that
+ * point can therefore still be reported with an HTTP error status.
  */
 public final class StreamedResponse {
     private final HttpServerResponse response;

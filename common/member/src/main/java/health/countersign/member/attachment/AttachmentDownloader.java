@@ -100,7 +100,10 @@ public final class AttachmentDownloader {
         timers.clear();
     }
 
-    /** Starts downloading immediately if a review has begun to wait for a file. Otherwise does nothing. */
+    /**
+     * Starts downloading immediately if the review of a change has newly been blocked by a missing attachment file.
+     * Otherwise does nothing.
+     */
     public void fetchForReviewer() {
         if (reviewer.pollFilesNeeded()) {
             // Wait for the earlier database write that marked the files for download. Writes run in order, so waiting
@@ -183,8 +186,9 @@ public final class AttachmentDownloader {
     }
 
     /**
-     * Stores the result of verifying an attachment file. If a review was waiting only for this file, sends the
-     * resulting approval or refusal. If that does not reach Kafka, it is resent later.
+     * Stores the result of verifying an attachment file. If the review of a change was waiting only for this file,
+     * sends this organization's approval or refusal of the change. A response that does not reach Kafka is resent
+     * later.
      */
     private Future<Void> complete(Row row, State state) {
         return work.write(session -> complete(session, row, state))

@@ -89,8 +89,8 @@ public final class AttachmentFileService {
     }
 
     /**
-     * Encrypts and stores bytes from a request. A repeated request yields the same attachment and stores no second
-     * file.
+     * Encrypts and stores bytes that a client sent. Repeating the call with the same bytes and the same {@code request}
+     * returns the same attachment and stores no second file.
      */
     public Future<Attachment> store(byte[] plain, String request) {
         return work.compute(() ->
@@ -134,7 +134,10 @@ public final class AttachmentFileService {
                 .eventually(() -> run(file::close));
     }
 
-    /** Reads this organization's whole copy of a file, to check that it exists and matches the entry. */
+    /**
+     * Reads this organization's whole copy of an attachment file. Checks that the copy exists and has the size and
+     * hashes that {@code attachment} states.
+     */
     Future<State> check(Attachment attachment) {
         return store.isEmpty()
                 ? Future.succeededFuture(State.UNKEPT)
@@ -210,8 +213,9 @@ public final class AttachmentFileService {
     }
 
     /**
-     * Deletes unreferenced files whose retention time has passed. The future fails if any of them cannot be deleted, so
-     * that this organization does not confirm an erasure too early. The next call retries those files.
+     * Deletes unreferenced files whose retention time has passed. The future fails if any file cannot be deleted, and
+     * the next call retries that file. The failure keeps this organization from confirming that patient data is erased
+     * while a file remains.
      */
     public Future<Void> sweep() {
         return work.write(session -> new OrphanFileTable(session).due(clock.instant()))

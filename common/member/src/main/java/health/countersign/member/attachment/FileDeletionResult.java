@@ -18,8 +18,8 @@ record FileDeletionResult(List<Digest> deleted, Optional<IOException> failure) {
     private static final Logger LOG = LoggerFactory.getLogger(FileDeletionResult.class);
 
     /**
-     * Deletes the files and logs any failure. Continues if S3 refuses to delete the versions of one file, but stops at
-     * any other I/O error. Blocks.
+     * Deletes the files and logs any failure. If S3 refuses to delete the versions of a file, continues with the next
+     * file. Any other I/O error stops the deletion. This method blocks.
      */
     static FileDeletionResult run(FileStore store, List<Digest> files) {
         List<Digest> deleted = new ArrayList<>();

@@ -7,17 +7,21 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.NoSuchFileException;
 
-/** Checks this organization's copy of an attachment file against the size and hashes that its entry states. Blocks. */
+/**
+ * Checks this organization's copy of an attachment file against the size and hashes that are recorded on the card. The
+ * check blocks the calling thread.
+ */
 final class FileIntegrityCheck {
     private FileIntegrityCheck() {}
 
     /**
-     * Verifies a stored attachment file by hashing and decrypting it. Returns {@link State#UNREADABLE} only if the
-     * ciphertext matches the signed digest but does not decrypt correctly. This organization then refuses the change.
-     * The file is read only once, so that both checks see the same bytes. On Java 17, a second HTTP download could be
-     * truncated without any error.
+     * Verifies a stored attachment file by hashing and decrypting it. Both checks share one read of the file, so they
+     * see the same bytes. A second read would be unsafe, because Java 17 can truncate an HTTP download without any
+     * error.
      *
-     * @return {@link State#WANTED} if the copy is missing, truncated or altered, and must be fetched again
+     * @return {@link State#WANTED} if the copy is missing, truncated or altered, and must be fetched again. {@link
+     *     State#UNREADABLE} only if the ciphertext matches the signed digest but does not decrypt correctly; this
+     *     organization then refuses the change that attached the file.
      * @throws IOException if the store fails; the check must be retried
      */
     static State check(FileStore store, Attachment attachment) throws IOException {

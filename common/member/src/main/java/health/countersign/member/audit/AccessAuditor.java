@@ -74,9 +74,12 @@ public final class AccessAuditor {
     }
 
     /**
-     * Audits a failed request if its HTTP status reveals information to the caller. Runs {@code recording} only if
-     * {@code failure} has the given status. The returned future then fails with {@code failure}, as it does for any
-     * other status.
+     * Writes an audit log entry for a failed request whose HTTP status reveals information to the caller. The returned
+     * future always fails.
+     *
+     * @param failure the request's error, which the returned future passes on
+     * @param status the HTTP status that must be audited
+     * @param recording writes the audit log entry; it runs only if {@code failure} has that status
      */
     public static <T> Future<T> auditFailure(Throwable failure, int status, Supplier<Future<Void>> recording) {
         boolean revealing = failure instanceof ProblemException e && e.problem().status() == status;

@@ -21,13 +21,14 @@ import java.util.TreeSet;
  * A page of the accesses to a card at one organization's service.
  *
  * @param reads the accesses, newest first
- * @param earlier the number of accesses before this page
+ * @param earlier the number of accesses that are older than those on this page
  */
 public record RedactedAccessLogPage(List<RedactedAccessRecord> reads, long earlier) {
     /**
      * Selects a page of an organization's access audit log, going backward from the newest entry.
      *
-     * @param earlier the value of {@code earlier} in the previous response; empty for the newest page
+     * @param earlier the paging cursor from the previous response, which is the number of older entries that remain;
+     *     empty for the newest page
      */
     public record Page(Optional<Long> earlier, int limit) {}
 

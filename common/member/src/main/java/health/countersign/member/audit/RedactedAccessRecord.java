@@ -13,7 +13,10 @@ import java.util.Optional;
  * @param purpose an HL7 PurposeOfUse code, or {@code other}; empty if the reader stated no purpose
  */
 public record RedactedAccessRecord(long at, OrganizationId organization, Optional<String> purpose) {
-    /** The purpose of use that is audited when a reader requests proof of billed care without stating a purpose. */
+    /**
+     * The default purpose of use in the audit log for requests for proof of billed care. It applies if the requester
+     * states no purpose.
+     */
     private static final String CLAIM = "claim";
 
     private static final String PAYMENT = "HPAYMT";

@@ -45,17 +45,18 @@ public record ConsentAccessEvaluator(LocalMember self, SqlSession session, CardI
 
     /**
      * Returns the organizations that the card's Consents currently permit to read it. The key is the organization, and
-     * the value is the change that wrote its Consent. A revocation that this organization has signed applies even
-     * before it reaches Kafka.
+     * the value is the change that wrote its Consent. If the local organization has signed a change that revokes a
+     * Consent, the revocation applies even before it reaches Kafka.
      */
     public Map<OrganizationId, ChangeId> permitted(Instant now) {
         return permitted(now, Set.of());
     }
 
     /**
-     * Returns the organizations that a Consent permits to read a new change. The key is the organization, and the value
-     * is the change that wrote its Consent. A Consent copied from another card normally ends with its original. It
-     * still applies to the change that replaces it, so that its readers learn that it has ended.
+     * Returns the organizations that are allowed to read a new change because of a Consent. The key is the
+     * organization, and the value is the change that wrote its Consent. A Consent that was copied from another card
+     * normally stops applying when the original Consent ends. As an exception, the copy still applies if the new change
+     * replaces the copy. The organizations that it names can then see that their access has ended.
      *
      * @param replaced the entries that the new change replaces, as {@code Type/id}
      */
@@ -71,9 +72,9 @@ public record ConsentAccessEvaluator(LocalMember self, SqlSession session, CardI
     }
 
     /**
-     * Checks that a Consent copied from another card of the same patient is still valid. A copy becomes invalid as soon
-     * as its original ends or the cards are unlinked, even before the copy is updated. Only a party of both cards can
-     * check this; other organizations get true. Also returns true for a Consent that is not a copy.
+     * Returns false if a Consent was copied from another card of the same patient and is no longer valid. A copy
+     * becomes invalid as soon as the original Consent ends or the two cards are unlinked, even before the copy is
+     * updated. Only a party of both cards can detect this, so the result is always true at other organizations.
      */
     private boolean isBacked(EntryVersion consent) {
         return !ConsentCopyOrigin.isCopy(consent.id())
@@ -95,24 +96,24 @@ public record ConsentAccessEvaluator(LocalMember self, SqlSession session, CardI
         return new CardTable(session).parties(of).filter(self::isAmong).isPresent();
     }
 
-    /** Returns the organizations that the Consents among the given resources permit. */
+    /** Returns the organizations that are granted read access by the Consents among the given resources. */
     public Set<OrganizationId> grantedBy(List<JsonNode> resources, Instant now) {
         return grantedBy(resources, grant -> grant.isInEffect(now));
     }
 
     /**
-     * Returns whether a change is encrypted for a non-party whose consent has since ended. Always false for changes to
-     * the consent section.
+     * Returns whether a change is encrypted for a non-party that no longer has the patient's consent to read the card.
+     * Always false for changes to the card section that holds Consents.
      */
     public boolean hasRevokedReader(Header header, Instant now) {
         return header.section() != Section.CONSENT && !permitted(now).keySet().containsAll(nonPartyReaders(header));
     }
 
     /**
-     * Returns whether a Consent covers every organization that can read the change without being a party.
+     * Returns whether every non-party that can read the change has the patient's consent to do so.
      *
-     * @param appended when the change was appended to Kafka; the Consent must be in effect either then or at {@code
-     *     localTime}
+     * @param appended the time at which the change was appended to Kafka. Each Consent must be in effect either at this
+     *     time or at {@code localTime}.
      */
     public boolean permitsReaders(Proposal change, List<JsonNode> resources, Instant appended, Instant localTime) {
         Header header = change.header();
@@ -159,7 +160,8 @@ public record ConsentAccessEvaluator(LocalMember self, SqlSession session, CardI
      * Returns the organizations that the current Consents permit to read the card. The key is the organization, and the
      * value is the change that wrote its Consent.
      *
-     * @param later proposed new versions of these Consents; each of them must permit the organization too
+     * @param later proposed, uncommitted updates of the Consents. An organization is left out if an update of its
+     *     Consent no longer permits it.
      */
     private Map<OrganizationId, ChangeId> permitted(
             Collection<EntryVersion> current, List<EntryVersion> later, Predicate<EnforceableConsent> inEffect) {
@@ -178,8 +180,8 @@ public record ConsentAccessEvaluator(LocalMember self, SqlSession session, CardI
     }
 
     /**
-     * Returns whether the content of a committed change to the consent section has not arrived yet. That content could
-     * revoke any consent.
+     * Returns whether this organization is still missing the content of a committed change to the card's Consents. If
+     * so, any Consent may have been revoked without this organization's knowledge.
      */
     public boolean isIncomplete() {
         return new MissingContentTable(session)

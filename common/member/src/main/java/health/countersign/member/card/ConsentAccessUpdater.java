@@ -14,8 +14,8 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * Updates this organization's access to a card that it reads only by the patient's consent. Runs when committed changes
- * start or stop listing it as a reader.
+ * Updates this organization's access to a card of which it is not a party. Such access depends on the patient's
+ * consent. The update runs when committed changes start or stop listing this organization as a reader.
  */
 public record ConsentAccessUpdater(LocalMember self, SqlSession session) {
 
@@ -52,8 +52,8 @@ public record ConsentAccessUpdater(LocalMember self, SqlSession session) {
                     .forEach(earlier -> new CommittedContentApplier(self, session)
                             .requestIfMissing(earlier.evidence().proposal()));
         } else if (!named) {
-            // Request the change's content. It omits this organization as a reader only because its author had not seen
-            // the Consent yet.
+            // Request the change's content from other members. This organization has the patient's consent to read it.
+            // The change does not list this organization as a reader, because its author had not seen the Consent yet.
             new CommittedContentApplier(self, session).requestIfMissing(change);
         }
     }

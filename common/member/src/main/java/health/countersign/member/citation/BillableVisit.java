@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * An Encounter as disclosed to the organization that bills it: only its reference and start time. A citation (the proof
- * attached to a claim) would disclose these too.
+ * The details of an Encounter that are disclosed to the organization that bills it: only the reference and the start
+ * time. The proof of care that accompanies a claim would disclose the same details.
  *
  * @param reference the reference that every organization's server can resolve
  * @param start the start time, exactly as recorded in the Encounter

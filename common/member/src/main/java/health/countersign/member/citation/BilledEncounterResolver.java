@@ -8,13 +8,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Finds the Encounter under which a claim bills a treatment or diagnosis. The Encounter is sent with the request for
- * proof of that treatment or diagnosis. The organization that supplies the proof records it in its audit log.
+ * Finds the Encounter under which a claim bills a treatment or diagnosis. The billing organization names this Encounter
+ * when it asks another organization for proof of the treatment or diagnosis. The other organization records the
+ * Encounter in its audit log.
  */
 final class BilledEncounterResolver {
     /**
-     * Describes how a Claim's items refer to its other lists. The key is a list, such as {@code diagnosis}. The value
-     * is the field of {@code Claim.item} that holds sequence numbers from that list, such as {@code diagnosisSequence}.
+     * Maps the name of a list in a FHIR Claim to the field of {@code Claim.item} that refers to the list by sequence
+     * number. For example, {@code diagnosis} maps to {@code diagnosisSequence}.
      */
     private static final Map<String, String> SEQUENCES = Map.of(
             "diagnosis", "diagnosisSequence",
@@ -24,9 +25,9 @@ final class BilledEncounterResolver {
     private BilledEncounterResolver() {}
 
     /**
-     * Returns the Encounter under which a claim bills the referenced treatment or diagnosis. This is the Encounter of
-     * the matching claim item, or else the claim's first Encounter. Returns empty if the reference is inside {@code
-     * Claim.item}, where it already names an Encounter.
+     * Returns the Encounter under which a claim bills the treatment or diagnosis that {@code care} references. This is
+     * the Encounter of the matching claim item, or else the claim's first Encounter. Returns empty if {@code care} is
+     * located inside {@code Claim.item}, because such a reference itself points to an Encounter.
      */
     static Optional<FhirReference> of(JsonNode claim, FoundReference care) {
         String[] path = care.pointer().split("/", -1);

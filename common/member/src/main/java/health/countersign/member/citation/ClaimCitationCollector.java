@@ -195,7 +195,10 @@ public final class ClaimCitationCollector {
         return Future.all(citations).map(all -> submission.withCitations(all.list()));
     }
 
-    /** Asks the organizations in turn, and moves on to the next one if an organization is unavailable. */
+    /**
+     * Requests proof of a clinical entry from one organization after another. Stops at the first organization that is
+     * available, and returns the last response.
+     */
     private Future<Optional<CitationResponse>> ask(
             Iterator<OrganizationId> remaining, Query query, Optional<CitationResponse> last) {
         return remaining.hasNext() && last.map(CitationResponse::unavailable).orElse(true)

@@ -24,9 +24,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Corrects the card and the references of claims from an organization that cannot read medical data. Such an
- * organization does not know which of a patient's linked cards holds the billed entries, or their ids on that card.
- * Both are taken from the proofs (citations) that are attached to the claims.
+ * Corrects claims from an organization that cannot read medical data. A patient can have several linked cards, and such
+ * an organization does not know which one holds the billed entries. It also does not know the entries' ids on that
+ * card. The correct card and ids are taken from the proofs (citations) that are attached to the claims.
  */
 record ClaimReferenceRewriter(SqlSession session) {
     private static final String PATIENT = "Patient";
@@ -85,8 +85,9 @@ record ClaimReferenceRewriter(SqlSession session) {
     }
 
     /**
-     * Adds the entries that a citation (a proof of committed entries) discloses to a map of references. The key is an
-     * entry's consortium-wide reference. The value is its reference within the card.
+     * Adds a mapping to the given map for each entry that a citation (a proof of committed entries) discloses. The key
+     * is the entry's FHIR reference with its consortium-wide id. The value is the reference with the entry's id on the
+     * card.
      */
     private static void mapReferences(CardId card, Citation citation, Map<String, String> references) {
         citation.opened().stream().map(Citation.Leaf::entry).distinct().forEach(entry -> {

@@ -105,8 +105,8 @@ final class RemoteCitationClient {
     }
 
     /**
-     * Returns the HTTP headers for a request for proof of an entry. They ask the server to wait if the entry is still
-     * pending, because it may be committed before the request times out.
+     * Returns the HTTP headers for a request for proof that an entry was committed. The headers ask the server to wait
+     * if the entry is not committed yet. The commit may still happen before the request times out.
      */
     private Map<String, String> headers(Query query) {
         Map<String, String> headers = new HashMap<>();

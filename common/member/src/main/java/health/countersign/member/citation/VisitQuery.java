@@ -17,10 +17,11 @@ import java.util.stream.Stream;
 /**
  * Search criteria for the visit that a bill refers to.
  *
- * @param zone the time zone of the dates; it applies to visits whose times are in UTC
+ * @param zone the time zone of the searched dates; visit times in UTC are converted to this zone
  * @param providers provider identifiers as {@code system|value}, the most specific first
- * @param author the member that wrote the visit; it applies if no visit names one of the providers
- * @param number an identifier of the visit, or a reference to it; it breaks ties between several visits
+ * @param author the organization that recorded the visit; used as a fallback criterion if no visit names one of the
+ *     providers
+ * @param number an identifier of the visit, or a reference to it; used to choose among several matching visits
  */
 public record VisitQuery(
         LocalDate from,

@@ -22,8 +22,9 @@ import java.util.stream.Stream;
 public record ErasureApplier(LocalMember self, SqlSession session) {
 
     /**
-     * Returns the non-parties that may hold data of the given sections: the card's former parties, and organizations
-     * that read it by consent. Only those that may read one of the sections are included.
+     * Returns the non-parties that may hold data of the given sections. These are the card's former parties, and
+     * organizations that read the card with the patient's consent. An organization is included only if it is allowed to
+     * read at least one of the sections.
      */
     List<OrganizationId> otherHolders(CardId card, Parties parties, Set<Section> sections) {
         Epoch epoch = self.epoch();
@@ -65,9 +66,9 @@ public record ErasureApplier(LocalMember self, SqlSession session) {
     }
 
     /**
-     * Returns whether this organization has left the consortium, according to the current epoch of the card's lane. The
-     * latest epoch is not used: a former member that rebuilds its read model must still repeat the erasures from its
-     * time as a member.
+     * Returns whether this organization is no longer a member in the epoch that the card's lane has reached locally.
+     * The consortium's latest epoch is deliberately not used. When a former member replays the ledger, it must still
+     * apply the erasures from its time as a member.
      */
     private boolean hasLeft(Header header) {
         Epoch epoch = self.epochContext(session, self.lane(header.card())).epoch();

@@ -41,8 +41,8 @@ record ErasureScope(SortedSet<CardId> cards, List<String> warnings) {
     }
 
     /**
-     * Stores this set of linked cards under each of its cards. Call this before erasing one of them, because the
-     * erasure deletes the links.
+     * Saves this set of linked cards in the database, so that it can be looked up by any of its cards. Call this before
+     * erasing one of the cards, because the erasure deletes the links.
      */
     void store(SqlSession session) {
         new ErasureScopeTable(session).put(new ErasureScopeTable.Scope(List.copyOf(cards), warnings));

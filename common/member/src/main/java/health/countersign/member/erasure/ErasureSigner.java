@@ -54,8 +54,8 @@ public record ErasureSigner(LocalMember self, SqlSession session) {
     private static final Bytes EMPTY = Bytes.of(new byte[0]);
 
     /**
-     * How long reviewers have to respond to an erasure. It is close to the maximum, because people review erasures
-     * manually.
+     * How long reviewers have to respond to a request to erase data. It is one hour less than the longest deadline that
+     * a change can have, because people review erasures manually.
      */
     private static final Duration DEADLINE = Header.MAX_DEADLINE.minusHours(1);
 

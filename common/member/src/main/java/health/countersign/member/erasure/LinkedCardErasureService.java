@@ -36,7 +36,8 @@ public record LinkedCardErasureService(LocalMember self, SqlSession session) {
      * The signed erasure proposals of one request.
      *
      * @param erasures one proposal per card; the requested card comes first, unless it has nothing to erase
-     * @param report the JSON fields {@code linked} and {@code flags} for the status of the first proposal
+     * @param report two JSON fields to add to the first proposal's status: {@code linked} (progress on the patient's
+     *     other cards) and {@code flags} (warnings that further cards may exist)
      */
     public record ErasureProposals(List<OutboxRecord> erasures, ObjectNode report) {}
 
@@ -116,8 +117,9 @@ public record LinkedCardErasureService(LocalMember self, SqlSession session) {
     }
 
     /**
-     * Finds the matching erasure on another card of the same patient. An older committed erasure of only the same
-     * section does not match, because the section may have been written again since.
+     * Finds the erasure on {@code card} that corresponds to the given erasure of another card of the same patient. An
+     * older, committed erasure that covered only that section is ignored, because new data may have been written to the
+     * section since.
      */
     private Optional<StoredProposal> counterpart(CardId card, Header erasure) {
         ProposalTable proposals = new ProposalTable(session);

@@ -46,8 +46,8 @@ public final class LocalMember {
     /**
      * Creates the identity of a member, or of an organization that is about to join the consortium.
      *
-     * @throws IllegalArgumentException if a founding member's key ring holds neither the keys that it was founded with
-     *     nor any rotated keys
+     * @throws IllegalArgumentException if the organization is a founding member, and {@code keys} holds neither its
+     *     original keys nor any later ones
      */
     public LocalMember(OrganizationId id, KeyRing keys, Consortium consortium, SignatureVerifier verifier) {
         this.id = id;
@@ -97,8 +97,8 @@ public final class LocalMember {
     }
 
     /**
-     * Returns the rules for building and validating ledger transactions under the given consortium version. According
-     * to the database, at least one lane must already have entered that version.
+     * Returns the rules for building and validating ledger transactions under the given consortium version.
+     * Precondition: the database shows that at least one lane has entered that version.
      */
     public EpochTransactionRules epochContextAt(SqlSession session, long version) {
         if (version > epoch().version()) {
@@ -212,8 +212,8 @@ public final class LocalMember {
     }
 
     /**
-     * Returns the parties of a card on the ledger. Returns empty unless this organization can read the card or could in
-     * the past.
+     * Returns a card's parties as recorded on the ledger. Returns empty if this organization has never had read access
+     * to the card.
      */
     public Optional<Parties> visibleParties(SqlSession session, CardId card) {
         return new CardTable(session)

@@ -196,9 +196,9 @@ record KeyRecoveryReceiver(LocalMember self, SqlSession session) {
     }
 
     /**
-     * Verifies received keys against the change that introduced them. The section key must decrypt that change's
-     * content. The index key, from which touch keys are derived, must reproduce that change's touch keys. This is
-     * necessary because the ledger holds no id for the index key.
+     * Verifies a section's two received keys against the change that introduced them. The encryption key must decrypt
+     * that change's content. The index key, from which touch keys are derived, must reproduce that change's touch keys.
+     * The index key cannot be checked by its id, because the ledger does not record one.
      */
     private boolean matchesChange(Proposal keyChange, SectionKeys keys) {
         Set<TouchKey> touched =

@@ -42,9 +42,9 @@ record KeyRecoveryResponder(LocalMember self, SqlSession session) {
     record RecoveryPayload(List<List<Event>> keys, List<Event> contents) {}
 
     /**
-     * Returns this organization's position in the order in which parties respond to a key request, starting at 0.
-     * Returns empty if the requester is not entitled to read the section. Also returns empty if this organization is
-     * the requester, or is not a party that reads the section.
+     * Returns this organization's rank among the parties that can respond to a request for missing keys. Rank 0
+     * responds first. Returns empty if the requester is not entitled to read the section. Also returns empty if this
+     * organization is the requester, or is not a party that reads the section.
      */
     OptionalInt responderRank(KeyRequest request) {
         List<OrganizationId> readers = new CardTable(session)
@@ -85,8 +85,8 @@ record KeyRecoveryResponder(LocalMember self, SqlSession session) {
         Epoch epoch = self.epoch();
         Optional<OrganizationKeys> own = self.keys(epoch);
         if (own.isEmpty() || responderRank(request).isEmpty()) {
-            // Do not respond. This organization's keys or the access rights may have changed while the response was
-            // delayed.
+            // Do not respond to the key request. Responses are sent after a delay, during which this organization's
+            // keys or the access rights may have changed.
             return Optional.empty();
         }
         KeyWrapper wrapper =

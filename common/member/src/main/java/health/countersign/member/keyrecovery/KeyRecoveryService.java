@@ -32,8 +32,8 @@ public final class KeyRecoveryService {
     private static final long POLL_MILLIS = 5_000;
     private static final int POLLS_PER_TOPIC_CHECK = 60;
     /**
-     * The delay in milliseconds before the first organization in line responds to a request for missing keys. During
-     * the delay, it may find that another organization's response is already in Kafka.
+     * The minimum delay in milliseconds before an organization responds to a request for missing keys. The delay gives
+     * it time to notice that another organization has already responded.
      */
     private static final long FIRST_TURN_MILLIS = 1_000;
 
@@ -77,8 +77,8 @@ public final class KeyRecoveryService {
      * Starts polling for missing data and responding to other organizations' requests.
      *
      * @param group a dedicated consumer group, so that problems with the key request topic do not affect other topics
-     * @param caughtUp whether the read model has caught up with Kafka and the ledger. Data that is still missing then
-     *     must be requested.
+     * @param caughtUp whether the local database has caught up with Kafka and the ledger. Once it has, any data that is
+     *     still missing must be requested from other organizations.
      */
     public void start(String group, BooleanSupplier caughtUp) {
         this.group = group;
@@ -192,8 +192,8 @@ public final class KeyRecoveryService {
     }
 
     /**
-     * Schedules the response to a key request, with a delay that grows with {@code rank}. Only one organization needs
-     * to respond, so this one responds only if none of those ranked before it has.
+     * Schedules this organization's response to a request for missing keys. A higher {@code rank} means a longer delay.
+     * One response is enough, so this organization stays silent if a lower-ranked organization has responded by then.
      */
     private void scheduleResponse(KeyRequest request, int rank) {
         KeyRequestKey requestKey = KeyRequestKey.of(request);

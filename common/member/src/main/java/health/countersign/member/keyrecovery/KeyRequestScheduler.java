@@ -31,7 +31,12 @@ final class KeyRequestScheduler {
     private static final int MAX_SECTIONS = 50_000;
     private static final Signature UNSIGNED = Signature.of(new byte[64]);
 
-    /** The number of unsuccessful requests for a card section, and the poll at which the next one is allowed. */
+    /**
+     * The retry state of a request for a card section's missing data.
+     *
+     * @param attempts the number of unsuccessful requests so far
+     * @param nextPoll the number of the first polling cycle in which the request can be repeated
+     */
     private record RetryState(int attempts, long nextPoll) {}
 
     private final LocalMember self;

@@ -67,9 +67,9 @@ public record ConsentCopier(LocalMember self, StoreExecutor store, Submitter sub
     }
 
     /**
-     * Submits a change to a Consent that is copied between a patient's linked cards. A permanent error is only logged,
-     * so that it does not block other cards. Organizations that read by consent are still warned that a linked card is
-     * unavailable to them.
+     * Submits a change that synchronizes a Consent between a patient's linked cards. A permanent error is only logged,
+     * so that it does not block other cards. If a Consent is not copied, the organizations that it names see a warning
+     * that a linked card is unavailable to them.
      */
     private Future<Void> propose(Submission change) {
         return submitter.enqueue(change).<Void>mapEmpty().recover(failure -> {

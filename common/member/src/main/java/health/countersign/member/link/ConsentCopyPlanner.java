@@ -34,9 +34,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Computes the changes that make each enforced Consent apply to all linked cards of its patient. The original Consent
- * is copied to each linked card. An edit of a copy is applied to the original. A copy is deactivated when the cards are
- * unlinked. For each pair of cards, exactly one organization that is a party of both proposes these changes.
+ * Computes the changes that extend a Consent that grants read access to all linked cards of its patient. The original
+ * Consent is copied to each linked card. An edit of a copy is applied to the original. A copy is deactivated when the
+ * cards are unlinked. For each pair of cards, exactly one organization that is a party of both proposes these changes.
  */
 public record ConsentCopyPlanner(LocalMember self, SqlSession session) {
     /**
@@ -158,8 +158,8 @@ public record ConsentCopyPlanner(LocalMember self, SqlSession session) {
                         isResponsible(origin.card(), copy.card(), copy.stored().change()))
                 .map(origin -> {
                     ObjectNode next = ended(copy.tree());
-                    // Mark the copied Consent as outdated by recording a version id that its original never had. The
-                    // copy is then renewed if the cards are linked again.
+                    // Mark the copied Consent as outdated, so that it is copied afresh if the two cards are linked
+                    // again. To do so, record a source version that the original Consent never had.
                     new ConsentCopyOrigin(
                                     origin.card(), origin.id(), copy.stored().change())
                             .writeTo(next);

@@ -26,8 +26,8 @@ public record DuplicatePatientWarningPolicy(SqlSession session) {
     public static final String HEADER = "199 - \"" + CODE + ": " + MESSAGE + "\"";
 
     /**
-     * Returns whether a caller is allowed to see the duplicate warning. Only callers that can search all Patients are.
-     * Others could use the warning to find out whether somebody is a patient.
+     * Returns whether a caller is allowed to see the warning about a possible duplicate patient. This requires
+     * permission to search all Patients. Other callers could use the warning to find out whether somebody is a patient.
      */
     public static boolean isVisibleTo(Caller caller) {
         return caller.access(Permission.SEARCH, "Patient") == FhirAccessLevel.ALL;

@@ -46,8 +46,8 @@ public record PatientComparisonRenderer(SqlSession session) {
     }
 
     /**
-     * Selects the Patients to show: the most similar ones for a possible duplicate, and the least similar ones for a
-     * disputed link.
+     * Selects one Patient entry from each of two cards for a user to compare. For a possible duplicate, it selects the
+     * most similar pair. For linked cards whose Patients conflict, it selects the least similar pair.
      */
     private Comparison compare(PatientMatchReviewQueue.Item item) {
         Comparator<Comparison> byScore =
@@ -62,8 +62,9 @@ public record PatientComparisonRenderer(SqlSession session) {
     }
 
     /**
-     * Returns the Patient entries of a card that have demographics. If there are none, returns all of its Patient
-     * entries. Those may hold only a link to another card, or a decision on whether two cards are duplicates.
+     * Returns the Patient entries of a card that have demographics. If there are none, returns all of the card's
+     * Patient entries. An entry without demographics may hold only a link to another card, or a user's decision on
+     * whether two cards are duplicates.
      */
     private List<StoredResource> described(CardId card) {
         List<StoredResource> all = new ResourceRepository(session).ofCard(card, "Patient");

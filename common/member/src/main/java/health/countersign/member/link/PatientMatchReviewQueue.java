@@ -47,11 +47,11 @@ public record PatientMatchReviewQueue(SqlSession session) {
     public record Page(List<Item> items, Optional<Position> next) {}
 
     /**
-     * A paging position in the review queue. The queue lists disputed links first, because they are more urgent than
-     * possible duplicates.
+     * A paging position in the queue of card pairs that need manual review. Linked cards whose Patients conflict come
+     * first, because they are more urgent than possible duplicates.
      *
-     * @param cards identifies the last item of the previous page: one card for a disputed link, or two cards for a
-     *     possible duplicate
+     * @param cards the last item of the previous page: one card for a conflicting link, or two cards for a possible
+     *     duplicate
      */
     public record Position(boolean inLinks, List<CardId> cards) {
         /** The position of the first page. */

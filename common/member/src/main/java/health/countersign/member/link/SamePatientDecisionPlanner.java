@@ -34,8 +34,9 @@ import java.util.stream.Stream;
 
 /**
  * Builds the changes that record a user's decision on whether two cards belong to the same patient. Each card gets one
- * change. The change adds a Patient entry that holds only the decision, because every Countersign release accepts such
- * an entry. It also removes links and earlier decisions that contradict the new decision.
+ * change. The change adds a Patient entry that holds only the decision. A Patient entry is used because older
+ * Countersign releases accept it too. The change also removes links and earlier decisions that contradict the new
+ * decision.
  */
 public record SamePatientDecisionPlanner(LocalMember self, SqlSession session) {
     private static final String PATIENT = "Patient";
@@ -112,9 +113,9 @@ public record SamePatientDecisionPlanner(LocalMember self, SqlSession session) {
     }
 
     /**
-     * Builds a Patient entry that records whether two cards belong to the same patient. The entry is written to the
-     * card of {@code source}. It also links to {@code source}, so that reviewers do not mistake it for a different
-     * patient.
+     * Builds a Patient entry that records whether the Patients {@code source} and {@code target} are the same person.
+     * The new entry is written to the card that holds {@code source}. The entry also links to {@code source}, so that
+     * reviewers do not mistake it for a second patient on that card.
      */
     private ObjectNode statement(StoredResource source, StoredResource target, SamePatientDecision decision) {
         String name = "%s decides on %s about %s".formatted(self.id(), source.card(), target.card());

@@ -65,9 +65,9 @@ record ContentReview(LocalMember self, RuleSet rules, SqlSession session, Parsed
     }
 
     /**
-     * Matches the touches in a change's header to the items in its content. The key is an item's plaintext name, such
-     * as {@code Type/id}. The value is the version of that item that the author saw, if any. Returns empty unless
-     * header and content match exactly.
+     * Maps each item that a change modifies to the version that the author saw. The key is the item's plaintext name,
+     * such as {@code Type/id}. The value is empty if the author saw no version. Returns empty if the touches in the
+     * header do not exactly match the items in the content.
      */
     private static Optional<Map<String, Optional<ChangeId>>> touchedNames(Header header, Opened opened) {
         Map<TouchKey, String> names = new HashMap<>();

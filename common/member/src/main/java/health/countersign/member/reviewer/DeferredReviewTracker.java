@@ -40,8 +40,8 @@ final class DeferredReviewTracker {
     }
 
     /**
-     * Returns whether the review of a change must wait for missing content. If only the card's history is missing, the
-     * first call starts {@link #HISTORY_TIMEOUT} for that card.
+     * Returns whether the review of a change must wait for missing content. If only older committed content of the card
+     * is missing, the wait is limited to {@link #HISTORY_TIMEOUT}. The first such call for a card starts that timer.
      */
     synchronized boolean mustWait(Header header, ReviewReadiness readiness) {
         return switch (readiness) {

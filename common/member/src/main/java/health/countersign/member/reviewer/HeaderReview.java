@@ -39,8 +39,9 @@ record HeaderReview(EpochTransactionRules context, SqlSession session) {
     /**
      * Returns the reasons to refuse a header, or an empty list if it is valid.
      *
-     * @param appended the time at which the event log appended the proposal
-     * @param now this organization's time; a deadline is invalid only if it is invalid by both clocks
+     * @param appended the time at which Kafka appended the proposal
+     * @param now this organization's current time. The change's deadline is accepted if it is valid relative to either
+     *     {@code appended} or {@code now}.
      */
     List<ReviewFinding> review(Header header, Instant appended, Instant now) {
         List<ReviewFinding> findings = new ArrayList<>();
@@ -116,7 +117,7 @@ record HeaderReview(EpochTransactionRules context, SqlSession session) {
 
     /**
      * Returns whether a handover (a change of the card's parties) is allowed. The new parties must be consortium
-     * members, and must be able to change the parties again.
+     * members. Together they must have the roles needed to change the card's parties again later.
      */
     private boolean mayHandOver(Header header, Handover handover) {
         Epoch epoch = context.epoch();
@@ -126,8 +127,8 @@ record HeaderReview(EpochTransactionRules context, SqlSession session) {
     }
 
     /**
-     * Returns whether the change depends on a handover (a change of the card's parties) that this organization still
-     * sees as undecided. The author has already seen that handover on the ledger.
+     * Returns whether the change depends on a handover (a change of the card's parties) that is still pending in the
+     * local database. If so, this organization lags behind the author, who has already seen the handover on the ledger.
      */
     boolean followsHandover(Header header) {
         return header.requires().stream()

@@ -32,9 +32,9 @@ public final class ProposalFailureClassifier {
     }
 
     /**
-     * Returns whether a proposal failed without being refused. That is true if it expired, or if a new epoch or a
-     * change of the card's parties was committed first. It is also true if a proposal that it requires failed for one
-     * of these reasons.
+     * Returns whether a proposal failed although no reviewer refused it. There are three such cases. The proposal
+     * expired. Or a new epoch or a change of the card's parties was committed first. Or one of the proposal's
+     * dependencies failed in one of these ways.
      */
     public static boolean endedUndecided(SqlSession session, StoredProposal proposal) {
         Optional<StoredProposal> cause = Optional.of(proposal);

@@ -48,9 +48,9 @@ record ProposalIntegrityCheck(LocalMember self) {
     }
 
     /**
-     * Checks the wraps that a change carries for the card's other sections. Only a change that gives the card new
-     * parties is allowed to carry such wraps. Each must be addressed to a party in the new list. Each must contain an
-     * index key, the key from which a section's touch keys are derived.
+     * Checks the wraps that a change carries for sections other than the one that it writes. Only a change that gives
+     * the card new parties is allowed to carry such wraps. Each wrap must be addressed to one of the card's parties
+     * after the change. Each must contain an index key, the key from which a section's touch keys are derived.
      */
     private boolean handoverWrapsValid(List<Wrap> wraps, Header header, Epoch epoch) {
         List<OrganizationId> parties = header.handover().map(Handover::parties).orElse(List.of());
@@ -61,10 +61,10 @@ record ProposalIntegrityCheck(LocalMember self) {
     }
 
     /**
-     * Checks the wraps for the section that the change writes. If the change introduces new keys, every reader must get
-     * the same keys, signed by the author. These are the section key and the index key, from which touch keys are
-     * derived. The check compares the key ids in the wraps, because this organization cannot decrypt the wraps of
-     * others.
+     * Checks the wraps for the section that the change writes. A change can introduce two new keys: the section's
+     * encryption key, and the index key from which touch keys are derived. Every reader must get the same two keys,
+     * signed by the author. The check compares the key ids in the wraps, because this organization can decrypt only its
+     * own wraps.
      */
     private boolean sectionWrapsValid(List<Wrap> wraps, Header header, Epoch epoch) {
         if (!(epoch.version() > 1 ? header.createsKeys() : header.startsSection())) {

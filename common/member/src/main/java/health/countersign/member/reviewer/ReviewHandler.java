@@ -33,7 +33,10 @@ public record ReviewHandler(
         EventLog log,
         ChangeUpdateNotifier waiters,
         LedgerCatchUpTrigger ledger) {
-    /** The number of records reviewed in one task of the store's writer. Submissions wait for at most one such task. */
+    /**
+     * The number of Kafka records that are reviewed in one task on the database's writer thread. A client's submission
+     * therefore waits for at most this many reviews.
+     */
     private static final int CHUNK_SIZE = 50;
 
     /** How far this organization's ledger node may lag behind the other nodes. */
@@ -81,8 +84,9 @@ public record ReviewHandler(
     }
 
     /**
-     * Waits until this organization knows every epoch that the polled proposals refer to. The wait ends a few seconds
-     * after those proposals were appended to Kafka, because a proposal could refer to an epoch that never starts.
+     * Waits until this organization knows every epoch that the polled proposals refer to. The wait times out a few
+     * seconds after the proposals were appended to Kafka. The timeout is needed because a proposal could refer to an
+     * epoch that never starts.
      */
     private Future<Void> awaitEpochs(RecordBatch poll) {
         return lastWithUnknownEpoch(poll).isEmpty()

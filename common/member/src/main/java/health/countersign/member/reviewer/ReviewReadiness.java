@@ -50,10 +50,10 @@ enum ReviewReadiness {
     }
 
     /**
-     * Returns whether a review must wait for the dependency {@code need}. Only an undecided dependency whose entries
-     * are not stored locally causes a wait. The wait normally ends once this organization has approved or refused the
-     * dependency. A dependency in the identity section must be decided first, because it can add a Patient or change
-     * the card's parties.
+     * Returns whether the review of a change must wait for {@code need}, another change that it depends on. A wait is
+     * necessary only if {@code need} is undecided and its entries are not stored locally. The wait normally ends once
+     * this organization has approved or refused {@code need}. If {@code need} writes the identity section, the wait
+     * lasts until it is decided. Such a change can add a Patient or change the card's parties.
      */
     private static boolean isAwaited(LocalMember self, SqlSession session, Summary need) {
         return !need.state().isFinal()

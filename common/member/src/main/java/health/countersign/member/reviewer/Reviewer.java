@@ -42,7 +42,10 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Stores intact proposals from the event log, and responds to those that await this organization's review. */
+/**
+ * Stores the proposals from Kafka that have not been tampered with. Approves or refuses those that this organization
+ * must review.
+ */
 public final class Reviewer {
     private static final int LOGGED_FRAMES = 10;
     private static final Logger LOG = LoggerFactory.getLogger(Reviewer.class);
@@ -102,9 +105,10 @@ public final class Reviewer {
     }
 
     /**
-     * Returns this organization's approval or refusal of an undecided proposal, signed with keys that are valid in the
-     * lane's current epoch. An earlier response is reused, and signed again if the key has changed. If there is none,
-     * for example because a key was missing, the proposal is reviewed now.
+     * Returns this organization's approval or refusal of an undecided proposal. The response is signed with keys that
+     * are valid in the lane's current epoch. An earlier response is reused, and is signed again if the signing key has
+     * changed. Without an earlier response, the proposal is reviewed now. That can happen if a decryption key was
+     * missing before.
      */
     public Optional<ReviewResponse> currentResponse(SqlSession session, ChangeId change) {
         StoredProposal stored = new ProposalTable(session).find(change).orElseThrow();
@@ -128,9 +132,9 @@ public final class Reviewer {
     }
 
     /**
-     * Refuses a proposal, or postpones its review. The review is postponed if the proposal depends on a change of the
-     * card's parties that this organization has not yet seen on the ledger. A refusal could be wrong in that case,
-     * because a new party has none of the card's earlier proposals.
+     * Refuses a proposal, unless the refusal might be premature. That is the case if the proposal depends on a change
+     * of the card's parties that this organization has not yet seen on the ledger. The review is then postponed,
+     * because a newly added party does not have the card's earlier proposals yet.
      */
     private Optional<ReviewResponse> refuse(
             SqlSession session, Proposal proposal, HeaderReview review, List<ReviewFinding> findings) {
@@ -174,9 +178,9 @@ public final class Reviewer {
         if (new CommittedChangeTable(session).isCommitted(proposal.id())) {
             proposals.add(proposal, ProposalState.COMMITTED, content, Optional.of(appended), ciphertext);
             new CommittedContentApplier(self, session).materialize(proposal);
-            // The change is already committed, so its header is valid. If this organization cannot read the content,
-            // approve the header. Otherwise do not respond: the review rules would compare the change with a later
-            // state of the card.
+            // Handle a change that is already committed, and whose header is therefore valid. An organization that
+            // cannot read the content approves only the header. An organization that can read it does not respond,
+            // because its review rules would compare the change with a newer state of the card.
             return !reader && !erased && retention.isRecent(self.lane(header.card()), header)
                     ? respond(session, proposal, ReviewScope.HEADER, new ReviewVerdict(List.of(), List.of()))
                     : Optional.empty();
@@ -234,7 +238,8 @@ public final class Reviewer {
         }
         ContentDecryptionResult.Opened opened = (ContentDecryptionResult.Opened) result;
         if (!self.isAmong(proposal.header().parties())) {
-            // an organization that reads only by consent does not review; it imports the content after the commit
+            // Do not respond. This organization is not a party and reads the card only with the patient's consent. It
+            // imports the content after the change is committed.
             return Optional.empty();
         }
         proposals.setContentState(proposal.id(), ContentState.OPEN);

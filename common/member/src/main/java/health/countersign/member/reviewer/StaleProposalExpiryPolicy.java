@@ -9,8 +9,8 @@ import java.util.concurrent.ConcurrentHashMap;
 /**
  * Decides when a pending proposal is assumed to have expired. Kafka retains proposals forever, but deletes rejection
  * and expiry events after a retention period. An old proposal can therefore appear to be pending. It is treated as
- * expired once its deadline plus the retention period has passed, provided that a later complete read of the ledger did
- * not find it. All times are Kafka append times.
+ * expired if two conditions hold. First, the retention period has elapsed since its deadline. Second, a complete read
+ * of the ledger after that time did not find the proposal. All times are Kafka append times.
  */
 public final class StaleProposalExpiryPolicy {
     private final Duration retention;
@@ -43,8 +43,8 @@ public final class StaleProposalExpiryPolicy {
     }
 
     /**
-     * Returns whether a proposal's deadline had not yet passed when its lane was last read from the ledger. Only such a
-     * proposal can still need a response.
+     * Returns whether a proposal's deadline is no earlier than the last time that this service read the proposal's lane
+     * from the ledger. Proposals with an earlier deadline no longer need an approval or refusal.
      */
     public boolean isRecent(int lane, Header header) {
         return !header.deadline().isBefore(ledgerReadAt.getOrDefault(lane, Instant.MAX));

@@ -32,7 +32,10 @@ public final class ChangeUpdateNotifier {
         this.outages = outages;
     }
 
-    /** Returns a message for each component that is currently unavailable, to explain why no update may arrive. */
+    /**
+     * Returns a message for each component that is currently unavailable. The messages tell a waiting client why its
+     * change may not be progressing.
+     */
     public Future<List<String>> outages() {
         return outages.get();
     }

@@ -156,7 +156,8 @@ public final class BatchSealingHandler {
         if (amendment.isPresent()
                 && state.lane() > 0
                 && self.epochs().amendmentAfter(state.version()).isEmpty()) {
-            // Wait. Lane 0 enters each new epoch first, and this organization has not seen that happen yet.
+            // Do not seal yet. Lane 0 must enter a new epoch before any other lane, and this organization has not yet
+            // seen lane 0 do so.
             return Optional.empty();
         }
         List<Violation> violations = violations(drafted, draft, epochContext, state);

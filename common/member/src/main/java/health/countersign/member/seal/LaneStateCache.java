@@ -29,10 +29,9 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Caches the ledger state of one lane. The cache holds a state loaded from the database, plus an in-memory overlay of
- * the transactions that this process has applied since. A database snapshot may lag behind the overlay without
- * invalidating it. If the snapshot shows a transaction that the cache does not know, another replica applied it, and
- * the cache is reloaded.
+ * Caches the ledger state of one lane. The state is loaded from the database, and the transactions that this process
+ * applies afterward are added in memory. The cache stays valid if a database read is behind it. If a database read
+ * shows an unknown transaction, another replica has applied that transaction, and the cache is reloaded.
  */
 final class LaneStateCache {
     /**
@@ -102,8 +101,9 @@ final class LaneStateCache {
     }
 
     /**
-     * Returns the batch in a ledger transaction, if it needs no further validation. That is the case if this
-     * organization already validated the transaction before it was sealed, against the lane's current state.
+     * Returns the batch in a ledger transaction if this organization has already validated it, and otherwise empty. The
+     * earlier validation took place before the transaction was sealed. It counts only if the lane's state has not
+     * changed since.
      */
     synchronized Optional<Batch> validatedBatch(Transaction tx) {
         return validDraft

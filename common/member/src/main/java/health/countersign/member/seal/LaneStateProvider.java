@@ -54,8 +54,9 @@ public final class LaneStateProvider {
     }
 
     /**
-     * Returns the batch in a ledger transaction, if it needs no further validation. That is the case if this
-     * organization already validated the transaction before it was sealed, against the lane's current state.
+     * Returns the batch in a ledger transaction if this organization has already validated it, and otherwise empty. The
+     * earlier validation took place before the transaction was sealed. It counts only if the lane's state has not
+     * changed since.
      */
     public Optional<Batch> validatedBatch(int lane, Transaction tx) {
         return lanes.get(lane).validatedBatch(tx);

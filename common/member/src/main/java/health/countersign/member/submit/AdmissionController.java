@@ -14,17 +14,19 @@ import java.util.function.LongSupplier;
  * Limits the rate of new changes under overload. When changes arrive faster than they are decided, new ones are
  * rejected before they are signed. This keeps latency low for the admitted changes. Confined to one event loop.
  *
- * <p>Throughput is estimated from the decisions of the last few seconds. If there are too few decisions for an
- * estimate, admission stops once the oldest change has waited too long. If that change waits much longer still, the
- * cause is unavailable members and not overload. Admission then resumes, because such an outage can last for days. The
- * measured latency of changes must never raise the limit: a long queue would then keep itself long.
+ * <p>Throughput is estimated from the changes that were decided in the last few seconds. If there are too few for an
+ * estimate, new changes are rejected once the oldest undecided change has waited too long. A much longer wait indicates
+ * that other members are unavailable. New changes are then admitted again, because such an outage can last for days.
+ * The limit must never grow with the measured latency of changes. Otherwise a long queue would raise the limit and
+ * never shrink.
  */
 final class AdmissionController {
     /** The number of undecided changes per section up to which new changes are always admitted. */
     static final int MIN_CAPACITY = 16;
 
     /**
-     * The limit on undecided changes that allows short bursts. It applies only while changes are being decided quickly.
+     * The number of undecided changes that is allowed during a short burst. This higher limit applies only while
+     * changes are being decided quickly.
      */
     static final int BURST_CAPACITY = 64;
 
@@ -41,8 +43,8 @@ final class AdmissionController {
     private static final long MAX_WAIT = Duration.ofMillis(1_500).toNanos();
     private static final long QUICK = Duration.ofSeconds(1).toNanos();
     /**
-     * How long a change may wait, as a multiple of the ledger's latency per batch. A ledger that takes seconds per
-     * batch needs enough queued changes to fill several batches.
+     * The acceptable waiting time of a change, as a multiple of the time that the ledger takes to commit one batch.
+     * With a slow ledger, the queue must be long enough to fill several batches.
      */
     private static final int BATCHES = 3;
     /**

@@ -52,9 +52,9 @@ public record ErasedDataCheck(SqlSession session) {
     }
 
     /**
-     * Returns whether a Patient resource matches a card that was erased as a whole. There is one exception: if the
-     * patient has registered again, the new card accepts new Patient resources for that person. The erased resources
-     * themselves still match.
+     * Returns whether a Patient resource belongs to a person whose whole card was erased. If the person has since
+     * registered again, new Patient resources for the new card return false. A Patient resource that was itself on the
+     * erased card always returns true.
      */
     private static boolean isErasedPatient(JsonNode patient, Set<CardId> related, ErasedDataRegistry tombstones) {
         return Stream.concat(

@@ -5,15 +5,16 @@ public enum ErasedDataCheckMode {
     /** The default: erased patients and entries are refused. */
     EXISTING,
     /**
-     * The caller declares a new registration: the data was collected again, so it is accepted even if the same data was
-     * erased.
+     * Skips the check for erased data. The caller declares that the patient has registered again and that the data was
+     * collected anew.
      */
     NEW;
 
     /**
-     * Parses the query parameter {@code registration}.
+     * Parses the query parameter {@code registration}. The value {@code new} declares a new registration and skips the
+     * check for erased data.
      *
-     * @throws IllegalArgumentException for any value other than {@code new}
+     * @throws IllegalArgumentException for any other value
      */
     public static ErasedDataCheckMode parse(String value) {
         if (!value.equals("new")) {

@@ -12,8 +12,8 @@ import java.util.Set;
  */
 final class OutboxRetentionPolicy {
     /**
-     * The number of outbox polls for which a message is retained after its change is decided. Only polls during which
-     * Kafka is available count. This is much longer than brokers take to flush.
+     * The number of outbox polls for which a message is retained after its change is decided. Polls are counted only
+     * while Kafka is available. The resulting time is much longer than Kafka brokers take to flush a message to disk.
      */
     static final int RETAINED_POLLS = 24;
 

@@ -52,11 +52,10 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Turns a submission into a signed proposal. It runs on the store's writer, so that each proposal sees all earlier
- * ones.
+ * Turns a submission into a signed proposal. It runs on the database's writer thread, so that each proposal sees all
+ * earlier ones.
  *
- * @param logClock the event log's clock, which keeps an organization with a slow clock from signing proposals that have
- *     already expired
+ * @param logClock Kafka's clock. Without it, a slow local clock could produce deadlines that have already passed.
  */
 public record ProposalSigner(
         LocalMember self, ParsedEntryCache resources, InstantSource clock, InstantSource logClock) {
@@ -183,8 +182,9 @@ public record ProposalSigner(
     }
 
     /**
-     * Returns a change's deadline: {@code reviewTime} after the local time or Kafka's time, whichever is later. It is
-     * capped relative to the local time, so that reviewers do not refuse it as too far ahead.
+     * Returns the deadline for reviewing a change. The deadline is {@code reviewTime} after the later of the local time
+     * and Kafka's time. Its distance from the local time is capped, because reviewers refuse deadlines that are too far
+     * ahead.
      */
     private Instant deadline(Duration reviewTime) {
         Instant localTime = clock.instant();

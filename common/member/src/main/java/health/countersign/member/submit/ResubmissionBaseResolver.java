@@ -22,9 +22,10 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Finds the entry versions that a resubmitted proposal must replace. Normally these are the versions that the original
- * proposal replaced. If the change that wrote such a version was itself resubmitted, its resubmission is used. Finds
- * nothing if another change has since modified the same data.
+ * Finds the entry versions that a failed proposal must replace when it is resubmitted. Normally these are the versions
+ * that the failed proposal named. Such a version may come from another proposal that also failed and was resubmitted.
+ * In that case, the version from that resubmission is used. Finds nothing if an unrelated change has since modified the
+ * same data.
  */
 record ResubmissionBaseResolver(SqlSession session, Header header) {
     /**
@@ -53,7 +54,8 @@ record ResubmissionBaseResolver(SqlSession session, Header header) {
     }
 
     /**
-     * Returns the current keys of the proposal's section. Empty means that the section has no current entries either.
+     * Returns the current keys of the section that the proposal writes. Returns empty if the section has no keys, in
+     * which case it has no current entries either.
      */
     private Optional<SectionKeys> keys() {
         CardId card = header.card();
@@ -82,7 +84,7 @@ record ResubmissionBaseResolver(SqlSession session, Header header) {
     }
 
     /**
-     * Returns whether no newer version has been written since {@code failed}, a rejected or expired proposal. A
+     * Returns whether the data of the rejected or expired proposal {@code failed} is still the newest version. A
      * resubmission of the same content by the same author does not count as a newer version.
      */
     private boolean isNotSuperseded(StoredProposal failed, Optional<ChangeId> latest) {

@@ -25,8 +25,8 @@ public final class ResubmissionScheduler {
     private final Resubmitter resubmitter;
     private final Submitter submitter;
     /**
-     * The key is a failed proposal, and the value is when this scheduler first saw it. Times come from {@link
-     * System#nanoTime}, because a wrong wall clock may be why the proposal expired.
+     * Maps each failed proposal to the time at which this scheduler first saw it. Times come from {@link
+     * System#nanoTime}. The wall clock is not used, because a wrong wall clock may have caused the proposal to expire.
      */
     private Map<ChangeId, Long> firstSeen = Map.of();
 

@@ -33,10 +33,10 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Resubmits this organization's proposals that failed only because of timing. One case is that the proposal or one of
- * its dependencies expired. The other case is that something committed earlier made it outdated. That can be another
- * change that created the section's keys, a new epoch, a change of the card's parties, or the end of a consent. Changes
- * that must be committed together are resubmitted together.
+ * Resubmits this organization's proposals that failed only because of timing. This covers proposals that expired or
+ * whose dependency expired. It also covers proposals that became outdated before they were committed. A proposal
+ * becomes outdated if another change creates the section's keys first, a new epoch starts, the card's parties change,
+ * or a consent ends. Changes that must be committed together are resubmitted together.
  */
 public record Resubmitter(LocalMember self, ProposalSigner signer, InstantSource clock) {
     /**
@@ -155,7 +155,10 @@ public record Resubmitter(LocalMember self, ProposalSigner signer, InstantSource
                         && header.dependencies().stream().anyMatch(need -> isLostRequirement(session, need)));
     }
 
-    /** Returns the change that introduced the section's current keys, or the pending one that will be decided first. */
+    /**
+     * Returns the latest change that introduces keys for the section, even if it is still pending. Of several competing
+     * pending changes, the earliest is chosen.
+     */
     private static Optional<ChangeId> keyChange(SqlSession session, Header header) {
         TouchKey keys = TouchKey.structural(header.card(), TouchKey.keys(header.section()));
         return new TouchVersionTable(session).latest(header.card(), keys);
@@ -210,8 +213,8 @@ public record Resubmitter(LocalMember self, ProposalSigner signer, InstantSource
     }
 
     /**
-     * Returns the time until the deadline. It is capped, because it can exceed the maximum if the local clock was set
-     * back.
+     * Returns the time until the change's deadline, capped at the longest deadline that is allowed. The cap is needed
+     * in case the local clock was set back.
      */
     private Duration timeLeft(Header header) {
         Duration left = Duration.between(clock.instant(), header.deadline());
@@ -241,8 +244,8 @@ public record Resubmitter(LocalMember self, ProposalSigner signer, InstantSource
         try {
             return session.inSavepoint(() -> signer.sign(session, group, true));
         } catch (DependencyPendingException pending) {
-            // A dependency is missing. If it is only a FHIR reference that did not resolve for the original proposal
-            // either, sign anyway. If it is a change that failed, sign nothing now; a later poll retries the
+            // Handle a missing dependency. An unresolved FHIR reference is ignored if it was already unresolved in the
+            // original proposal. If a required change has failed, sign nothing now. A later poll retries the
             // resubmission if it is still due.
             boolean neverExisted = pending.problem().isEmpty()
                     && group.get(0).requires().size()

@@ -81,9 +81,9 @@ record SectionKeyResolver(SqlSession session, Epoch epoch, KeyWrapper wrapper, C
     }
 
     /**
-     * Returns whether a new change can safely be encrypted with keys from a pending proposal. The author of that
-     * proposal must be a party with write access to the section. That author knows the keys, so any other author would
-     * gain unauthorized read access.
+     * Returns whether a new change can safely be encrypted with the keys that the pending proposal {@code open}
+     * introduces. This is safe only if that proposal's author is a party with write access to the section. The author
+     * knows the keys, and could otherwise read the new change without authorization.
      */
     private boolean mayIntroduceKeys(ChangeId open, Section section, Parties parties) {
         return new ProposalTable(session)
@@ -97,7 +97,10 @@ record SectionKeyResolver(SqlSession session, Epoch epoch, KeyWrapper wrapper, C
                 .isPresent();
     }
 
-    /** Returns whether the keys that a change introduced were shared with exactly the section's current readers. */
+    /**
+     * Returns whether the keys that {@code keyChange} introduced were given to all current readers of the section and
+     * to nobody else.
+     */
     private boolean matchesReaders(ChangeId keyChange, Section section, Parties addressees) {
         if (epoch.version() == 1) {
             return true;
@@ -124,7 +127,7 @@ record SectionKeyResolver(SqlSession session, Epoch epoch, KeyWrapper wrapper, C
 
     /**
      * Encrypts the card's index keys for its new parties. Each section has an index key, from which its touch keys are
-     * derived. A party needs that key to write to the section. The identity section is not included.
+     * derived. A party needs that key to write to the section. The result omits the index key of the identity section.
      */
     List<Wrap> indexKeys(Parties before, Handover handover) {
         List<Wrap> wraps = new ArrayList<>();

@@ -73,12 +73,12 @@ record SubmissionDependencyResolver(LocalMember self, SqlSession session, Stored
     }
 
     /**
-     * Returns the changes that must be committed before the submission. Three kinds are included: changes that the
-     * caller names, changes whose entries the submission cites as proof, and changes that wrote a referenced entry. The
-     * first two are always included, because a reviewer's ledger node may lag behind. The third is included only while
-     * uncommitted, because reviewers find those changes in Kafka.
+     * Returns the changes that must be committed before the submission. These include the changes that the caller
+     * names, and the changes whose entries the submission cites as proof. They are listed even if already committed,
+     * because a reviewer's ledger node may lag behind. The changes that wrote referenced entries are listed only while
+     * they are uncommitted, because reviewers find them in Kafka.
      *
-     * @param complete whether every reference into a readable section must resolve
+     * @param complete whether every FHIR reference into a section that this organization can read must resolve
      * @throws DependencyPendingException if such a reference does not resolve
      */
     Set<ChangeId> requires(boolean complete) {
@@ -133,8 +133,9 @@ record SubmissionDependencyResolver(LocalMember self, SqlSession session, Stored
     }
 
     /**
-     * Returns whether a reference must resolve, because its target would be in a section that this organization reads.
-     * Entries of the identity section other than Patients, such as Practitioners, are exempt.
+     * Returns whether it is an error if a FHIR reference does not resolve. That is the case if this organization can
+     * read the section that would hold the target. In the identity section, only references to Patients must resolve;
+     * others, such as references to Practitioners, need not.
      */
     private boolean mustResolve(FhirReference reference) {
         if (reference.type().isEmpty()) {
@@ -150,8 +151,8 @@ record SubmissionDependencyResolver(LocalMember self, SqlSession session, Stored
     }
 
     /**
-     * Rejects a submission whose {@code bases} field lists an item that the change does not modify. That field gives
-     * the versions that the author saw.
+     * Rejects a submission that gives a base version for an item that it does not modify. A base version is the version
+     * that the author saw, as listed in the field {@code bases}.
      */
     void requireBasesTouched(Set<String> facts) {
         Set<String> touched = new HashSet<>(facts);
@@ -168,7 +169,7 @@ record SubmissionDependencyResolver(LocalMember self, SqlSession session, Stored
 
     /**
      * Returns the change's touches, each with the version that it replaces. The caller can specify that version; the
-     * default is the latest one. For an entry, the default is allowed only if this organization wrote the latest
+     * default is the latest one. To replace an entry that another organization wrote last, the caller must specify the
      * version.
      */
     List<Touch> touches(SectionKeys keys, Set<String> facts, List<Touch> structural) {

@@ -101,8 +101,8 @@ public final class Submitter {
      * Submits changes with low priority, for a caller that waits for the outcome anyway. Under overload, signing is
      * delayed. The future succeeds when the proposals are signed and stored; they reach Kafka later.
      *
-     * @param group one change, or several that are committed together. {@code inTransaction} and the result refer to
-     *     the last one.
+     * @param group one change, or several that are committed together. The future and the callback {@code
+     *     inTransaction} receive only the last change of the group.
      * @param admissionMillis how many milliseconds to wait under overload before the change is rejected
      * @param referenceMillis how many milliseconds to wait for referenced entries to arrive
      */
@@ -192,8 +192,9 @@ public final class Submitter {
     }
 
     /**
-     * Signs a group of changes. If data that they need has not arrived yet, it retries after each update to the card.
-     * After the timeout, unresolved references are assumed to point outside the card.
+     * Signs a group of changes. If the changes depend on data that has not arrived yet, signing is retried after each
+     * update to the card. After the timeout, FHIR references that are still unresolved are assumed to point outside the
+     * card.
      */
     private Future<List<OutboxRecord>> sign(
             List<Submission> group,

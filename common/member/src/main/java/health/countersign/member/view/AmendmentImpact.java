@@ -11,11 +11,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The cards that a proposed version of the consortium document would block. Under that version, the given section of
- * these cards could no longer be changed.
+ * The cards on which one section would become unwritable if a proposed version of the consortium document were adopted.
  *
  * @param count the number of such cards in the whole consortium
- * @param cards the first such cards that have this organization as a party
+ * @param cards a limited list of the affected cards that have this organization as a party
  */
 public record AmendmentImpact(Section section, long count, List<CardId> cards) {
     private static final int MAX_NAMED = 100;

@@ -41,8 +41,8 @@ final class ApprovalRemarkRenderer {
     }
 
     /**
-     * Returns the reviewers' remarks on one entry and on its change as a whole. The JSON pointers in the remarks are
-     * relative to the entry's resource.
+     * Returns the reviewers' remarks on one entry, and on the whole change that wrote the entry. The JSON pointers in
+     * the remarks are relative to the entry's resource.
      *
      * @param header supplies the change's header; called only if Kafka has approvals that the ledger lacks
      * @param onLedger the approvals recorded on the ledger; Kafka may no longer retain them

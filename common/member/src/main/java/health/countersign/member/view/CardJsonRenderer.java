@@ -47,8 +47,9 @@ import java.util.stream.Stream;
 /** Renders a card as this organization may see it, and its history with the author and signers of every version. */
 public record CardJsonRenderer(LocalMember self, ProposalStatusRenderer proposals) {
     /**
-     * The number of matches at which a patient search is assumed to cover more than one person. This happens with a
-     * common id, or with an identifier that has no system. Linked cards are then not added to the result.
+     * The maximum number of cards that one person is assumed to have. A patient search that reaches this number
+     * probably matched several people, so their linked cards are not added to the result. This happens with a common
+     * id, or with an identifier that has no system.
      */
     private static final int MAX_CARDS_PER_PERSON = 100;
 
@@ -110,8 +111,8 @@ public record CardJsonRenderer(LocalMember self, ProposalStatusRenderer proposal
     }
 
     /**
-     * Adds an empty JSON object for each section, and returns a map for adding uncommitted entries. The key is the
-     * section. The value is the JSON array for its proposed entries.
+     * Adds an empty JSON object to {@code sections} for each card section. Returns a map from each section to a JSON
+     * array. The caller fills that array with the section's uncommitted entries.
      */
     private Map<Section, ArrayNode> addSections(ObjectNode sections) {
         Map<Section, ArrayNode> unconfirmed = new EnumMap<>(Section.class);

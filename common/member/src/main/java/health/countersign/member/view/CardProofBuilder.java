@@ -26,8 +26,8 @@ import java.util.Optional;
 public record CardProofBuilder(LocalMember self, SqlSession session) {
     private static final int MAX_PAGE_SIZE = 1_000;
     /**
-     * The size limit for the content on one page of changes, in bytes. The change that crosses the limit is still
-     * included, and ends the page.
+     * The size limit for the content on one page of changes, in bytes. A page ends after the first change that takes it
+     * over this limit.
      */
     private static final long MAX_BYTES = 8_000_000;
 

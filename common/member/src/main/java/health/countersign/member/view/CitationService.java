@@ -28,8 +28,8 @@ import java.util.Set;
 
 /**
  * Issues citations: selected fields of a committed change, with Merkle proofs. The requester must be a party of the
- * card. It must also be allowed to write claims or to read the section. Requesting the whole content requires read
- * access to the section.
+ * card. The requester also needs permission either to write claims or to read the change's section. Only a requester
+ * that can read the section is allowed to request the whole content.
  *
  * @param contents a cache that is shared between requests
  */

@@ -66,8 +66,8 @@ public record ConsortiumStatusRenderer(
     }
 
     /**
-     * Returns when a version of the consortium document took effect. No time is recorded for version 1, so the time of
-     * the first proposal is used.
+     * Returns the time at which a version of the consortium document took effect. No time is recorded for version 1, so
+     * the time of the first proposed change is used.
      */
     private Optional<Instant> effectiveSince(long version) {
         return version == 1
@@ -80,8 +80,8 @@ public record ConsortiumStatusRenderer(
     }
 
     /**
-     * Returns the time since which a member has been unresponsive. This is the arrival time of the first proposal that
-     * awaits its review. Only proposals that arrived after the member's last message are considered.
+     * Returns the time since which a member has been unresponsive. This is the arrival time of the oldest proposal that
+     * still awaits the member's review. Proposals that arrived before the member's last message are ignored.
      */
     private Optional<Instant> silentSince(OrganizationId member, Optional<LastSeen> lastSeen, Instant now) {
         long joined = epoch.all().stream()

@@ -115,9 +115,9 @@ public final class LedgerFollowerService {
     }
 
     /**
-     * Returns whether this service has caught up with the ledger since startup. The first successful call records the
-     * latest transaction of each lane, and all calls compare against those transactions. Until they are recorded, the
-     * future fails if the ledger is unavailable.
+     * Returns whether this service has applied all ledger transactions that existed at startup. The first call that
+     * reaches the ledger records the latest transaction of each lane as the target. Until then, the future fails
+     * whenever the ledger is unavailable.
      */
     public Future<Boolean> isCaughtUp() {
         if (initialHeads.isEmpty()) {

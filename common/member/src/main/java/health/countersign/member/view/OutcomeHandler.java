@@ -69,8 +69,8 @@ public record OutcomeHandler(
 
     /**
      * Stores the validator's decisions from one Kafka poll. Resubmits proposals that failed only because of a
-     * concurrent change. The intermediate event that a proposal has enough approvals is stored with lower priority,
-     * because callers wait only for the final outcome.
+     * concurrent change. Events that only report enough approvals for a proposal are stored with lower priority.
+     * Callers do not wait for those events, only for the final outcome.
      */
     public Future<Void> onOutcomes(RecordBatch poll) {
         List<Event> events =
@@ -78,8 +78,8 @@ public record OutcomeHandler(
         if (events.isEmpty()) {
             return Future.succeededFuture();
         }
-        // If a proposal was rejected because of a new epoch or new parties, catch up with the ledger first. The
-        // proposal is resubmitted immediately, and must be based on the new state.
+        // Check whether a proposal was rejected because of a new epoch or new parties. If so, catch up with the ledger
+        // first, because the immediate resubmission must use the new epoch or parties.
         boolean overtaken = events.stream()
                 .anyMatch(event -> event instanceof ProposalRejected rejected
                         && ProposalFailureClassifier.reportsLedgerChange(rejected.rejection()));

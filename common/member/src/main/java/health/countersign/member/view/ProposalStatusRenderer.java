@@ -56,8 +56,8 @@ public record ProposalStatusRenderer(LocalMember self, FindingCatalog catalog) {
     }
 
     /**
-     * Adds erasure information to a report. It marks erased content as such. For a change that requests an erasure, it
-     * adds the status of each organization that holds the data.
+     * Adds erasure information to a change's status report. If the change's content was erased, the report says so. If
+     * the change itself requests an erasure, the report lists the progress of each organization that holds the data.
      */
     private Report addErasureStatus(SqlSession session, Report report) {
         Header header = report.header();
@@ -219,8 +219,8 @@ public record ProposalStatusRenderer(LocalMember self, FindingCatalog catalog) {
     }
 
     /**
-     * Returns whether the author's withdrawal of a proposal took effect. That is known only once the proposal has
-     * reached a final state.
+     * Returns whether a proposal ended because its author withdrew it. A withdrawal can come too late, so the result is
+     * known only once the proposal has reached a final state.
      */
     boolean isWithdrawn(SqlSession session, StoredProposal stored) {
         return stored.isWithdrawn() || (stored.endedUnopposed() && isRefusedByAuthor(session, stored));

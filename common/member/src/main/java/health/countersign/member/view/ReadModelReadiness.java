@@ -65,11 +65,12 @@ public final class ReadModelReadiness {
     }
 
     /**
-     * Starts polling whether the data sources (Kafka and the ledger) have been read. The future succeeds when the read
-     * model can serve queries. It fails if the access audit log is missing, because no reads are allowed then.
+     * Starts checking periodically whether the local database has caught up with its data sources, Kafka and the
+     * ledger. The future succeeds when the database can serve queries. It fails if the access audit log is missing,
+     * because no reads are allowed then.
      *
-     * @param checks for each source, a check of whether it has been read; the check fails or is slow while the source
-     *     is unavailable
+     * @param checks maps a source's name to a check of whether the database has caught up with that source. A check
+     *     fails or is slow while its source is unavailable.
      */
     public Future<Void> start(Map<String, Supplier<Future<Boolean>>> checks) {
         checks.keySet().forEach(source -> sources.put(source, SourceState.NOT_READ));

@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Marks pending proposals as expired when Kafka can no longer report their outcome. This applies to proposals that are
  * too old according to {@link StaleProposalExpiryPolicy}, and to proposals that were lost when a topic was recreated.
- * At startup, the handler reads the broker's time and the ledger before any proposals are consumed. A database rebuild
+ * At startup, this class reads the broker's time and the ledger before any proposals are consumed. A database rebuild
  * therefore never treats such a proposal as pending. Proposals that arrive while the ledger is unavailable are checked
  * later.
  */
@@ -77,8 +77,8 @@ public final class StaleProposalExpirer {
     }
 
     /**
-     * Starts the handler. Call it after the ledger has been read and before the event log is consumed. The future never
-     * fails and has a short timeout.
+     * Checks all lanes for stale proposals now, and then checks periodically. Call this after reading the ledger and
+     * before consuming from Kafka. The future never fails, and completes after a short timeout at the latest.
      */
     public Future<Void> start() {
         timer = memberContext.vertx().setPeriodic(POLL_MILLIS, tick -> poll());
@@ -161,8 +161,8 @@ public final class StaleProposalExpirer {
                         .find(proposal.change())
                         .filter(stored -> retention.isPastRetention(stored.header(), times.now()))
                         .isPresent());
-        // Find the proposals that Kafka has lost. Skip this organization's own, which are resent instead of being
-        // expired.
+        // Find the pending proposals that are older than Kafka's oldest record, which means that Kafka has lost them.
+        // Skip this organization's own proposals, because it resends them.
         Stream<Summary> lostWithLog = proposals.undecided(times.startOf(lane)).stream()
                 .filter(proposal -> !new Outbox(session).contains(proposal.change()));
         Set<ChangeId> ended = Stream.concat(pastRetention, lostWithLog)

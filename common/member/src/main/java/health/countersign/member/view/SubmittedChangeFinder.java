@@ -103,8 +103,8 @@ public record SubmittedChangeFinder(LocalMember self, ProposalStatusRenderer rep
         }
 
         /**
-         * Finds changes by the control number of the HL7 or X12 message that caused them. The gateway lists these
-         * numbers in each change's free-text reason.
+         * Finds changes by the control number of the HL7 or X12 message that caused them. The search reads each
+         * change's free-text reason, in which the HL7 and X12 gateway records these numbers.
          */
         private Matches fromMessages(boolean complete) {
             List<ChangeId> own = changes.latestOf(self.id(), MAX_DECRYPTED);

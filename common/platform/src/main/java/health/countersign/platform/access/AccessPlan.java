@@ -31,8 +31,8 @@ import org.apache.kafka.common.resource.ResourceType;
  */
 public record AccessPlan(List<KafkaAclGrant> grants, String application) {
     /**
-     * The name prefix of the Kafka topics, groups and transactional ids that this plan manages. Those of the
-     * validators' Kafka Streams application have their own prefix.
+     * The name prefix of the Kafka topics, groups and transactional ids that this plan manages. The validators' Kafka
+     * Streams application uses a separate prefix for its resources.
      */
     static final String PREFIX = "countersign";
 
@@ -149,8 +149,8 @@ public record AccessPlan(List<KafkaAclGrant> grants, String application) {
     }
 
     /**
-     * Returns the grants for Kafka Streams. It names its groups, transactional ids and changelog topics after its
-     * application, and creates the changelog topics itself.
+     * Returns the ACL grants for a Kafka Streams application. Kafka Streams prefixes its groups, transactional ids and
+     * changelog topics with the application id. It also creates the changelog topics itself.
      */
     private static Stream<KafkaAclGrant> streams(Principal principal, String application) {
         String prefix = application + "-";

@@ -17,8 +17,8 @@ import org.apache.kafka.common.resource.ResourcePattern;
 
 /**
  * Updates the brokers' Kafka ACLs to match an {@link AccessPlan}. It creates missing ACLs and removes surplus ones, but
- * does not restore ACLs that an operator revoked by hand. Brokers keep no record of revocations. A missing ACL is
- * therefore assumed to be revoked if other principals have an equivalent ACL.
+ * does not restore ACLs that an operator revoked by hand. Brokers keep no record of revocations, so they are inferred.
+ * If a principal lacks an ACL that other principals have in equivalent form, that ACL is assumed to be revoked.
  */
 public final class AccessRights {
     /**
@@ -80,11 +80,12 @@ public final class AccessRights {
     private AccessRights() {}
 
     /**
-     * Adds the plan's missing ACLs to the brokers, and then removes unplanned ALLOW ACLs on our resources. It is
-     * idempotent. ACLs that an operator revoked are not granted again, except as requested.
+     * Adds the plan's missing ACLs to the brokers, and then removes unplanned ALLOW ACLs on Countersign's resources.
+     * The operation is idempotent. ACLs that an operator revoked are granted again only for the organizations in {@code
+     * restored}.
      *
      * @param restored the organizations whose revoked ACLs are granted again
-     * @return the difference that existed before this call
+     * @return the difference between the brokers' ACLs and the plan before this call
      */
     public static Future<Difference> apply(Vertx vertx, KafkaSettings operator, AccessPlan plan, Set<String> restored) {
         return KafkaAdmin.with(

@@ -36,9 +36,9 @@ public final class AclHistoryAnalyzer {
     }
 
     /**
-     * Returns whether an ACL may be a placeholder from an older release. Such an ACL is on the Kafka topic for
-     * consortium updates, and grants neither read nor write. Older releases did not use that topic, and only allowed
-     * principals to describe it.
+     * Returns whether an ACL might be a placeholder from an older Countersign release. A placeholder is on the Kafka
+     * topic for consortium updates, and grants neither read nor write. Older releases did not use that topic, and
+     * granted only the Describe operation on it.
      */
     private static boolean isReservation(AclBinding binding) {
         AclOperation operation = binding.entry().operation();
@@ -63,10 +63,11 @@ public final class AclHistoryAnalyzer {
     }
 
     /**
-     * Returns whether a missing ACL was revoked by an operator, as opposed to never granted. The result is inferred
-     * from the other ACLs, because all principals get theirs at the same time. The ACL counts as revoked if its
-     * principal has no ACLs while others do. It also counts as revoked if an equivalent resource still has ACLs. A
-     * topic that is new in this release has no ACLs yet, so its ACLs do not count as revoked.
+     * Returns whether a missing ACL was revoked by an operator, as opposed to never granted. All principals get their
+     * ACLs at the same time, so the existing ACLs show what was once granted. The ACL counts as revoked in two cases:
+     * its principal has no ACLs while other principals do, or its resource still has other ACLs. Resources that differ
+     * only in the organization's name count as one. A topic that is new in this release has no ACLs yet, so the second
+     * case does not apply to it.
      */
     boolean wasRevoked(AclBinding missing) {
         return !principals.isEmpty()

@@ -29,14 +29,14 @@ public final class Authenticator {
     private static final int CACHE_SIZE = 1_000;
 
     /**
-     * The suffix of the issuer name in tokens that an organization's service issues itself, as in {@code
-     * hospital-a-service}.
+     * The suffix of the {@code iss} claim in access tokens that an organization's service signs itself, without an
+     * identity provider. An example is {@code hospital-a-service}.
      */
     private static final String SERVICE_SUFFIX = "-service";
 
     /**
-     * The default for the maximum lifetime of a token that another organization's service issued itself. It applies if
-     * that service is not configured as an issuer.
+     * The default maximum lifetime of an access token that another organization's service signed itself. It applies if
+     * the settings do not list that service as a token issuer.
      */
     private static final Duration DEFAULT_MAX_LIFETIME = Duration.ofHours(2);
 
@@ -44,8 +44,11 @@ public final class Authenticator {
     private record TrustedIssuer(Issuer issuer, JwksCache keys) {}
 
     /**
-     * A cached result of token verification. It is reused until {@code until}, or until the consortium's version
-     * changes.
+     * The cached identity of the caller behind a verified token.
+     *
+     * @param until the time at which this cache entry expires
+     * @param version the consortium's version at the time of verification; the entry also expires when the version
+     *     changes
      */
     private record CachedCaller(Caller caller, Instant until, long version) {}
 
@@ -65,8 +68,9 @@ public final class Authenticator {
     }
 
     /**
-     * Creates the cache for an issuer's public keys. If the keys come from a file, a removed key is revoked at once. If
-     * they come from a URL, a removed key is assumed to be rotated, and stays valid for the maximum token lifetime.
+     * Creates the cache for a token issuer's public keys. A key that is removed from a key file is revoked at once. A
+     * key that disappears from the issuer's URL is assumed to have been rotated. It stays valid for the maximum token
+     * lifetime.
      */
     private static JwksCache createKeyCache(Vertx vertx, Issuer issuer, InstantSource clock) {
         Duration grace = issuer.jwks().isPresent() ? Duration.ZERO : issuer.maxLifetime();
@@ -138,10 +142,10 @@ public final class Authenticator {
     }
 
     /**
-     * Authenticates a token that another organization's service issued itself. The token is verified with the keys that
-     * the issuing organization published in an update of the consortium document. Returns empty if there are no such
-     * keys for the issuer. Also returns empty for this service's own organization, and for a configured issuer that
-     * serves other organizations too.
+     * Authenticates a token that another organization's service signed itself. The token is verified with the keys that
+     * this other organization published in the consortium document. Returns empty in three cases: the token's issuer
+     * has published no keys, the issuer is our own organization, or the settings let the issuer serve other
+     * organizations too.
      */
     private Optional<Caller> authenticateService(UnverifiedJwt token) {
         String name = token.claim("iss").orElse("");

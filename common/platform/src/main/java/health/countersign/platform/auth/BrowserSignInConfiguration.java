@@ -14,8 +14,8 @@ public record BrowserSignInConfiguration(
     private static final String OPENID = "openid";
 
     /**
-     * Returns the sign-in configuration for this service's web pages. Returns empty if no token issuer has an OAuth
-     * client for them. In that case, users must supply a token themselves.
+     * Returns the OAuth sign-in configuration for this service's web pages. Returns empty if the pages are not
+     * registered as an OAuth client with any token issuer. Users must then enter a token by hand.
      */
     public static Optional<BrowserSignInConfiguration> of(Optional<SmartConfiguration> configuration) {
         return configuration

@@ -12,8 +12,8 @@ final class JwksRateLimiter {
     private static final Duration BURST_WINDOW = Duration.ofMinutes(1);
 
     /**
-     * The state of the rate limiter. Each load moves this instant forward by one second. While it is in the future,
-     * loads must wait.
+     * The time up to which the rate limit's allowance is used up. Each load of the issuer's keys moves it forward by
+     * one second. A load must wait if it moves this time into the future.
      */
     private Instant usedUntil = Instant.MIN;
 

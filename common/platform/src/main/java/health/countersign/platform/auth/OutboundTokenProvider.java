@@ -133,9 +133,10 @@ public final class OutboundTokenProvider {
     }
 
     /**
-     * Returns a local token issuer that signs with this organization's current key. If the organization has published a
-     * key in the consortium document, that key is used. Otherwise the configured key is used. Rotated keys are stored
-     * next to the configured key file, in files whose names start with that file's name.
+     * Returns a token issuer that signs with this organization's current private key. That is the key whose public half
+     * the organization published in the consortium document. If it has published none, the key file from the settings
+     * is used. The files of rotated keys are in the same directory as that key file, and their names start with its
+     * name.
      */
     private LocalTokenIssuer issuer(OutboundSettings.Local local) throws IOException {
         Set<String> keyIds = endpoints

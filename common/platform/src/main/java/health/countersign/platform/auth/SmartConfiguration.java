@@ -37,8 +37,7 @@ public record SmartConfiguration(String issuer, Optional<URI> jwksUri, SmartSett
         Map<String, Object> members = new LinkedHashMap<>();
         TreeSet<String> capabilities = new TreeSet<>(OWN_CAPABILITIES);
         capabilities.addAll(smart.capabilities());
-        // Include the issuer only if apps can identify the signed-in user through OpenID Connect, as the SMART
-        // specification requires.
+        // Publish the issuer field only if OpenID Connect sign-in is supported. The SMART specification requires this.
         if (capabilities.contains(OPENID_CONNECT)) {
             members.put("issuer", issuer);
         }

@@ -37,8 +37,8 @@ record UnverifiedJwt(JWSObject jws, Map<String, Object> claims) {
     private static final Set<String> ACCESS_KINDS = Set.of("Bearer", "DPoP", "access");
 
     /**
-     * The claims that mark a token as an ID token or a logout token. Older Keycloak versions also put {@code nonce} in
-     * access tokens; such tokens are recognized as access tokens by their {@code typ} claim.
+     * The claims that mark a JWT as an ID token or a logout token. Older Keycloak versions also put {@code nonce} in
+     * access tokens. Those are still recognized as access tokens by their {@code typ} claim.
      */
     private static final Set<String> LOGIN_CLAIMS = Set.of("nonce", "at_hash", "c_hash", "s_hash", "events");
 
@@ -110,8 +110,8 @@ record UnverifiedJwt(JWSObject jws, Map<String, Object> claims) {
         if (kind.isPresent()) {
             return ACCESS_KINDS.contains(kind.get());
         }
-        // Treat the azp claim as a sign of an access token only for Entra ID. Other providers also put azp in ID
-        // tokens.
+        // Detect a Microsoft Entra ID access token by its azp and tid claims. The azp claim alone is not enough,
+        // because other providers also put it in ID tokens.
         boolean byEntra = claims.keySet().containsAll(Set.of("azp", "tid"));
         return Collections.disjoint(claims.keySet(), LOGIN_CLAIMS)
                 && (byEntra || !Collections.disjoint(claims.keySet(), ACCESS_CLAIMS));

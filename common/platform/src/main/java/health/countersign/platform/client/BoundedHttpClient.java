@@ -54,8 +54,8 @@ public final class BoundedHttpClient {
     }
 
     /**
-     * Streams a large response body to the reader. Fails unless the status is 200. This method limits only the idle
-     * time, so the reader must limit the size.
+     * Streams a large response body to the given reader. Fails unless the status is 200. This method enforces only an
+     * idle timeout, so the reader must enforce a size limit itself.
      *
      * @param status a callback that receives the HTTP status code, even if it is not 200
      */

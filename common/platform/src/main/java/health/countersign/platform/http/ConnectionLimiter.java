@@ -37,7 +37,7 @@ final class ConnectionLimiter {
      */
     static void begin(RoutingContext request) {
         ConnectionState state = pipeline(request.request().connection()).get(ConnectionState.class);
-        if (state != null) { // The state is null if the connection is already closed.
+        if (state != null) { // A closed connection has no state, and needs no idle timer.
             state.begin();
             request.addHeadersEndHandler(v -> {
                 if (isShuttingDown(request)) {

@@ -42,8 +42,8 @@ public final class HttpServerFactory {
     static final int MAX_HEAD_BYTES = 24 * 1024;
 
     /**
-     * The maximum number of open connections per server. It is higher than the number of event streams that a service
-     * serves, because each stream holds a connection open. Each connection uses about ten kilobytes.
+     * The maximum number of open connections per server. It exceeds the maximum number of clients that stream events
+     * from a service, because each of them holds a connection open. Each connection uses about ten kilobytes.
      */
     private static final int MAX_CONNECTIONS = 4_000;
 
@@ -63,8 +63,8 @@ public final class HttpServerFactory {
     private static final String FORMATTER = ProblemFormatter.class.getName();
 
     /**
-     * The key under which the routing context stores a supplier of outage messages, one for each unavailable
-     * dependency.
+     * A key in the Vert.x routing context. Its value supplies one error message for each dependency that is currently
+     * unavailable.
      */
     private static final String OUTAGES = HttpServerFactory.class.getName();
 
@@ -146,7 +146,10 @@ public final class HttpServerFactory {
         return router;
     }
 
-    /** Serves the router until {@link #stop} is called. Routes cannot be added afterwards. */
+    /**
+     * Starts an HTTP server for the router, which runs until {@link #stop} is called. Routes cannot be added after the
+     * start.
+     */
     public static Future<HttpServer> serve(Vertx vertx, Router router, HttpSettings settings) {
         HttpServerOptions options = new HttpServerOptions()
                 .setHost(settings.host())
@@ -266,8 +269,8 @@ public final class HttpServerFactory {
     }
 
     /**
-     * If the request failed because its body is too large, returns an error that states the size limit. Returns empty
-     * for other failures. Vert.x's own error does not state the limit.
+     * Returns an error that states the size limit, if the request failed because its body is too large. Vert.x's own
+     * error omits the limit. Returns empty for other failures.
      */
     private static Optional<Problem> limitProblem(RoutingContext context) {
         if (context.failure() == null && context.statusCode() == 413) {

@@ -6,7 +6,10 @@ import java.util.Set;
 
 /** Parses the {@code X-Purpose-Of-Use} header, which states why a caller reads a patient's data. */
 public final class PurposeOfUseParser {
-    /** The code that replaces a free-text purpose of use when the purpose is disclosed to others. */
+    /**
+     * The code that is shown to others instead of a free-text purpose of use (the caller's reason for reading patient
+     * data).
+     */
     private static final String OTHER = "other";
 
     private static final int MAX_LENGTH = 200;

@@ -6,8 +6,8 @@ import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.impl.HttpServerConnection;
 
 /**
- * Stops reading from a connection while the peer is not reading from it. Vert.x answers some frames automatically, such
- * as WebSocket pings, and the unread replies would otherwise accumulate without limit.
+ * Pauses reading from a connection while the client is not reading the server's output. Vert.x replies to some frames
+ * automatically, such as WebSocket pings. Without the pause, these unsent replies would accumulate without limit.
  */
 final class ReadBackpressureHandler extends ChannelInboundHandlerAdapter {
     private boolean paused;

@@ -23,10 +23,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A Kafka consumer that returns records arriving close together from a single poll. A broker responds as soon as one
- * record arrives, and each poll has a fixed cost, so batching saves work. After an idle period, the consumer waits only
- * briefly for more records, because the organizations' replies to a change arrive close together. Under load, it waits
- * until the poll interval has elapsed.
+ * A Kafka consumer that delays its polls to return more records at once. This saves work, because each poll has a fixed
+ * cost and a broker responds as soon as it has one record. Under load, the consumer waits for the configured poll
+ * interval. After an idle period it waits only briefly, which is enough to collect the organizations' replies to one
+ * change.
  */
 public class BatchingConsumer<K, V> extends KafkaConsumer<K, V> {
     private static final long LINGER_NANOS = TimeUnit.MILLISECONDS.toNanos(3);

@@ -12,8 +12,8 @@ import org.slf4j.LoggerFactory;
  */
 public final class BrokerAuthorizationMonitor {
     /**
-     * How long access is reported as denied after the last denial. A denied client retries within a second, so a longer
-     * silence means that access is restored.
+     * How long the health check keeps failing after Kafka last denied access. A denied client retries within a second.
+     * If this period passes without a new denial, access has been restored.
      */
     private static final Duration DENIAL_TTL = Duration.ofSeconds(10);
 

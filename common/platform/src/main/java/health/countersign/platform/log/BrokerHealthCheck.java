@@ -18,8 +18,8 @@ final class BrokerHealthCheck {
     private static final int TIMEOUT_MILLIS = 1_500;
 
     /**
-     * How long the health check keeps failing after a failed write to Kafka. If the outage continues, a retry of the
-     * write fails within this time and restarts the period.
+     * How long the health check keeps failing after a failed write to Kafka. During an outage, each failed retry
+     * restarts this period before it ends.
      */
     private static final long FAILURE_TTL_NANOS = TimeUnit.SECONDS.toNanos(60);
 

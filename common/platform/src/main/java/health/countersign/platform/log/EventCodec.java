@@ -67,7 +67,10 @@ public final class EventCodec {
     /** Decodes values on the Kafka consumer thread. It never throws; for an undecodable value it returns the reason. */
     static final class Deserializer
             implements org.apache.kafka.common.serialization.Deserializer<FetchedRecord.Decoded> {
-        /** The result for a record without a value, for which Kafka does not call the deserializer. */
+        /**
+         * The decoding result for a Kafka record with a null value. Kafka does not call the deserializer for such
+         * records.
+         */
         static final FetchedRecord.Decoded EMPTY = new FetchedRecord.Decoded(new byte[0], "record-empty");
 
         @Override

@@ -112,17 +112,18 @@ public final class EventConsumer {
     }
 
     /**
-     * Returns whether another consumer in the group has finished the lane, which means that its committed offset has
-     * reached {@code end}. For the topic of change outcomes, any committed offset counts as finished. That topic can
-     * end with a Kafka transaction marker, so its end offset may never be committed.
+     * Returns whether another consumer in the group has processed the lane up to the offset {@code end}. This is read
+     * from the group's committed offset. The topic of change outcomes is an exception: there, any committed offset is
+     * enough. That topic can end with a Kafka transaction marker, so the committed offset might never reach {@code
+     * end}.
      */
     private static boolean isDoneByOthers(TopicLane lane, long end, OffsetAndMetadata done) {
         return done != null && (done.offset() >= end || lane.topic() == Topic.OUTCOMES);
     }
 
     /**
-     * Queries the group's committed offsets with an admin client. The equivalent Vert.x call never completes, because
-     * it uses a method that the Kafka consumer no longer has.
+     * Queries the consumer group's committed offsets with a Kafka admin client. Vert.x's own API for this never
+     * completes, because it calls a method that was removed from the Kafka consumer.
      */
     private Future<Map<TopicPartition, OffsetAndMetadata>> groupOffsets() {
         long now = System.nanoTime();

@@ -33,7 +33,7 @@ class EventDecodingConsumer extends BatchingConsumer<String, FetchedRecord.Decod
 
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(3);
 
-    /** The lanes that one poll read to their end, and the time at which that poll started. */
+    /** The lanes in which one Kafka poll left no unread records, and the time at which that poll started. */
     record CaughtUpLanes(Set<TopicPartition> lanes, Instant time) {}
 
     private final boolean inGroup;
@@ -84,8 +84,8 @@ class EventDecodingConsumer extends BatchingConsumer<String, FetchedRecord.Decod
     }
 
     /**
-     * Returns the lanes that the last poll read to their end. The consumer only starts tracking these lanes when this
-     * method is first called. This method is thread-safe.
+     * Returns the lanes in which the last Kafka poll left no unread records. Tracking of these lanes starts with the
+     * first call to this method. This method is thread-safe.
      */
     final CaughtUpLanes caughtUpLanes() {
         if (caughtUp.isEmpty()) {

@@ -30,8 +30,8 @@ public final class EventLog {
     public static final int MAX_RECORD_BYTES = 900 * 1024;
 
     /**
-     * The topics whose records get a Kafka header with the sender's clock time. With this header, time-based decisions
-     * about a change do not depend on the broker's clock alone.
+     * The Kafka topics whose records carry the sender's clock time in a header. Time-based decisions about a change can
+     * then use this time as well as the broker's timestamp.
      */
     private static final Set<String> SENDER_TIMED_TOPICS = Set.of(Topic.PROPOSALS.wire(), Topic.ANSWERS.wire());
 
@@ -166,8 +166,9 @@ public final class EventLog {
     }
 
     /**
-     * Returns a second event log for writes that the service can do without. Failures of the second log do not affect
-     * this log's {@link #available} check. Both logs share one producer, which is closed when this log is closed.
+     * Returns a view of this event log for nonessential writes. A failed write through the view does not fail this
+     * log's {@link #available} health check. The view uses this log's Kafka producer, which is closed together with
+     * this log.
      */
     public EventLog optionalView() {
         return new EventLog(vertx, settings, metrics, producer, fetchCache, Future::succeededFuture);

@@ -23,8 +23,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Sends records to Kafka in call order, using an idempotent producer that waits for all replicas. Sends run on a
- * dedicated thread, because the Kafka producer blocks while it has no broker metadata. After an authentication failure,
- * the Kafka producer is replaced. It would never recover if the failure came before it had obtained its producer id.
+ * dedicated thread, because the Kafka producer blocks while it has no broker metadata. The Kafka producer is replaced
+ * after an authentication failure. Without that, a producer that failed before obtaining its producer id would never
+ * recover.
  */
 final class EventProducer {
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(3);
@@ -69,10 +70,12 @@ final class EventProducer {
     }
 
     /**
-     * Sends a record. A record that has already been queued for the whole delivery timeout fails immediately instead.
-     * Otherwise, each queued record would block the sending thread for another full timeout.
+     * Sends a record to Kafka. If the record has already waited in the send queue for the whole delivery timeout, it
+     * fails immediately instead. Without this check, each queued record would block the sending thread for another full
+     * timeout.
      */
-    @SuppressWarnings("FutureReturnValueIgnored") // the callback receives the same result
+    // Ignore the future that the Kafka producer returns, because the callback receives the same result.
+    @SuppressWarnings("FutureReturnValueIgnored")
     private void send(ProducerRecord<String, byte[]> record, long enqueuedAt, Callback callback) {
         if (System.nanoTime() - enqueuedAt >= settings.deliveryTimeout().toNanos()) {
             callback.onCompletion(

@@ -67,9 +67,9 @@ public final class EventReader {
     }
 
     /**
-     * Registers a progress listener, which is called after each poll and at least once per second. The listener
-     * receives a timestamp and the lanes that had no unprocessed records at that time. The list is based on local state
-     * only. A lane can therefore be listed wrongly while its broker does not respond.
+     * Registers a listener that learns which lanes are fully processed. It is called after each poll and at least once
+     * per second. It receives the lanes that had no unprocessed records, and the time at which that was true. The
+     * brokers are not queried for this. A lane can therefore look fully processed while its broker does not respond.
      */
     public void onProgress(BiConsumer<Set<TopicLane>, Instant> listener) {
         progressListener = Optional.of(listener);
@@ -92,8 +92,8 @@ public final class EventReader {
     }
 
     /**
-     * Handles log truncation, in which Kafka lost a lane's records from the given offset on. Lowers the lane's catch-up
-     * target, so that the reader does not wait for the lost records.
+     * Handles log truncation, in which Kafka lost a lane's records from the given offset on. Lowers the offset that the
+     * reader must reach to count as caught up, so that it does not wait for the lost records.
      */
     void onTruncated(TopicLane lane, long from) {
         catchUpTargets.computeIfPresent(lane, (same, end) -> Math.min(end, from));

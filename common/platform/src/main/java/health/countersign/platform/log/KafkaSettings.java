@@ -110,10 +110,10 @@ public record KafkaSettings(
         Map<String, Object> config = common();
         config.put("acks", "all");
         config.put("enable.idempotence", true);
-        // Allow only one request in flight, to preserve the order of batches. Otherwise, a second batch can overtake a
-        // first batch that was sent while the partition had no leader. The broker accepts the second batch, because it
-        // has no sequence number for this producer yet. It then rejects the first as out of order until the send times
-        // out.
+        // Allow only one request in flight, to keep records in order. With more, a producer batch that is sent while
+        // the partition has no leader can be overtaken by the next batch. The broker accepts the later batch, because
+        // it has no sequence number for this producer yet. It then rejects the earlier batch as out of order until the
+        // send times out.
         config.put("max.in.flight.requests.per.connection", 1);
         config.put("linger.ms", linger.toMillis());
         config.put("batch.size", 128 * 1024);

@@ -7,8 +7,8 @@ import java.util.List;
 /**
  * The events of one Kafka record, with the record's position and append time.
  *
- * @param appendTime the time at which the broker stored the record, with millisecond precision. It serves as the
- *     current time when the outcome of a change is decided.
+ * @param appendTime the time at which the broker stored the record, with millisecond precision. Decisions on a change's
+ *     outcome use this timestamp as the current time.
  */
 public record LoggedEvents(Position position, Instant appendTime, List<Event> events) {
     public LoggedEvents {

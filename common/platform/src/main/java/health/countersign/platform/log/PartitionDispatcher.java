@@ -88,9 +88,9 @@ final class PartitionDispatcher {
     }
 
     /**
-     * Returns whether all records of a partition before the given offset have been handled. A partition can end with
-     * Kafka transaction markers, which are never delivered as records. Therefore, the consumer's position is also
-     * checked when no records of the partition are being processed.
+     * Returns whether all records of a partition before the given offset have been handled. If no records of the
+     * partition are being processed, the consumer's position is checked as well. This is needed because a partition can
+     * end with Kafka transaction markers, which are never delivered as records.
      */
     Future<Boolean> reached(TopicPartition partition, long end) {
         boolean done = end

@@ -8,9 +8,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Logs and counts Kafka records that cannot be processed, without logging their content. A consumer in a consumer group
- * also copies such a record to {@link Topic#DEAD_LETTERS} as a {@link DeadLetter}. A consumer without a group only
- * skips the record, because the consumers in groups already copy it.
+ * Logs and counts Kafka records that cannot be processed, without logging their content. If the reader belongs to a
+ * consumer group, the record is also copied to the topic {@link Topic#DEAD_LETTERS}. Other readers only skip the
+ * record, to avoid duplicate {@link DeadLetter} copies.
  */
 record RecordErrorHandler(String reader, LogMetrics metrics, Optional<EventLog> deadLetters) {
     private static final Logger LOG = LoggerFactory.getLogger(RecordErrorHandler.class);

@@ -174,9 +174,9 @@ final class SharedFetchCache {
     }
 
     /**
-     * Returns whether the cache's fetch thread should keep running, which requires at least two consumers. If it should
-     * not, this method also marks the thread as stopped. Both steps hold the same lock, so that the next subscription
-     * reliably starts a new thread.
+     * Returns whether the cache's fetch thread should keep running, which requires at least two consumers. If there are
+     * fewer, also marks the thread as stopped. The check and the marking happen under one lock, so that the next
+     * subscription reliably starts a new thread.
      */
     private synchronized boolean isNeeded() {
         if (consumers.size() < MIN_CONSUMERS) {
@@ -220,7 +220,9 @@ final class SharedFetchCache {
         added.removeAll(consumer.assignment());
         consumer.assign(lanes);
         if (!added.isEmpty()) {
-            consumer.seekToEnd(added); // The list must not be empty, or Kafka would seek to the end of all partitions.
+            // Skip to the end of the newly assigned partitions. With an empty list, Kafka would do so for all
+            // partitions.
+            consumer.seekToEnd(added);
         }
         Map<TopicPartition, Window> newWindows =
                 added.stream().collect(Collectors.toMap(lane -> lane, lane -> new Window(consumer.position(lane))));

@@ -32,9 +32,9 @@ public enum Topic {
     /** The topic for proposed changes: their headers, author signatures, encrypted content and wraps. */
     PROPOSALS("proposals", Retention.FOREVER),
     /**
-     * The topic for the reviewers' approvals and refusals of changes. The broker's timestamps on these records serve as
-     * the clock for deciding changes. The topic also carries tick records, which keep that clock advancing on an idle
-     * lane.
+     * The Kafka topic for the reviewers' approvals and refusals of changes. Time-based decisions about a change use the
+     * broker's timestamps in this topic as their clock. To keep that clock advancing, tick records are written to idle
+     * lanes.
      */
     ANSWERS("answers", Retention.FOR_A_WHILE),
     /**
@@ -50,13 +50,14 @@ public enum Topic {
      */
     OUTCOMES("outcomes", Retention.FOR_A_WHILE),
     /**
-     * The topic for signed amendments (new versions of the consortium's members and policies). Members also confirm
-     * here that they have seen an amendment's epoch on the ledger. Only the first partition is used.
+     * The Kafka topic for signed amendments (new versions of the consortium's members and policies). Each amendment
+     * starts a new epoch. Members also confirm in this topic that they have seen the new epoch start on the ledger.
+     * Only the first partition is used.
      */
     CONSORTIUM("consortium", Retention.FOREVER),
     /**
-     * A reserved topic that is not used. It keeps records forever, so encryption keys written to it could never be
-     * erased. Organizations get missing keys from {@link #KEYS} instead.
+     * A reserved Kafka topic that is not used. Encrypted keys (wraps) are not written to it, because it retains records
+     * forever and they could never be erased. Organizations get missing keys from the topic {@link #KEYS} instead.
      */
     WRAPS("wraps", Retention.FOREVER),
     /** The topic for records that could not be processed, with their original bytes and the reason. */

@@ -20,8 +20,8 @@ public record TopicLane(Topic topic, int lane) {
     }
 
     /**
-     * Returns whether an event is valid in this lane. An event is valid if it contains this lane's number or no lane
-     * number. An event with another lane's number was copied from that lane.
+     * Returns whether an event belongs in this lane. It does if it states this lane's number or no lane number at all.
+     * An event that states another lane's number is rejected as a copy from that lane.
      */
     public boolean accepts(Event event) {
         OptionalInt stated = event.statedLane();
@@ -44,8 +44,8 @@ public record TopicLane(Topic topic, int lane) {
     }
 
     /**
-     * Filters lanes with an asynchronous predicate. The input maps each lane to an offset, and the predicate is applied
-     * to each lane and its offset.
+     * Returns the lanes that pass an asynchronous test. In the input map, the key is a lane and the value is an offset.
+     * The test receives both.
      */
     static Future<Set<TopicLane>> filter(
             Map<TopicLane, Long> offsets, BiFunction<TopicLane, Long, Future<Boolean>> predicate) {

@@ -9,9 +9,9 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The required configuration of one Kafka topic. The code that creates, checks and prints topics all uses these plans.
+ * The required configuration of one Kafka topic. It is used to create, check and print the topic.
  *
- * @param replicas the replication factor; if empty, the brokers' defaults apply to it and to {@code
+ * @param replicas the replication factor; if empty, the brokers' defaults apply to the replication factor and to {@code
  *     min.insync.replicas}
  * @param config a map from Kafka property name to value
  */

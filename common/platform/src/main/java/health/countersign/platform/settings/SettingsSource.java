@@ -73,9 +73,8 @@ final class SettingsSource {
     }
 
     /**
-     * Returns the companion setting {@code <key>-file}, whose value is the path of a file that holds the secret. Also
-     * marks the companion setting as known. It is then never reported as an unknown setting, even if the secret is set
-     * directly.
+     * Returns the key {@code <key>-file}, the setting that gives the path of a secret's file. Also marks that key as
+     * known. It is then not reported as an unknown setting, even if the secret's value is set directly.
      */
     SettingKey secretFileKey(SettingKey key) {
         SettingKey fileKey = key.suffixed(FILE_SUFFIX);

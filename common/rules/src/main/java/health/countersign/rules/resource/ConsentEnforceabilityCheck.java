@@ -8,11 +8,11 @@ import java.util.function.Predicate;
 
 /**
  * Checks whether Countersign can enforce a FHIR R4 Consent. It can do so only if the Consent lets its recipients read
- * the whole record. An absent element restricts nothing. An element that is present must have a value that is known not
- * to narrow the permission.
+ * the whole record. Each element of the Consent must therefore be absent, or have a value that is known not to restrict
+ * access.
  *
- * <p>Do not make this check more lenient than in a released version. Organizations that have upgraded could then
- * propose Consents that organizations on the older version refuse.
+ * <p>Do not make this check more lenient than in a released version. Upgraded organizations could then propose Consents
+ * that organizations on the older version refuse.
  */
 final class ConsentEnforceabilityCheck {
     /**

@@ -68,9 +68,9 @@ public record EnforceableConsent(List<OrganizationId> readers, Instant from, Ins
     }
 
     /**
-     * Returns whether the given version of the consortium's policies enforces Consents. Two conditions must hold. The
-     * consent feature must be enabled. All members must be allowed to read the consent section, because each needs the
-     * Consents to write and review changes.
+     * Returns whether Consents are enforced under the given version of the consortium's policies. That version must
+     * enable the consent feature. It must also allow all members to read the consent section, because a member cannot
+     * write or review changes without the Consents.
      */
     public static boolean areEnforced(Amendment latest) {
         Set<Role> readerRoles = latest.document()
@@ -102,11 +102,11 @@ public record EnforceableConsent(List<OrganizationId> readers, Instant from, Ins
     }
 
     /**
-     * Converts a FHIR date or dateTime to an instant. A value without a time of day becomes the start of its year,
-     * month or day in UTC. A value with a time of day is converted exactly.
+     * Converts a FHIR date or dateTime to an instant. A value with a time of day is converted exactly. A year, month or
+     * date becomes the start of that year, month or day in UTC.
      *
-     * @param shift how many years, months or days to add to a value without a time of day; the unit is the value's
-     *     precision
+     * @param shift the number of years to add to a year, months to a month, or days to a date; ignored if the value has
+     *     a time of day
      */
     private static Instant toInstant(String text, int shift) {
         if (text.length() > DAY) {

@@ -20,9 +20,9 @@ public final class EntryVersionMatcher {
     private EntryVersionMatcher() {}
 
     /**
-     * Returns whether two resources are probably versions of the same card entry. They are if they share an identifier.
-     * Otherwise they must have the same code, and their identifiers and names must not conflict. Two Conditions that
-     * start on the same day are allowed to differ in code.
+     * Returns whether two resources are probably versions of the same card entry. A shared identifier is enough.
+     * Without one, they need the same code and no conflicting identifiers or names. As an exception, two Conditions
+     * that start on the same day can have different codes.
      */
     public static boolean isLikelyMatch(JsonNode one, JsonNode other) {
         return shareIdentifier(one, other)

@@ -64,9 +64,9 @@ public final class ClaimRules {
     }
 
     /**
-     * Creates the rule that reports a claim that references a diagnosis or document without proof that it was
-     * committed. This is checked separately from billed care, because these resources are only supporting information.
-     * Also, not every billing office receives proofs for them.
+     * Creates the rule that reports a claim whose referenced diagnoses or documents lack proof that they are on the
+     * ledger. Missing proof of billed care has a separate rule, for two reasons. Diagnoses and documents are only
+     * supporting information, and not every billing office can obtain proof of them.
      */
     public static ReviewRule citesSupport() {
         return claimRule(
@@ -97,8 +97,8 @@ public final class ClaimRules {
     }
 
     /**
-     * Creates the rule that reports a claim whose proof of the billed care is for an outdated version of the clinical
-     * resource. Only reviewers with read access to that resource can detect this.
+     * Creates the rule that reports a claim that bills an outdated version of a clinical resource. The version is taken
+     * from the proof that the claim includes. Only reviewers with read access to the resource can detect this.
      */
     public static ReviewRule careCurrent() {
         return claimRule(

@@ -84,8 +84,9 @@ final class DuplicateClaimDetector {
     }
 
     /**
-     * Returns the focal entry of {@code Claim.insurance}, which is the insurance that this claim is submitted to.
-     * Returns the whole list if no entry is focal. A second insurer receives a separate claim.
+     * Returns the insurance that this claim is submitted to, which is the entry of {@code Claim.insurance} marked
+     * {@code focal}. Returns the whole list if no entry is marked. The other entries do not matter here, because each
+     * further insurer receives a separate claim.
      */
     private static JsonNode focal(JsonNode claim) {
         return FieldPath.of("insurance")

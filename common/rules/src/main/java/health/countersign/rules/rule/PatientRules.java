@@ -82,9 +82,12 @@ final class PatientRules {
     }
 
     /**
-     * Returns whether a proposed Patient ({@code entry}) is the same person as a Patient already on the card ({@code
-     * witness}). A blank or unidentified existing Patient would match anybody. In that case, the proposed Patient must
-     * also not contradict the card's identified Patients.
+     * Returns whether a proposed Patient is the same person as a Patient that is already on the card. An existing
+     * Patient that is blank or unidentified would match anybody. In that case, the proposed Patient must also not
+     * contradict any identified Patient on the card.
+     *
+     * @param witness the existing Patient
+     * @param entry the proposed Patient
      */
     private static boolean vouchesFor(CardEntry witness, CardEntry entry, List<CardEntry> known) {
         JsonNode patient = entry.resource();
@@ -103,8 +106,8 @@ final class PatientRules {
     }
 
     /**
-     * Finds the subject references of a resource that compare with the card's patient in the given way, such as
-     * "another person" or "unknown". Returns a JSON pointer to each.
+     * Returns JSON pointers to selected subject references of a resource. Each subject reference is compared with the
+     * card's patient. It is selected if the result equals {@code referent}, such as "another person" or "unknown".
      */
     private static Stream<String> subjects(
             CardEntry entry,

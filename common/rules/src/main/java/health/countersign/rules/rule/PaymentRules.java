@@ -94,9 +94,11 @@ public final class PaymentRules {
     }
 
     /**
-     * The field paths of the payments in a resource. {@code request} is the path of the reference to the paid claim,
-     * and {@code amount} is the path of the amount. {@code each} is the path of the list of payments; it is empty if
-     * the resource itself is the payment.
+     * The paths at which a resource type stores its payments.
+     *
+     * @param each the path of the list of payments; empty if the resource itself is the payment
+     * @param request the path of the reference to the paid claim
+     * @param amount the path of the amount
      */
     private record PaymentFields(String each, String request, String amount) {
         Stream<FieldPath.LocatedNode> in(JsonNode resource) {

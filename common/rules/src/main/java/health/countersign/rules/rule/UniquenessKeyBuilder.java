@@ -73,9 +73,9 @@ public final class UniquenessKeyBuilder {
     }
 
     /**
-     * Returns the resources that a claim bills, each as {@code Type/id}. The claim's procedures are always included. So
-     * is its prescription; only a claim without a prescription includes its encounters. Separate claims for the
-     * prescriptions of one encounter therefore do not count as billing that encounter again.
+     * Returns the resources that a claim bills, each as {@code Type/id}. These are its procedures, its billable
+     * supporting information and its prescription. Its encounters are included only if it has no prescription.
+     * Otherwise, each prescription claim would appear to bill the same encounter again.
      */
     private static Stream<String> billedCare(JsonNode claim, Function<FhirReference, Optional<String>> typeOf) {
         Stream<String> main = claim.has("prescription")

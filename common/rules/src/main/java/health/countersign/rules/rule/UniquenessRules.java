@@ -108,9 +108,9 @@ public final class UniquenessRules {
     }
 
     /**
-     * Returns a predicate that selects possible duplicates of the given entry. For a claim, these are claims for the
-     * same care. For a claim response, they are responses to the same claim. If a claim references no care on the card,
-     * only its exact copies are selected.
+     * Returns a predicate that selects possible duplicates of the given entry. Two claims are possible duplicates if
+     * they bill the same care. Two claim responses are possible duplicates if they respond to the same claim. If a
+     * claim references no care on the card, only its exact copies are selected.
      */
     private static Predicate<CardEntry> sameFact(CardEntry entry, ProposedChange change, ReviewerCardView card) {
         if (!entry.type().equals("Claim")) {

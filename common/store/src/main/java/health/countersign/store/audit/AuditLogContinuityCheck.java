@@ -23,8 +23,8 @@ import java.util.Optional;
  */
 public record AuditLogContinuityCheck(SqlSession session) {
     /**
-     * The metadata key that is set while it is unknown whether a new audit log replaces a lost one. The key is removed
-     * once the ledger shows that the organization was not active before.
+     * The metadata key that marks a new audit log as a possible replacement for a lost one. The key is removed once the
+     * ledger shows that the organization had no earlier activity, and therefore no earlier log.
      */
     private static final String UNCONFIRMED_KEY = "record of reads may not be the first";
 
@@ -35,8 +35,8 @@ public record AuditLogContinuityCheck(SqlSession session) {
     private static final String MARKER_TABLE = "repeats";
 
     /**
-     * The number of committed changes that are checked to find out whether this organization was active before. An
-     * active member is assumed to have authored or approved at least one of that many changes.
+     * The number of committed changes to search for earlier activity of this organization. An active member is assumed
+     * to be an author or approver of at least one change in a sample of this size.
      */
     private static final int SAMPLE_SIZE = 5_000;
 
@@ -101,10 +101,10 @@ public record AuditLogContinuityCheck(SqlSession session) {
     }
 
     /**
-     * Marks the audit log as unconfirmed if both it and the read model are new. In that case, either the organization
-     * is new or it has lost its data; {@link #confirm} later determines which.
+     * Flags a new audit log as a possible replacement for a lost one, if the read model is new too. Two new databases
+     * mean that the organization is either new or has lost its data. {@link #confirm} later determines which.
      *
-     * @param allowNewLog whether the settings explicitly allow a new audit log; if so, the mark is removed instead
+     * @param allowNewLog whether the settings explicitly allow a new audit log; if true, the flag is removed instead
      */
     public void begin(StoreState state, boolean allowNewLog) {
         if (allowNewLog) {

@@ -91,9 +91,9 @@ public record AuditLogRedactor(SqlSession session) {
     }
 
     /**
-     * Builds the text of the audit log entry that records a redaction. The text contains the sequence number of the
-     * redacted entry and a hash of its new content. That hash also covers the preceding entry. This preserves the hash
-     * chain, because the entry's original hash can no longer be verified.
+     * Builds the text of the audit log entry that records a redaction. The text contains the redacted entry's sequence
+     * number and a new hash. The new hash covers the preceding entry's hash, and the redacted entry's original hash and
+     * new content. It keeps the hash chain verifiable, because the original hash no longer matches the content.
      */
     private static String notice(HashChainPosition previous, LoggedAccess entry) {
         return "redaction %d %s"

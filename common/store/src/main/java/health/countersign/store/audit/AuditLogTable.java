@@ -21,8 +21,8 @@ public record AuditLogTable(SqlSession session) {
     public static final CardId NO_PATIENT = new CardId("00000000-0000-0000-0000-000000000000");
 
     /**
-     * The separator in the audit text {@code citation <change> for <Encounter>}. That text records a request to
-     * disclose fields of a change as proof of care for an Encounter.
+     * The separator in audit log entries of the form {@code citation <change> for <Encounter>}. Such an entry records
+     * that a caller requested fields of a change, as proof that the care in an Encounter took place.
      */
     public static final String FOR = " for ";
 
@@ -121,8 +121,9 @@ public record AuditLogTable(SqlSession session) {
     }
 
     /**
-     * Returns the audit entries that record a request to disclose fields as proof of care. All cards are searched. Only
-     * entries after the given sequence number and before the given time are included.
+     * Returns the audit entries of citation requests, across all cards. A citation request asks for fields of a change
+     * as proof that billed care took place. Only entries after the given sequence number and before the given time are
+     * included.
      */
     public List<LoggedAccess> citations(long after, Instant before, int limit) {
         return session.list(
@@ -151,7 +152,7 @@ public record AuditLogTable(SqlSession session) {
                 limit);
     }
 
-    /** Returns the length and head of the audit log's hash chain just before the given entry was added. */
+    /** Returns the length and the latest hash that the audit log had just before the given entry was added. */
     HashChainPosition before(LoggedAccess entry) {
         return session.one(
                         "SELECT number, hash FROM read_records WHERE number = ?",

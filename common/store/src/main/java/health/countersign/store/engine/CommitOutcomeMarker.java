@@ -4,8 +4,9 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * A database row that shows whether a COMMIT succeeded. The writer updates the row in every transaction, and reads it
- * back if the database's response to the COMMIT is lost. A killed process leaves its row behind.
+ * A database row that shows whether an SQL COMMIT succeeded. The writer thread updates the row in every transaction. If
+ * the database's response to a COMMIT is lost, the writer reads the row to learn the result. The row is not cleaned up
+ * if the process is killed.
  */
 final class CommitOutcomeMarker {
     private final String name = "writer " + UUID.randomUUID();

@@ -31,13 +31,12 @@ public interface DatabaseDialect extends AutoCloseable {
 
     /**
      * Makes the current group of writes durable before returning. If this method throws, none of these writes is
-     * stored, or ever will be.
+     * stored, or ever will be. An implementation can make the writes durable while leaving the SQL transaction open. An
+     * open transaction hides the writes from readers and blocks other writers.
      *
      * @param visible whether readers must see the writes when this method returns
-     * @param onUnknown called after each failed attempt to ask the database whether the commit succeeded; another
-     *     attempt follows
-     * @return how many milliseconds the transaction is allowed to stay open, which hides the writes and blocks other
-     *     writers; 0 if the writes are already visible
+     * @param onUnknown called whenever a query for the commit's result fails; the query is then retried
+     * @return the milliseconds for which the transaction is allowed to stay open; 0 if the writes are already visible
      */
     long persist(SqlSession writer, boolean visible, Runnable onUnknown);
 
@@ -51,8 +50,8 @@ public interface DatabaseDialect extends AutoCloseable {
     void scrub();
 
     /**
-     * Stops waiting for the database server, so that the store can be closed. If the result of the last commit is
-     * unknown, it is no longer queried.
+     * Stops waiting for the database server, so that the store can be closed. This also ends any attempts to find out
+     * whether the last commit succeeded.
      */
     void abortWaits();
 

@@ -113,7 +113,7 @@ public final class GroupCommitWriter implements AutoCloseable {
     /** How many milliseconds durable writes may stay invisible to readers; 0 if readers see everything. */
     private volatile long invisibleMillis;
 
-    /** Whether the last group could not be written. */
+    /** Whether the most recent group commit failed. */
     private volatile boolean failing;
 
     private volatile boolean visibilityRequested;
@@ -139,7 +139,7 @@ public final class GroupCommitWriter implements AutoCloseable {
         return submit(new Work<>(session -> null, CompletionLevel.SCRUBBED));
     }
 
-    /** Returns whether the last group could not be written. */
+    /** Returns whether the most recent group commit failed. */
     public boolean isFailing() {
         return failing;
     }
@@ -299,8 +299,8 @@ public final class GroupCommitWriter implements AutoCloseable {
     }
 
     /**
-     * Begins the transaction for a group of writes. If the database's write lock cannot be acquired, all queued writes
-     * fail too. Otherwise each of them would wait for the same timeout.
+     * Begins the transaction for a group of writes. If acquiring the database's write lock fails, this method also
+     * fails all queued writes. This saves each of them from waiting for its own lock timeout.
      */
     private boolean begin(SqlSession session) {
         try {
@@ -312,8 +312,8 @@ public final class GroupCommitWriter implements AutoCloseable {
     }
 
     /**
-     * Fails all queued writes, none of which has started. Otherwise they would have to wait until the result of an
-     * earlier commit is known.
+     * Fails all writes that are still in the queue. This is done while the result of an earlier commit is unknown, so
+     * that their callers do not have to wait for that result.
      */
     private void rejectQueued() {
         reject(new StoreUnavailableException("the database is not responding", null));

@@ -15,7 +15,7 @@ import java.util.List;
  */
 final class JournaledTransaction {
     private static final long MAX_MILLIS = 1_000;
-    /** The maximum duration of a transaction while another process also writes to the file. */
+    /** The maximum duration of a transaction if another process also writes to the same SQLite file. */
     private static final long MAX_SHARED_MILLIS = 20;
 
     private static final long SHARED_NANOS = 10_000_000_000L;
@@ -42,8 +42,8 @@ final class JournaledTransaction {
     }
 
     /**
-     * Begins a transaction unless one is already open. Returns true if the transaction contains no earlier writes from
-     * the journal. In that case, a rollback undoes only the writes made after this call.
+     * Begins a transaction unless one is already open. Returns true if a rollback would undo only the writes made after
+     * this call. Returns false if the transaction also holds earlier writes that are saved in the journal file.
      */
     boolean begin() {
         if (!open) {

@@ -35,8 +35,8 @@ record Migrations(Map<String, String> placeholders) {
             """));
 
     /**
-     * Uses the C collation, so that ids sort by their bytes regardless of the database's language, and indexes survive
-     * locale updates.
+     * The migrations for PostgreSQL. They use the C collation, which sorts ids by their bytes regardless of the
+     * database's language. It also keeps indexes valid after locale updates.
      */
     static final Migrations POSTGRES = new Migrations(Map.of(
             "text",
@@ -52,7 +52,7 @@ record Migrations(Map<String, String> placeholders) {
             "redact_only",
             "",
             "append_only",
-            // PostgreSQL needs no triggers to protect the audit log, because the service's role lacks the privileges
+            // No triggers are needed in PostgreSQL, because the service's role is not allowed to delete audit entries.
             ""));
 
     /** The table that records which migrations have been applied. */

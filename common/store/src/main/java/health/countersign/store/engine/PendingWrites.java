@@ -27,8 +27,8 @@ final class PendingWrites {
     }
 
     /**
-     * Marks the pending writes as requiring a database commit. Call this after a write that is not allowed in the
-     * journal file.
+     * Forces a database commit for the pending writes, instead of only appending them to the journal file. Call this
+     * after a write that must be kept out of the journal file.
      */
     void requireCommit() {
         commitRequired = true;

@@ -121,8 +121,8 @@ public final class PostgresEngine implements DatabaseDialect {
 
     @Override
     public void scrub() {
-        // Deleted rows cannot be purged from disk here. The data files belong to the PostgreSQL server, and only the
-        // schema's owner can have them rewritten.
+        // Do nothing: the service cannot purge deleted rows from PostgreSQL's data files. Only the schema's owner can
+        // make the server rewrite those files.
     }
 
     @Override

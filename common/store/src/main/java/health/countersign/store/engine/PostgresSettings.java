@@ -68,12 +68,12 @@ public record PostgresSettings(
     /**
      * Database timeouts, each at least one second.
      *
-     * @param connection for obtaining a free connection, and for opening a new one
-     * @param statement for a statement, after which the server cancels it
-     * @param lock for waiting on another replica's lock, after which the server cancels the wait
-     * @param idleInTransaction for a replica that is idle within a transaction, after which the server rolls it back
-     * @param socket for any response; must be longer than the statement and lock timeouts
-     * @param start for waiting for the server when the service starts
+     * @param connection how long to wait for a free connection, or for a new one to open
+     * @param statement how long a statement can run before the server cancels it
+     * @param lock how long to wait for another replica's lock before the server cancels the wait
+     * @param idleInTransaction how long a transaction can be idle before the server rolls it back
+     * @param socket how long to wait for any response; must be longer than the statement and lock timeouts
+     * @param start how long to wait for the server when the service starts
      */
     public record Timeouts(
             @Default("5s") Duration connection,

@@ -76,7 +76,8 @@ public final class SqliteEngine implements DatabaseDialect {
     @Override
     public void migrate() throws IOException {
         if (hasTables()) {
-            // Replay the journal of a killed process first, because its writes were made for the old schema.
+            // Replay any writes that a killed process left in the journal file. This must precede the migration,
+            // because those writes expect the old schema.
             transaction.begin();
             transaction.persist(true);
         }

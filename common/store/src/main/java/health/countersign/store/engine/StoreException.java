@@ -6,8 +6,8 @@ import org.sqlite.SQLiteErrorCode;
 import org.sqlite.SQLiteException;
 
 /**
- * Thrown if a store operation failed. The operation normally had no effect. The effect is unknown only if the store was
- * closed while it was checking whether its last commit succeeded.
+ * Thrown if a store operation failed. The operation had no effect, with one exception. If the store is closed while the
+ * result of a commit is still unknown, that commit may have succeeded.
  */
 public class StoreException extends RuntimeException {
     public StoreException(String message, Throwable cause) {

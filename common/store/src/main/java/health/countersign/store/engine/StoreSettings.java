@@ -31,20 +31,21 @@ public record StoreSettings(
     }
 
     /**
-     * A SQLite file.
+     * The settings of a read model in a SQLite file.
      *
-     * @param file created with its parent directories if it does not exist
-     * @param durability the failure that a commit survives: {@code full} a power failure, {@code process} a killed
-     *     process
+     * @param file the file; it is created with its parent directories if it does not exist
+     * @param durability with {@code full}, a commit survives a power failure. With {@code process}, it survives only a
+     *     process crash.
      */
     public record File(Path file, @Default("full") Durability durability) {
         private static final String VIEW = "view";
 
         /**
-         * Returns the path of the access audit log, which must outlive the read model. By default, the log is next to
-         * the read model's file. A directory named {@code view} is an exception: operators delete it as a whole, so the
-         * log goes into its parent directory. However, if {@code view} is a separate volume, its parent is not
-         * persistent and the log stays inside {@code view}.
+         * Returns the path of the access audit log, which must outlive the read model. By default, the log is in the
+         * same directory as the read model. If that directory is named {@code view}, the log goes one level up, because
+         * operators delete {@code view} as a whole. The log stays in {@code view} if it already exists there, if the
+         * parent directory is not writable, or if {@code view} is a separate volume. The parent of such a volume is not
+         * persistent.
          */
         public Path auditLogFile() {
             Path directory = file.toAbsolutePath().getParent();
@@ -84,9 +85,9 @@ public record StoreSettings(
     }
 
     /**
-     * Returns whether the service is allowed to replace a lost audit log with an empty one. This requires the date in
-     * the setting {@code new-record} to be within one day of today. The date limit keeps a forgotten setting from
-     * hiding a later loss of the log.
+     * Returns whether the service is allowed to replace a lost audit log with an empty one. An operator allows this by
+     * putting today's date, give or take one day, in the setting {@code new-record}. The permission expires, so that a
+     * forgotten setting cannot hide a later loss of the log.
      */
     public boolean allowsNewAuditLog() {
         LocalDate today = WallClock.system().instant().atOffset(ZoneOffset.UTC).toLocalDate();

@@ -112,8 +112,8 @@ final class WriteJournal implements AutoCloseable {
     }
 
     /**
-     * Reads the group of statements at file offset {@code end}. Returns null if the group is incomplete or was not
-     * written directly after the given commit.
+     * Reads the next group of statements from the journal file, at the offset in the field {@code end}. Returns null if
+     * the group is incomplete or is tagged with a different commit number.
      */
     private byte[] read(long commit) throws IOException {
         ByteBuffer header = ByteBuffer.allocate(HEADER_BYTES);

@@ -23,7 +23,10 @@ public record AttachmentTable(SqlSession session) {
 
     /** The state of this organization's copy of an attachment file. The constants are ordered from worst to best. */
     public enum State {
-        /** The file has the expected digest, but does not decrypt to the size and hash that its entry states. */
+        /**
+         * The encrypted file has the expected digest, but decrypting it does not yield the size and hash recorded in
+         * the card entry.
+         */
         UNREADABLE,
         /** The file is not stored, because this organization has no storage for attachments. */
         UNKEPT,
@@ -65,7 +68,7 @@ public record AttachmentTable(SqlSession session) {
         }
     }
 
-    /** Returns the worst state among the files of a change. */
+    /** Returns the least usable {@link State} among this organization's copies of a change's attachment files. */
     public State worstState(ChangeId change) {
         return session
                 .list(
@@ -144,8 +147,8 @@ public record AttachmentTable(SqlSession session) {
     }
 
     /**
-     * Schedules the deletion of the attachment files of rejected or expired changes whose deadline was before the given
-     * time.
+     * Schedules the attachment files of rejected or expired changes for deletion. Only changes whose review deadline
+     * was before the given time are included.
      */
     public void release(Instant before) {
         String ended = " FROM attachments WHERE open_until < ? AND EXISTS (SELECT 1 FROM proposals p"

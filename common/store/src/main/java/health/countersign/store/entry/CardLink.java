@@ -10,7 +10,7 @@ import java.util.Set;
  *
  * @param card the card with the smaller id
  * @param authors the organizations that declared the link
- * @param conflicts the reasons against the link, as sentences without patient data
+ * @param conflicts the reasons why the cards may belong to different people, as sentences without patient data
  */
 public record CardLink(CardId card, CardId other, State state, Set<OrganizationId> authors, List<String> conflicts) {
     /** The effect of a link. */
@@ -18,15 +18,15 @@ public record CardLink(CardId card, CardId other, State state, Set<OrganizationI
         /** The two cards are shown as one patient record. */
         EFFECTIVE,
         /**
-         * The two cards are shown as one patient record although their demographics conflict. This applies only to
-         * links from before link review was introduced.
+         * The two cards are shown as one patient record although their demographics conflict. Only links from earlier
+         * releases have this state, because those releases did not require users to confirm conflicting links.
          */
         CONTRADICTORY,
         /** The two cards are shown separately until a user at another party confirms the link. */
         UNCONFIRMED,
         /**
-         * The two cards are shown separately for now. Their Patient entries cannot be compared until this organization
-         * has received all of them.
+         * The two cards are shown separately for now. This organization must first receive all their Patient entries,
+         * so that it can compare the demographics.
          */
         INCOMPLETE
     }

@@ -27,8 +27,9 @@ public final class CardPatientReader {
     private static final List<String> DEMOGRAPHICS = List.of("name", "birthDate", "gender", "multipleBirthInteger");
 
     /**
-     * The organization and the change that first wrote a link to another card, or a decision on whether that card
-     * belongs to the same patient. It describes only links and decisions that are still on the card.
+     * The origin of a statement about another card: the organization and the change that first wrote it. A statement is
+     * a link to the other card, or a user's decision on whether both cards belong to the same patient. Statements that
+     * were removed from the card have no origin.
      */
     record Statement(OrganizationId author, ChangeId change) {}
 
@@ -44,7 +45,10 @@ public final class CardPatientReader {
         this.patients = resources.ofCard(card, PATIENT);
     }
 
-    /** Returns the other card whose Patient a reference points to, if that Patient is available locally. */
+    /**
+     * Returns the card that holds the Patient to which a FHIR reference points. Returns empty if that Patient is on
+     * this card or is not stored locally.
+     */
     public Optional<CardId> target(String reference) {
         return targets.computeIfAbsent(
                 reference,
@@ -85,17 +89,17 @@ public final class CardPatientReader {
     }
 
     /**
-     * Returns the origin of each decision that the given card belongs to the same patient. An origin is the
-     * organization and the change that first wrote the decision.
+     * Returns the user confirmations that this card and the given card belong to the same patient. Each result names
+     * the organization and the change that first wrote the confirmation.
      */
     List<Statement> confirmations(CardId other) {
         return statements(SamePatientDecision.SAME::references, other);
     }
 
     /**
-     * Returns the demographics of each Patient on the card. A field that a newer version omits keeps its last value, so
-     * that deleting it cannot hide a conflict between linked cards. HL7 merge messages often remove every field except
-     * the link.
+     * Returns the demographics of each Patient on the card. If a newer version omits a field, the field's last known
+     * value is used. Deleting a field therefore cannot hide a mismatch between linked cards. Omissions are common: HL7
+     * merge messages often remove every field except {@code Patient.link}.
      */
     List<JsonNode> descriptions() {
         return patients.stream().<JsonNode>map(this::description).toList();
@@ -112,9 +116,9 @@ public final class CardPatientReader {
     }
 
     /**
-     * Returns the author and the change that first wrote each current link to another card, or each current
-     * same-patient decision about that card. A later update of the Patient does not change the author of an existing
-     * link or decision.
+     * Returns the organization and the change that first wrote each of this card's current references to another card.
+     * Such a reference is a link, or a user's decision on whether both cards belong to the same patient. Later updates
+     * of the Patient do not change who counts as its author.
      */
     private List<Statement> statements(Function<JsonNode, Stream<String>> references, CardId other) {
         Predicate<JsonNode> states = tree -> cards(references.apply(tree)).contains(other);

@@ -8,7 +8,7 @@ import health.countersign.store.engine.SqlSession;
 import java.util.List;
 import java.util.Optional;
 
-/** Finds changes by the data that a user typically has: a transaction id, or an entry and its content. */
+/** Finds changes by ledger transaction id, or by a card entry (FHIR resource) and its content. */
 public record ChangeLookup(SqlSession session) {
     private static final String UNCOMMITTED = "SELECT p.ord, p.change_id, p.section, e.body FROM proposals p"
             + " LEFT JOIN entries e ON e.ord = p.ord WHERE ";

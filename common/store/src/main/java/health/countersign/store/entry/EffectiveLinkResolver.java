@@ -26,19 +26,21 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Decides which same-patient links take effect among the cards that are reachable from one card. Each link is checked
- * against all cards that it would merge, so that a card without demographics cannot connect two different people. Links
- * that a user has confirmed are applied first, then links from before link review was introduced. The others follow in
- * ledger order, so a new link never displaces an older one.
+ * Decides which links between cards take effect, starting from one card. A link declares that two cards belong to the
+ * same patient. Each link is checked against all cards that it would merge, so that a card without demographics cannot
+ * connect two different people. Links that a user has confirmed are applied first. Next come links from earlier
+ * releases, which required no confirmation. The others follow in ledger order, so a new link never displaces an older
+ * one.
  */
 final class EffectiveLinkResolver {
     private static final String DECIDED =
             "A reviewer has decided that two of these records belong to different people.";
 
     /**
-     * A link between two cards that has not been checked for conflicts yet.
+     * A link between two cards that has not been checked for conflicting demographics yet. Each of the two cards must
+     * declare the link.
      *
-     * @param height the ledger height at which the second card declared the link
+     * @param height the ledger height of the later of the two declarations
      */
     private record Edge(
             CardId card, CardId other, Set<OrganizationId> authors, boolean confirmed, boolean exempt, long height) {}
@@ -179,8 +181,9 @@ final class EffectiveLinkResolver {
     }
 
     /**
-     * Determines the state of a redundant link, whose two cards are already connected through other links. The
-     * redundant link inherits the demographic conflicts of the other links, unless a user has confirmed it.
+     * Determines the state of a link between two cards that are already connected through other links. If those other
+     * links have conflicting demographics, this link is treated as conflicting too. A link that a user has confirmed is
+     * exempt.
      */
     private CardLink reviewRedundant(Edge edge) {
         Set<CardId> merged = person(edge.card());

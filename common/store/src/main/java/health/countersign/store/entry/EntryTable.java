@@ -97,8 +97,8 @@ public record EntryTable(SqlSession session) {
     }
 
     /**
-     * Returns a map from the name of each committed entry to the ordinal of the proposal that wrote it. Ordinals number
-     * the proposals in the order of their arrival at this store.
+     * Returns which proposal wrote each committed entry of a card. The key is the entry's name, such as {@code
+     * Observation/123}. The value is the proposal's sequence number, in order of arrival at this store.
      */
     public Map<String, Long> currentOrdinals(CardId card) {
         return session.map(

@@ -9,9 +9,9 @@ import java.util.Set;
 import java.util.SortedSet;
 
 /**
- * Finds the cards that belong to one patient and are shown as one record. Two cards are linked if a Patient on each
- * links to a Patient on the other. If the Patients conflict, the link takes effect only after a user at another party
- * has confirmed it.
+ * Finds the cards that belong to one patient and are shown as one record. Two cards are linked if their Patient
+ * resources refer to each other in {@code Patient.link}. If the demographics conflict, the link takes effect only after
+ * a user at another party has confirmed it.
  */
 public record LinkedCardFinder(ResourceRepository resources) {
     private static final String PATIENT = "Patient";

@@ -32,9 +32,10 @@ public final class LinkedCardGroup {
     }
 
     /**
-     * Returns the linked cards to which a consent, a change of parties or an erasure also applies. These are the {@link
-     * #cards}, except those connected only by a link with conflicting demographics. An earlier release allowed such
-     * links. They still merge cards for reading, but have no other effect.
+     * Returns the patient's cards, excluding any that are connected only by a link with conflicting demographics. A
+     * consent, a change of parties or an erasure applies to all returned cards. An earlier release allowed conflicting
+     * links. Cards that are connected by them still appear in {@link #cards} and are shown as one record, but such
+     * links have no other effect.
      */
     public SortedSet<CardId> undisputed() {
         SortedSet<CardId> reached = new TreeSet<>(Set.of(start));
@@ -70,8 +71,8 @@ public final class LinkedCardGroup {
     }
 
     /**
-     * Returns whether this organization no longer receives a card's changes. The local copy of that card may then be
-     * missing a newer link back to this patient's cards.
+     * Returns whether this organization no longer receives the given card's changes. If so, the local copy may be
+     * outdated: the card may since have been linked to this patient's cards.
      */
     private boolean isOutdated(CardId card) {
         return new PartialCardTable(resources.session())
@@ -81,8 +82,8 @@ public final class LinkedCardGroup {
     }
 
     /**
-     * Returns whether the given card is neither linked to this patient's cards nor declared to belong to a different
-     * patient.
+     * Returns whether it is still undecided if the given card belongs to this patient. This is true if the card is
+     * neither linked to the patient's cards nor declared to belong to someone else.
      */
     public boolean isUndecidedAbout(CardId other) {
         if (cards.contains(other)) {

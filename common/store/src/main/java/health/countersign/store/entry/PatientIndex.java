@@ -16,8 +16,9 @@ public record PatientIndex(SqlSession session) {
     private static final String OPEN = "p.state IN ('submitted', 'pending', 'endorsed')";
 
     /**
-     * Returns the cards with a committed or undecided Patient entry that has the given key, in id order and starting
-     * after {@code after}. Covers only the cards whose identity section this organization reads.
+     * Returns a page of the cards whose Patient has the given id or identifier. Both committed and undecided Patient
+     * entries are searched. Only cards whose identity section this organization can read are found. The page is in card
+     * id order and starts after {@code after}.
      */
     public List<CardId> cards(PatientKey key, Optional<CardId> after, int limit) {
         return cards(key, after, limit, OPEN);
@@ -47,9 +48,9 @@ public record PatientIndex(SqlSession session) {
     }
 
     /**
-     * Indexes a batch of the Patient entries that an earlier version of this program wrote.
+     * Indexes the next batch of Patient entries that an earlier release stored.
      *
-     * @return whether there may be more
+     * @return whether more entries may remain to be indexed
      */
     public boolean catchUp() {
         List<EntryVersion> unindexed = session.list(

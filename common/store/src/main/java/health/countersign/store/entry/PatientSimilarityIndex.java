@@ -81,7 +81,9 @@ public record PatientSimilarityIndex(SqlSession session) {
                 version.place());
     }
 
-    /** Indexes the current version of a Patient, and stores its possible duplicates on other cards. */
+    /**
+     * Adds the current version of a Patient to the index. Also records which other cards may belong to the same person.
+     */
     void add(StoredResource patient) {
         Version version = patient.version();
         NormalizedPatientProfile profile =

@@ -19,8 +19,8 @@ public record PendingEntryTable(SqlSession session) {
             + " WHERE p.state IN ('submitted', 'pending', 'endorsed') AND p.section = ? AND p.ord IN ";
 
     /**
-     * An SQL condition for an entry of a rejected or expired proposal. It is true if the proposal was neither withdrawn
-     * nor resubmitted, and the entry has no newer version.
+     * An SQL condition that selects the entries of rejected or expired proposals that nothing has superseded. An entry
+     * is superseded if it has a newer version, or if its proposal was withdrawn or resubmitted.
      */
     static final String NOT_SUPERSEDED = " p.outcome IS NOT NULL AND p.replaced_by IS NULL AND NOT EXISTS"
             + " (SELECT 1 FROM answers a WHERE a.change_id = p.change_id AND a.organization = p.author)"

@@ -26,14 +26,20 @@ import java.util.stream.Stream;
  * id is a UUID or was assigned by this organization. Other ids may collide, because every organization numbers its
  * entries from 1.
  *
- * <p>If two entries claim the same id, the first on the ledger keeps it. An entry that cannot keep its id gets one
- * derived from its card, type and original id. The derived id stays the same when the read model is rebuilt.
+ * <p>If two entries claim the same id, the first on the ledger keeps it. An entry that cannot keep its id gets a new
+ * one, derived from its card, type and original id. The derived id stays the same when the read model is rebuilt.
  */
 public record ResourceIndex(SqlSession session, OrganizationId self) {
     private static final int ID_LENGTH = 32;
     private static final int BATCH_SIZE = 500;
 
-    /** An entry with its FHIR id ({@code name}), and the ledger height at which it first appeared. */
+    /**
+     * An entry and the FHIR id that is assigned to it.
+     *
+     * @param name the entry's FHIR id on this server
+     * @param id the entry's original id on its card
+     * @param height the ledger height at which the entry first appeared
+     */
     private record NameOwner(String name, CardId card, String id, long height) {
         private static final String SELECT = "SELECT name, card, id, height FROM resources ";
 
@@ -102,8 +108,9 @@ public record ResourceIndex(SqlSession session, OrganizationId self) {
     }
 
     /**
-     * Returns the FHIR id that a new entry should get if the id is free. This is normally the entry's original id. If
-     * other organizations could use the same id, a derived id is returned instead.
+     * Proposes a FHIR id for a new entry, without checking whether that id is already taken. The proposed id is
+     * normally the entry's original id. If other organizations could use the same original id, it is derived from the
+     * card, type and original id instead.
      */
     private NameOwner preferredName(CardId card, EntryVersion entry) {
         return session.one(
@@ -173,9 +180,9 @@ public record ResourceIndex(SqlSession session, OrganizationId self) {
     }
 
     /**
-     * Indexes a batch of the entries that an earlier version of this program wrote, in card order.
+     * Indexes the next batch of entries that an earlier release stored, in card order.
      *
-     * @return whether there may be more
+     * @return whether more entries may remain to be indexed
      */
     public boolean catchUp() {
         List<Entry> unindexed = session.list(
@@ -192,10 +199,11 @@ public record ResourceIndex(SqlSession session, OrganizationId self) {
     }
 
     /**
-     * Upgrades a batch of the index rows that an earlier version of this program wrote. Adds the global id, and the
-     * values and keys of all search parameters. Afterwards, adds the Patients to the {@link PatientSimilarityIndex}.
+     * Upgrades the next batch of index rows that an earlier release wrote. Each row gets its search parameter values,
+     * its search keys and its global id (the id that is the same at every organization). Afterwards, the Patients are
+     * added to the {@link PatientSimilarityIndex}.
      *
-     * @return whether there may be more
+     * @return whether more rows may remain to be upgraded
      */
     public boolean upgradeRows() {
         List<StoredResource> batch = session.list(

@@ -106,8 +106,7 @@ public record ResourceRepository(SqlSession session) {
     }
 
     /**
-     * Returns the Consents that still have to be checked against the patient's other cards. The check determines
-     * whether a Consent must be copied to those cards.
+     * Returns the Consents that have not been checked yet for whether they must be copied to the patient's other cards.
      */
     public List<StoredResource> consentsNotCompared(int limit) {
         return session.list(
@@ -192,8 +191,8 @@ public record ResourceRepository(SqlSession session) {
      * Returns a page of the entries whose search index keys are in a range. They are sorted by key, ascending or
      * descending, and then by version.
      *
-     * @param startKey the key at which the page starts; entries with exactly this key are returned only if their
-     *     version is later than {@code after}
+     * @param startKey the key at which the page starts. Among the entries with exactly this key, those up to and
+     *     including the version {@code after} are skipped.
      */
     public List<StoredResource> sorted(
             GlobalIndexKeyBuilder.Range range, boolean descending, String startKey, Version after, int limit) {
@@ -300,8 +299,9 @@ public record ResourceRepository(SqlSession session) {
     }
 
     /**
-     * Returns when a change arrived at this organization, in epoch milliseconds. That time is lost once all entries of
-     * the change have newer versions. The time at which the change was appended to Kafka is then returned instead.
+     * Returns the time at which a change arrived at this organization, in epoch milliseconds. The arrival time is
+     * stored only with the current versions of entries. If all entries of the change have been superseded, this method
+     * returns the change's Kafka append time instead.
      */
     public long arrivalTime(ChangeId change) {
         return session.one(

@@ -39,8 +39,8 @@ public enum SamePatientDecision {
     }
 
     /**
-     * Returns references to the Patients on other cards about which this decision was made. They are read from the
-     * extensions of the given Patient.
+     * Returns the references in the given Patient's extensions for this decision (same person or different person).
+     * Each reference points to a Patient on another card.
      */
     Stream<String> references(JsonNode patient) {
         return patient.path("extension")

@@ -11,17 +11,19 @@ import java.sql.SQLException;
  * The current version of an entry as a FHIR resource.
  *
  * @param version the position of this version in the store
- * @param name its logical id for FHIR clients, unique among the entries of its type in this store
- * @param id its id on its card
- * @param changed when this version arrived at this organization, in epoch milliseconds
+ * @param name the FHIR logical id that clients see, unique among the entries of its type in this store
+ * @param id the entry's original id, as written on the card
+ * @param changed the time at which this version arrived at this organization, in epoch milliseconds
  */
 public record StoredResource(
         Version version, String type, String name, CardId card, String id, long changed, IndexedSearchValues search) {
     static final String COLUMNS = "r.ord, r.place, r.type, r.name, r.card, r.id, r.changed, r.search";
 
     /**
-     * Identifies a version of an entry. {@code ord} numbers its proposal in the order of arrival at this store. {@code
-     * place} is the entry's index in that proposal.
+     * Identifies a version of an entry by the proposal that wrote it.
+     *
+     * @param ord the proposal's sequence number, in order of arrival at this store
+     * @param place the entry's index in that proposal
      */
     public record Version(long ord, int place) implements Comparable<Version> {
         /** Returns a string that sorts in the same order as the version. */
@@ -42,7 +44,8 @@ public record StoredResource(
     }
 
     /**
-     * Returns a string that sorts resources by their smallest value of a parameter. It is empty if there is no value.
+     * Returns this resource's key for sorting by a search parameter. If the parameter has several values, the smallest
+     * is used. The key is an empty string if there is no value.
      */
     public String sortKey(SearchParameter parameter) {
         return values(parameter).minSortKey(parameter);

@@ -17,8 +17,8 @@ import java.util.stream.Stream;
  */
 public final class ErasedDataRegistry {
     /**
-     * The resource types for which no hashes are stored after an erasure. They describe no patient, and new entries are
-     * allowed to reuse the same practitioners, places and drugs.
+     * The resource types that can be imported again after an erasure, so no hashes of them are stored. They describe no
+     * patient: new entries are allowed to reuse the same practitioners, places and drugs.
      */
     private static final Set<String> SHARED_TYPES = Set.of(
             "Practitioner",

@@ -25,8 +25,8 @@ public final class ErasedPatientQueryRedactor {
     private static final String MARK = AuditLogRedactor.MARK;
 
     /**
-     * Patterns that locate caller-supplied text in an audit entry: a query string, the argument of a trace request, or
-     * the id of a Patient.
+     * Patterns that locate caller-supplied text in an audit entry: a query string, the search term of a request to
+     * trace submitted data, or the id of a Patient.
      */
     private static final Pattern QUERY = Pattern.compile("(?s)(?!trace )([^?]*\\?|search )(.*)");
 

@@ -56,8 +56,8 @@ record ErasedResourceFingerprints(List<String> stored, List<String> probes) {
     /**
      * Returns the fingerprints that recognize an erased patient by demographics.
      *
-     * <p>Two Patients match if they share an identifier. However, placeholders and family identifiers are shared
-     * between people, so there is no match if both name and birth date differ.
+     * <p>Two Patients match if they share an identifier, unless both their names and their birth dates differ. This
+     * exception is needed because placeholders and family identifiers are shared between people.
      *
      * <p>Two Patients also match by name and birth date alone, under two conditions. One of them must have no
      * identifier. Both must have a UUID as id, because such ids may be regenerated for each import.
@@ -83,9 +83,10 @@ record ErasedResourceFingerprints(List<String> stored, List<String> probes) {
     }
 
     /**
-     * Returns the fingerprints that recognize an erased entry by its id, a business identifier or its content. Separate
-     * exports reuse ids that are not UUIDs, so such an id matches only if the entry's code and date are also equal.
-     * Equal content matches only if the erased or the incoming entry has a UUID as id.
+     * Returns the fingerprints (identifying strings) by which an erased entry is recognized if it is sent again. An
+     * incoming entry can match by id, by business identifier or by content. An id that is not a UUID also needs an
+     * equal code and date, because separate exports reuse such ids. A match by content requires that at least one of
+     * the two entries has a UUID as id.
      */
     static ErasedResourceFingerprints ofEntry(JsonNode resource) {
         String type = resource.path("resourceType").asText();
@@ -136,8 +137,8 @@ record ErasedResourceFingerprints(List<String> stored, List<String> probes) {
     }
 
     /**
-     * Adds a conditional fingerprint. It matches only if {@code condition} is true for at least one of the two
-     * resources compared: the erased one or the incoming one.
+     * Adds a fingerprint (a string that identifies erased data) that applies only under a condition. The fingerprint
+     * matches if {@code condition} was true for the erased resource, or is true for the incoming one.
      */
     private void addIfEither(String fingerprint, boolean condition) {
         stored.add(fingerprint);

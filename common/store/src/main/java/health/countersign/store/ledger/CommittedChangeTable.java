@@ -62,8 +62,8 @@ public record CommittedChangeTable(SqlSession session) {
     }
 
     /**
-     * Returns the sequence number for the card's next change. Changes are numbered per card. Ledger transactions after
-     * position {@code seq} in the lane are ignored.
+     * Returns the sequence number for the card's next change. Each card numbers its changes separately. Only the lane's
+     * ledger transactions up to and including position {@code seq} are considered.
      */
     public CardSequenceNumber nextSequenceNumber(CardId card, long seq) {
         return session.one(
@@ -152,8 +152,8 @@ public record CommittedChangeTable(SqlSession session) {
     }
 
     /**
-     * Returns when this organization applied a transaction. It is empty for transactions that an earlier version of
-     * this program applied.
+     * Returns the time at which this organization applied a ledger transaction to its database. Returns empty if an
+     * earlier release applied it.
      */
     public Optional<Instant> appliedAt(String transaction) {
         return session.one(

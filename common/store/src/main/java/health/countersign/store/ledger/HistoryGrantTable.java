@@ -34,8 +34,8 @@ public record HistoryGrantTable(SqlSession session) {
     }
 
     /**
-     * Returns whether a new party of a card always gets the section's earlier content. This is true for the identity
-     * and consent sections, even if the rest of the card's history is not shared.
+     * Returns whether a section's existing content is always shared with a new party of the card. This is true for the
+     * identity and consent sections, even if the rest of the card's history is withheld.
      */
     public static boolean isAlwaysShared(Section section) {
         return section == Section.IDENTITY || section == Section.CONSENT;

@@ -23,7 +23,10 @@ public record LaneHeadTable(SqlSession session) {
                 lane);
     }
 
-    /** Moves the lane's head. Returns false and changes nothing if the head is no longer {@code from}. */
+    /**
+     * Updates the last applied transaction of a lane from {@code from} to {@code to}. Returns false and changes nothing
+     * if the stored value is no longer {@code from}.
+     */
     public boolean advance(int lane, Head from, Head to) {
         int moved = session.update(
                 "UPDATE lanes SET head = ?, seq = ?, height = ? WHERE lane = ? AND head = ?",

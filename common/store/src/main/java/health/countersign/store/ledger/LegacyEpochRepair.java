@@ -13,8 +13,8 @@ import java.util.List;
 public record LegacyEpochRepair(SqlSession session) {
 
     /**
-     * Records that a ledger transaction really is invalid, because the current release rejected it too. The repair then
-     * does not validate it again.
+     * Records that the current release has also found a ledger transaction invalid. Transactions that only an earlier
+     * release rejected are validated again, but this one no longer is.
      */
     public void confirm(LedgerPosition fault) {
         new StoreMetadata(session).put(metadataKey(fault.lane()), fault.seq());

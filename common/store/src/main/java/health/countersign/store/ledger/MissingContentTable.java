@@ -86,7 +86,7 @@ public record MissingContentTable(SqlSession session) {
         return session.exists("SELECT 1 FROM missing_contents WHERE change_id = ?", change.hex());
     }
 
-    /** Returns up to {@code limit} missing contents of a section, across all cards. */
+    /** Returns up to {@code limit} changes to a section whose content is missing, across all cards. */
     public List<MissingContent> of(Section section, int limit) {
         return session.list(
                 SELECT + "WHERE m.section = ? ORDER BY m.change_id LIMIT ?",

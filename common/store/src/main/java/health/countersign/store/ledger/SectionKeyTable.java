@@ -18,7 +18,7 @@ public record SectionKeyTable(SqlSession session) {
     /** A section's keys and the change that introduced them. */
     public record SectionKeyRow(ChangeId change, SectionKeys keys) {}
 
-    /** Returns the section's set of keys whose encryption key has the given id. */
+    /** Returns the stored keys of a card's section, looked up by the id of the encryption key. */
     public Optional<SectionKeyRow> find(CardId card, Section section, KeyId key) {
         return session.oneCached(
                 SELECT + "WHERE card = ? AND section = ? AND key_id = ?",

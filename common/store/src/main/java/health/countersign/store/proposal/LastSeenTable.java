@@ -16,10 +16,10 @@ public record LastSeenTable(SqlSession session) {
     private static final int MAX_SCANNED = 200_000;
 
     /**
-     * The latest proposal that an organization authored or responded to.
+     * An organization's latest activity: a proposal that it authored, approved or refused.
      *
-     * @param ord the ordinal of that proposal
-     * @param at when the organization's proposal or response was appended to the event log
+     * @param ord the proposal's sequence number, in order of arrival at this store
+     * @param at the time at which the organization's proposal or response was appended to Kafka
      */
     public record LastSeen(long ord, Instant at) {}
 
@@ -49,7 +49,7 @@ public record LastSeenTable(SqlSession session) {
                 limit);
     }
 
-    /** Returns when the first proposal in this store was appended to the event log. */
+    /** Returns the Kafka append time of the first proposal in this store. */
     public Optional<Instant> firstAppendTime() {
         return session.one(
                 "SELECT appended FROM proposals WHERE appended > 0 ORDER BY ord LIMIT 1",

@@ -31,8 +31,8 @@ public enum ProposalState {
     }
 
     /**
-     * Returns whether other changes are allowed to build on the proposal. This is true if it is pending, endorsed or
-     * committed.
+     * Returns whether other changes are allowed to depend on the proposal. This is true in the states {@code PENDING},
+     * {@code ENDORSED} and {@code COMMITTED}.
      */
     public boolean isKnown() {
         return this == PENDING || this == ENDORSED || this == COMMITTED;

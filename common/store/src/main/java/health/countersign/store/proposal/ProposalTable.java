@@ -64,7 +64,10 @@ public record ProposalTable(SqlSession session) {
         return session.list(SUMMARY + "WHERE card = ? ORDER BY ord", ProposalTable::summary, card.value());
     }
 
-    /** Returns when each change of a card was appended to the event log, if known. */
+    /**
+     * Returns the Kafka append times of a card's changes. The key is a change id, and the value is its append time.
+     * Changes without a known time are omitted.
+     */
     public Map<ChangeId, Instant> appendTimes(CardId card) {
         return session.map(
                 "SELECT change_id, appended FROM proposals WHERE card = ? AND appended > 0",
@@ -104,9 +107,9 @@ public record ProposalTable(SqlSession session) {
     }
 
     /**
-     * Returns whether this database recorded the signing of the proposal. Returns false after a rebuild of the
-     * database, even for this organization's own proposals. Those are then known only from Kafka, and may already have
-     * been resubmitted.
+     * Returns whether this organization signed the proposal while using the current database. After the database is
+     * rebuilt, this is false even for the organization's own earlier proposals. The rebuilt database knows those only
+     * from Kafka, and cannot tell whether they were already resubmitted.
      */
     public boolean isSignedLocally(ChangeId change) {
         return session.exists("SELECT 1 FROM proposals WHERE change_id = ? AND made_here = 1", change.hex());
@@ -149,9 +152,9 @@ public record ProposalTable(SqlSession session) {
     }
 
     /**
-     * Records that a stored proposal has appeared in Kafka. This can happen a second time if Kafka lost the first
-     * record. An expired proposal becomes pending again, unless the validator reported the expiry or the proposal has
-     * been resubmitted.
+     * Records that a stored proposal has appeared in Kafka. A proposal can appear twice, because it is resent if Kafka
+     * loses it. If the proposal was marked as expired, it becomes pending again. It stays expired if the validator
+     * reported the expiry or the proposal has been resubmitted.
      */
     public void markLogged(Proposal proposal, Instant appended) {
         String change = proposal.id().hex();
@@ -204,8 +207,8 @@ public record ProposalTable(SqlSession session) {
                 change.hex());
         if (ended == 1) {
             new TouchVersionTable(session).removePending(change);
-            // Delete the signed copy of a withdrawn proposal at once. If it were resent, other organizations could
-            // still approve it. The signed copies of other failed proposals are kept for a while.
+            // Delete a withdrawn proposal from the outbox at once, so that it is never resent. Other organizations
+            // could still approve a resent proposal. Other failed proposals stay in the outbox for a while.
             if (new ReviewResponseTable(session).own(change).isPresent()) {
                 new Outbox(session).remove(change);
             }

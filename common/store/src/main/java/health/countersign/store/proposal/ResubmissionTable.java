@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Tracks this organization's own proposals that it resubmits until they are decided. */
+/** Tracks which of this organization's proposals are resubmitted automatically after a rejection or expiry. */
 public record ResubmissionTable(SqlSession session) {
     private static final String ORD = "(SELECT ord FROM proposals WHERE change_id = ?)";
 

@@ -19,11 +19,11 @@ import java.util.Optional;
 /**
  * A proposal and its current state.
  *
- * @param ord an ordinal that increases with each proposal that the store receives
- * @param appended when it was appended to the event log; empty until it has appeared there
- * @param ciphertext present only if this organization reads the section
- * @param outcome the event that ended it without a commit
- * @param replacedBy the change that resubmits it
+ * @param ord the proposal's sequence number, in order of arrival at this store
+ * @param appended the proposal's Kafka append time; empty until it has appeared in Kafka
+ * @param ciphertext the encrypted content; present only if this organization is allowed to read the section
+ * @param outcome the event that reported the proposal's rejection or expiry
+ * @param replacedBy the change that resubmits this proposal
  */
 public record StoredProposal(
         Proposal proposal,
@@ -50,8 +50,8 @@ public record StoredProposal(
     }
 
     /**
-     * Returns whether the proposal failed although no reviewer refused it: it expired, or a change that it requires was
-     * rejected.
+     * Returns whether the proposal failed although no reviewer refused it. This happens if it expired, or if a change
+     * that it depends on was rejected.
      */
     public boolean endedUnopposed() {
         return state == ProposalState.EXPIRED
@@ -80,7 +80,7 @@ public record StoredProposal(
     /**
      * A short summary of a proposal, without its header.
      *
-     * @param appended when it was appended to the event log; empty until it has appeared there
+     * @param appended the proposal's Kafka append time; empty until it has appeared in Kafka
      */
     public record Summary(
             ChangeId change,

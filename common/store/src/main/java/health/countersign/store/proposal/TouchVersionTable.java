@@ -35,8 +35,9 @@ public record TouchVersionTable(SqlSession session) {
     }
 
     /**
-     * Returns the version of a touch key that a new change should build on. This is the end of the chain of undecided
-     * proposals that starts at the committed version. Where the chain forks, the earliest proposal is followed.
+     * Returns the id of the change that a new change to this touch key should build on. The search starts at the key's
+     * committed version and follows the undecided proposals that build on one another. The last one is returned. If two
+     * proposals build on the same version, the earlier one is followed.
      */
     public Optional<ChangeId> latest(CardId card, TouchKey key) {
         return latest(card, key, any -> true);
@@ -96,7 +97,7 @@ public record TouchVersionTable(SqlSession session) {
                 change.hex());
     }
 
-    /** Makes a committed change the current version of everything that it touches. */
+    /** Records a committed change as the current version of each touch key that it modifies. */
     public void commit(Proposal proposal) {
         Header header = proposal.header();
         for (Touch touch : header.touches()) {

@@ -19,19 +19,19 @@ import java.util.Optional;
 import java.util.function.ToIntFunction;
 
 /**
- * Lists the messages that this organization has signed and that are not known to be on the ledger: proposals, review
- * responses, and seals or objections for batches.
+ * Lists the messages that this organization has signed and that are not known to be on the ledger. These are proposals,
+ * approvals and refusals of changes, seals, and refusals to seal a batch.
  */
 public record UncommittedMessageRepository(SqlSession session) {
 
     /**
      * A message that this organization signed and may have to resend.
      *
-     * @param topic the Kafka topic to which it is sent
+     * @param topic the Kafka topic to which the message is sent
      * @param card the card, if the message is a proposal
      * @param id the change id, or the hash of the batch to be signed
-     * @param settled whether the change is committed, rejected or expired; the message then needs resending only if
-     *     Kafka loses records
+     * @param settled whether the change is already committed, rejected or expired. A settled message is resent only if
+     *     Kafka loses records.
      */
     public record SignedMessage(Topic topic, int lane, Optional<CardId> card, String id, boolean settled) {}
 
@@ -84,9 +84,9 @@ public record UncommittedMessageRepository(SqlSession session) {
 
     /**
      * Returns the messages with which this organization withdrew its own proposals. They may need resending: if Kafka
-     * lost a withdrawal, others could still approve the proposal.
+     * lost a withdrawal, other organizations could still approve the proposal.
      *
-     * @param since the append time of the oldest proposal that others could still approve
+     * @param since the earliest Kafka append time to include; older proposals can no longer be approved
      */
     public List<SignedMessage> withdrawn(OrganizationId self, Instant since, ToIntFunction<CardId> lane) {
         return session.list(

@@ -25,8 +25,8 @@ public record BrokerDiskSnapshot(Path data, Path copy) {
     /** Copies a broker's data. The broker should be paused, so that all files are from the same moment. */
     public static BrokerDiskSnapshot of(Path data) {
         Path copy = data.resolveSibling(data.getFileName() + "-before");
-        // Copy the files in reverse order, so that Kafka's transaction state comes last. The copied state must not be
-        // older than the copied records of those transactions.
+        // Copy the files in reverse order, so that Kafka's transaction state log is copied last. Otherwise the snapshot
+        // could contain records of transactions that its transaction state does not know yet.
         for (Path each : listInReverse(data)) {
             Path to = copy.resolve(data.relativize(each));
             try {
@@ -46,7 +46,10 @@ public record BrokerDiskSnapshot(Path data, Path copy) {
         return new BrokerDiskSnapshot(data, copy);
     }
 
-    /** Restores the records but keeps the current controller metadata. The broker must be stopped. */
+    /**
+     * Restores the topic data from the snapshot, but keeps the KRaft controller's current metadata. The broker must be
+     * stopped.
+     */
     public void restoreRecords() {
         replace(copy.resolve(METADATA_LOG), data.resolve(METADATA_LOG));
         restore();

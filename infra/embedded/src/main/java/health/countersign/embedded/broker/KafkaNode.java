@@ -26,14 +26,14 @@ import org.slf4j.LoggerFactory;
 import scala.Tuple2;
 
 /**
- * A combined Kafka controller and broker, like {@link KafkaRaftServer}. The difference is that the broker starts only
- * after the controller has fenced the registration from its previous run.
+ * A combined Kafka controller and broker, like {@link KafkaRaftServer}, but with a delayed broker start. The broker
+ * waits until the controller has fenced the broker's registration from the previous run.
  *
- * <p>This avoids a problem after a kill, when the metadata still names the broker as leader of every partition. A
- * broker that starts with this metadata immediately completes the transactions from before the kill. Meanwhile the
- * controller revokes and reassigns its partitions. The broker treats leaderless partitions as deleted and never writes
- * their transaction markers (Kafka 4.3.1, {@code KRaftMetadataCache.getPartitionLeaderEndpoint}). The offsets of such a
- * transaction stay pending forever, which blocks any consumer that waits for them.
+ * <p>Without the delay, consumers can block forever after the process was killed. The old metadata still names the
+ * broker as leader of every partition, so the broker immediately completes its unfinished transactions. Meanwhile the
+ * controller revokes and reassigns the partitions. The broker treats leaderless partitions as deleted and never writes
+ * their transaction markers (Kafka 4.3.1, {@code KRaftMetadataCache.getPartitionLeaderEndpoint}). The offsets of those
+ * transactions then stay pending, and consumers keep waiting for them.
  */
 final class KafkaNode implements AutoCloseable {
     private static final long TIMEOUT_SECONDS = 120;

@@ -13,15 +13,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The ledger's single writer thread. It collects pending transactions, revalidates each against the store and the
- * current block, and syncs the block to disk with one write before reporting the outcomes. The next block accumulates
- * during the write, so many transactions share one fsync.
+ * The ledger's single writer thread, which commits pending transactions in blocks. It validates each transaction again,
+ * against the stored chain and the block being built. It then syncs the block to disk with one write and reports the
+ * outcomes. The next block accumulates during the write, so many transactions share one fsync.
  */
 final class BlockCommitter implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(BlockCommitter.class);
     /**
-     * A signature verifier that accepts every signature. It is used for transactions that were already verified when
-     * they were queued. A second check is unnecessary, because the outputs that a transaction spends never change.
+     * A no-op verifier for transactions whose signatures were already verified when they were queued. It accepts every
+     * signature. A second check would give the same result, because the ledger outputs that a transaction spends never
+     * change.
      */
     private static final SignatureVerifier VERIFIED_BEFORE = (key, message, signature) -> true;
 
@@ -80,8 +81,8 @@ final class BlockCommitter implements AutoCloseable {
             throw e;
         }
         mempool.release(work);
-        // Notify subscribers of the block before responding to the clients that posted its transactions. This way, a
-        // client that subscribes after receiving its response never gets an event for this block.
+        // Publish the block to subscribers first, and only then respond to the clients that posted its transactions.
+        // Otherwise a client could receive its response, subscribe, and still get an event for this old block.
         if (!transactions.isEmpty()) {
             onCommitted.accept(new Block(height, transactions));
         }

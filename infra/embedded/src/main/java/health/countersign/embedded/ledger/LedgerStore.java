@@ -127,7 +127,10 @@ final class LedgerStore implements CommittedTransactionLookup, AutoCloseable {
         return block;
     }
 
-    /** Returns the outputs that name the public key, in chain order, optionally filtered by whether they are spent. */
+    /**
+     * Returns the transaction outputs that list the public key as an owner, in ledger order. The result can be limited
+     * to spent or to unspent outputs.
+     */
     List<OutputReference> outputs(String publicKey, Optional<Boolean> spent) {
         return indexes.outputs(publicKey).stream()
                 .filter(output ->

@@ -15,10 +15,11 @@ import org.rocksdb.RocksIterator;
 import org.rocksdb.WriteBatch;
 
 /**
- * Indexes transactions by asset and outputs by public key.
+ * Two lookup indexes of the ledger: transactions by asset, and transaction outputs by owner.
  *
- * <p>The {@code chains} table maps an asset and position to an operation and transaction id. The {@code owners} table
- * maps a public key, position and output index to a transaction id.
+ * <p>In the {@code chains} table, the key is an asset and a ledger position. The value is an operation and a
+ * transaction id. In the {@code owners} table, the key is a public key, a ledger position and an output index. The
+ * value is a transaction id.
  */
 record StoreIndexes(RocksDbTables files) {
 
@@ -78,7 +79,7 @@ record StoreIndexes(RocksDbTables files) {
         });
     }
 
-    /** Returns all outputs that name the public key, in chain order. */
+    /** Returns all transaction outputs that list the public key as an owner, in ledger order. */
     List<OutputReference> outputs(String publicKey) {
         return files.withIterator(Table.OWNERS, owned -> {
             List<OutputReference> outputs = new ArrayList<>();

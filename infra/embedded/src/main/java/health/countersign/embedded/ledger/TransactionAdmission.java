@@ -16,7 +16,8 @@ final class TransactionAdmission {
     }
 
     /**
-     * Validates and queues a transaction, whose outcome completes later. Blocks for a few milliseconds.
+     * Validates a transaction and queues it for the next block. Blocks for a few milliseconds. The returned object has
+     * a future that reports whether the transaction was committed.
      *
      * @throws health.countersign.ledger.InvalidTransactionException if the transaction is currently invalid
      * @throws health.countersign.json.MalformedJsonException if the strict JSON parser rejects the bytes

@@ -6,7 +6,7 @@ import java.util.Optional;
  * A command that tells a program under test to crash or to shift its clock.
  *
  * @param point the place in the code at which to crash
- * @param pass crash when the program reaches that place for the nth time, counting from 1
+ * @param pass the visit to that place on which to crash; 1 means the first visit
  * @param clockMillis how far the program's clock is ahead of the system clock; negative if it is behind
  */
 public record FaultCommand(Optional<KillPoint> point, int pass, long clockMillis) {

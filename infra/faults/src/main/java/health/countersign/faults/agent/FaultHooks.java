@@ -34,8 +34,8 @@ public final class FaultHooks {
     }
 
     /**
-     * Counts that the program has reached the named crash point. Halts the JVM if the current fault command requests a
-     * crash at this point and count.
+     * Records that the program has reached the named crash point once more. Halts the JVM if the current fault command
+     * names this point and the requested number of visits has been reached.
      */
     public static void pass(String point) {
         ArmedFault current = armed;

@@ -46,8 +46,8 @@ public enum KillPoint {
     /** The crash point at which the database has committed a write that the write-ahead journal still contains. */
     AFTER_VIEW_COMMIT(Moment.AFTER, "health.countersign.store.engine.JournaledTransaction", "commit"),
     /**
-     * The crash point between sending an event to a subscriber and sending the cursor that follows it. The cursor is
-     * the position from which the subscriber would resume.
+     * The crash point at which a subscriber has been sent an event, but not yet the updated cursor. The cursor is the
+     * stream position from which the subscriber would resume.
      */
     AFTER_SEND(Moment.AFTER, "health.countersign.notification.WebSocketSink", "deliver");
 

@@ -25,9 +25,9 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
 /**
- * Infrastructure with three real brokers, four real ledger nodes and a database server. Only one broker and one ledger
- * node are taken down at a time. Ledger nodes are reached through proxies. Brokers are reached directly, because their
- * certificates contain their names.
+ * The infrastructure for fault tests on a cluster: three real Kafka brokers, four real ledger nodes and a database
+ * server. Only one broker and one ledger node are taken down at a time. Ledger nodes are reached through
+ * fault-injecting proxies. Brokers are reached directly, because their TLS certificates contain their host names.
  */
 final class ClusterInfrastructure {
     private ClusterInfrastructure() {}

@@ -39,7 +39,10 @@ final class EmbeddedInfrastructure {
     private final ConsortiumSettingsWriter folder;
     private final EmbeddedInfrastructureRunner processes;
 
-    /** The ports of the broker, the ledger's API and its event stream, followed by those of their three proxies. */
+    /**
+     * Six ports: one each for the Kafka broker, the ledger's HTTP API and the ledger's event stream, and then one for
+     * the proxy in front of each.
+     */
     private final List<Integer> ports = FreePortAllocator.take(6);
 
     private EmbeddedInfrastructure(

@@ -40,7 +40,10 @@ public final class FaultInjector implements AutoCloseable {
 
     private static final int MAX_PASSES = 5;
 
-    /** The step size of a clock shift. A clock is shifted by up to 500 steps, or two hours, in either direction. */
+    /**
+     * The unit, in milliseconds, in which a test shifts a program's clock. A shift is at most 500 units (two hours),
+     * forward or backward.
+     */
     private static final long CLOCK_STEP_MILLIS = 14_400;
 
     private final SystemUnderTest system;
@@ -65,8 +68,8 @@ public final class FaultInjector implements AutoCloseable {
     }
 
     /**
-     * Queues a fault. It starts when the earlier faults are over, even if programs are still restarting. The future
-     * completes when it starts.
+     * Queues a fault for injection. The fault starts once the earlier faults have ended, even if crashed programs are
+     * still restarting. The returned future completes when the fault starts.
      */
     public Future<Void> inject(PlannedFault fault) {
         Promise<Void> started = Promise.promise();
@@ -222,8 +225,8 @@ public final class FaultInjector implements AutoCloseable {
     }
 
     /**
-     * Fills one organization's size-limited disks for the duration of the fault. A program is allowed to exit when it
-     * cannot write.
+     * Simulates a full disk at one organization by filling its size-limited volumes until the fault ends. The test
+     * tolerates a program that exits because it cannot write.
      */
     private void fillDisk(PlannedFault fault) {
         if (!system.disks().stream().allMatch(FillableTmpfs::isMounted)) {

@@ -15,10 +15,10 @@ import java.util.Set;
 /**
  * The Kafka brokers and ledger nodes that all organizations share, with the handles for injecting faults into them.
  *
- * @param folder the files of the consortium, whose settings point at the proxies
+ * @param folder the consortium's files. Their settings point at the fault-injecting network proxies.
  * @param ledgerNodes the direct addresses of the ledger nodes, for read-only inspection
  * @param tendermint the address of a Tendermint node that supplies commit proofs, if there is one
- * @param logs the proxy of each broker; empty if brokers are reached directly
+ * @param logs the TCP proxy in front of each Kafka broker; empty if brokers are reached directly
  * @param losses the kinds of data loss that can be injected
  */
 public record Infrastructure(

@@ -35,8 +35,8 @@ public record LossInjector(SystemUnderTest system, BlockingChangeSender traffic,
     private static final Duration ABSENCE = Duration.ofDays(8);
 
     /**
-     * The file name suffix of a validator's state marker. That file identifies the Kafka Streams changelog from which
-     * the local state was built. It also records when the state was last up to date.
+     * The file name suffix of a validator's marker file. The marker file identifies the Kafka Streams changelog from
+     * which the validator built its local state. It also records when that state was last up to date.
      */
     private static final String MARKER_SUFFIX = ".changelog";
 
@@ -157,8 +157,8 @@ public record LossInjector(SystemUnderTest system, BlockingChangeSender traffic,
     }
 
     /**
-     * Deletes one file of an organization's database. The access audit log is preserved, because a service cannot
-     * rebuild it.
+     * Deletes one file of an organization's database, unless the file belongs to the access audit log. A service cannot
+     * rebuild that log.
      */
     private static void deleteView(Path path) throws IOException {
         if (Files.isRegularFile(path) && !path.getFileName().toString().startsWith("reads-of-")) {

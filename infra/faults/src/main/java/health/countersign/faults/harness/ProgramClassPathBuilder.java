@@ -30,9 +30,10 @@ public final class ProgramClassPathBuilder {
             List.of("load", "--warm-up", "100", "--changes", "100", "--cards", "10", "--rate", "50");
 
     /**
-     * Patterns for the classes to leave out of the JVM's class data sharing archive. They are matched against the lines
-     * of the JVM's class list. Classes generated at runtime cannot be archived. Some lambdas, and the PostgreSQL
-     * driver's classes for newer Java versions, would crash the JVM.
+     * Patterns for the classes to leave out of the JVM's class data sharing archive. Each pattern is matched against
+     * the lines of the JVM's list of loaded classes. Classes generated at runtime are left out because they cannot be
+     * archived. Some lambdas and the PostgreSQL driver's classes for newer Java versions are left out because they
+     * would crash the JVM.
      */
     private static final List<String> NOT_ARCHIVED = List.of("#", "@", "source:", "org/postgresql/");
 

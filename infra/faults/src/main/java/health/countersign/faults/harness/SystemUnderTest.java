@@ -81,7 +81,10 @@ public final class SystemUnderTest implements AutoCloseable {
         return environment;
     }
 
-    /** Returns the file through which the named program is told to halt or to shift its clock. */
+    /**
+     * Returns the file through which a test sends fault commands to the named program. A command makes the program
+     * crash or shift its clock.
+     */
     FaultCommandFile commandFile(String program) {
         return new FaultCommandFile(
                 files.log().resolveSibling(program + ".order").toAbsolutePath());
@@ -90,7 +93,7 @@ public final class SystemUnderTest implements AutoCloseable {
     /**
      * Founds a consortium in a new directory and starts all its components.
      *
-     * @param classes the prepared classes, which speed up each start
+     * @param classes supplies the programs' class path and a class data sharing archive, which speeds up each start
      */
     public static SystemUnderTest start(
             InfrastructureKind kind, Path directory, ProgramClassPathBuilder classes, Consumer<String> progress)

@@ -92,9 +92,9 @@ public final class InvariantChecker {
             }
         }
         outcomes.forEach((change, types) -> {
-            // Allow a change to be reported as both expired and rejected if the validators lost their state. They then
-            // replay Kafka with newer ledger data and can reach a different outcome. Both outcomes mean that the change
-            // is not committed.
+            // Treat the outcomes expired and rejected as equivalent if the validators lost their state. After such a
+            // loss, they replay Kafka with newer ledger data and can report a second, different outcome for a change.
+            // Both outcomes mean that the change is not committed.
             boolean equivalent = replayed && !types.contains("change-committed");
             if (types.size() > 1 && !equivalent) {
                 addViolation("I5", "change %s has conflicting outcomes: %s".formatted(change, types));

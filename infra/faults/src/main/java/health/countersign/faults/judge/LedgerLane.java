@@ -31,8 +31,8 @@ record LedgerLane(List<Change> changes, List<Violation> violations) {
         }
 
         /**
-         * Returns whether the change names the organization as a party or reader. Such an organization is also allowed
-         * to read the card's earlier changes.
+         * Returns whether the change's header lists the organization as a current party, a new party or a reader of the
+         * card. Such an organization is also allowed to read the card's earlier changes.
          */
         boolean isFor(String organization) {
             return hasParty(organization)
@@ -50,8 +50,8 @@ record LedgerLane(List<Change> changes, List<Violation> violations) {
         }
 
         /**
-         * Returns the author and the approvers of the change. For an erasure, these are all organizations that held the
-         * erased data.
+         * Returns the organizations that signed the change: its author and its approvers. If the change erases data,
+         * every organization that held the data is among them.
          */
         List<String> signers() {
             return Stream.concat(
@@ -111,8 +111,8 @@ record LedgerLane(List<Change> changes, List<Violation> violations) {
     }
 
     /**
-     * Computes the change id, a SHA-256 hash. The input is the protocol's fixed prefix for {@code change}, followed by
-     * the change's header in canonical JSON. See docs/reference/protocol.md, Statements.
+     * Computes a change's id. The id is the SHA-256 hash of a fixed prefix followed by the change's header in canonical
+     * JSON. The prefix is defined under {@code change} in docs/reference/protocol.md, Statements.
      */
     private static String changeId(JsonNode header) {
         return Hashing.sha256()

@@ -122,7 +122,8 @@ final class PrivacyInvariantChecker {
     }
 
     /**
-     * Checks invariants I12 and I13: an entry is shown only to entitled organizations, and not after its erasure.
+     * Checks that a committed test entry is visible only to organizations that are allowed to read it (invariant I12).
+     * Also checks that it is no longer visible after it has been erased (I13).
      *
      * @param since the change that added the entry, followed by all later changes of its card
      */

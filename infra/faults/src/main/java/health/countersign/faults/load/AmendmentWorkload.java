@@ -50,8 +50,8 @@ public final class AmendmentWorkload implements AutoCloseable {
     private static final Ed25519 ED25519 = Ed25519.preferred();
 
     /**
-     * Two ways to write the same approval policy. The test switches from one to the other, so that pending changes
-     * refer to an outdated policy while the required approvals stay the same.
+     * Two equivalent expressions for one approval policy. The test replaces one with the other. Pending changes then
+     * refer to an outdated policy, but still need the same approvals.
      */
     private static final List<String> POLICIES = List.of("any(role:medical)", "1 of (role:medical)");
 
@@ -178,8 +178,8 @@ public final class AmendmentWorkload implements AutoCloseable {
     }
 
     /**
-     * Returns whether all founding members are parties of the card. The parties of other cards must not be changed,
-     * because {@link PrivacyWorkload} relies on them.
+     * Returns whether all founding members are parties of the card. This workload changes the parties of such cards
+     * only, because {@link PrivacyWorkload} relies on the parties of the other cards.
      */
     private boolean hasAllFounders(Object card) {
         JsonObject json =
@@ -200,8 +200,9 @@ public final class AmendmentWorkload implements AutoCloseable {
     }
 
     /**
-     * Puts a new version of the consortium document in force. Returns as soon as one service reports the version on
-     * lane 0. This is deliberately early, so that the next version is proposed while other lanes are still switching.
+     * Puts a new version of the consortium document in force. Returns as soon as one service reports that lane 0 uses
+     * the new version. It deliberately does not wait for the other lanes, so that the next version is proposed while
+     * they are still switching.
      */
     private void amend(
             String description, Map<OrganizationId, Organization> members, Map<Section, SectionAccessRules> sections)
@@ -230,7 +231,8 @@ public final class AmendmentWorkload implements AutoCloseable {
     }
 
     /**
-     * Signs the new version of the consortium document for each of its members, with both their old and their new keys.
+     * Signs a new version of the consortium document on behalf of every member that it lists. Each member signs with
+     * its recovery keys from both the current version and the new version.
      */
     private Amendment sign(Amendment amendment) throws IOException {
         byte[] bytes = amendment.signedBytes();

@@ -72,7 +72,10 @@ public final class ChangeWorkload {
     private record Finding(String id, List<String> versions) {}
 
     /**
-     * Creates {@code openings} cards, then sends changes until the total is {@code changes}. Returns all submissions.
+     * Creates cards and then sends changes to them. Returns all changes that were sent.
+     *
+     * @param openings the number of cards to create
+     * @param changes the total number of changes to send, including those that create the cards
      */
     public Future<List<SentChange>> run(int openings, int changes) {
         return parallel(openings, this::open)

@@ -155,10 +155,10 @@ public final class PrivacyWorkload implements AutoCloseable {
     }
 
     /**
-     * Gives a non-party organization access to the card through a Consent. The method adds one entry before the Consent
-     * and one after it, and waits until the organization can read the later entry. It does not wait for the earlier
-     * entry. The organization requests that entry automatically, and might receive it only after a revocation or
-     * erasure. The Consent has the same id as the Patient.
+     * Gives a non-party organization access to the card through a Consent, which has the same id as the Patient. One
+     * entry is added before the Consent and one after it. The method waits only until the organization can read the
+     * second entry. The organization fetches the first entry in the background, and might not receive it before the
+     * test revokes the Consent or erases the data.
      */
     private void grantConsent(Card card) {
         addNote(card);

@@ -10,14 +10,14 @@ public enum FaultKind {
     KILL_VALIDATOR,
     KILL_NOTIFICATION,
     KILL_BROKER,
-    /** A power failure: the brokers restart without their most recent writes. */
+    /** Simulates a power failure of the Kafka brokers. They restart without their most recent writes. */
     LOSE_LOG_END,
     KILL_LEDGER,
     /** An organization's disk is full. */
     DISK_FULL,
     /**
-     * Suspends a service with SIGSTOP and later resumes it with SIGCONT. The process keeps its resources while time
-     * passes.
+     * Suspends a service with SIGSTOP and later resumes it with SIGCONT. The suspended process keeps its resources, but
+     * does not respond.
      */
     PAUSE_SERVICE,
     PAUSE_VALIDATOR,

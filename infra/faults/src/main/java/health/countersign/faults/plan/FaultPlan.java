@@ -18,26 +18,27 @@ public record FaultPlan(long seed, List<PlannedFault> faults, List<DataLossKind>
     private static final int EXTRA_FAULTS_BOUND = 6;
 
     /**
-     * One in this many random faults is forced to be a crash at a chosen place in the code. These crashes get extra
-     * weight because there are many such places to test.
+     * The odds (1 in n) that a randomly chosen fault is replaced with {@code KILL_AT_POINT}, a crash at a chosen place
+     * in the code. These crashes get extra weight because there are many such places to test.
      */
     private static final int KILL_POINT_ODDS = 4;
 
     /**
-     * The number of faults in each run whose kind is chosen round-robin instead of at random. Runs with a few
+     * The number of faults per run whose kind is chosen round-robin, based on the run's random seed. A few runs with
      * consecutive seeds therefore cover every kind of fault.
      */
     private static final int ROUND_ROBIN = 3;
 
     /**
-     * The number of data losses per run. They are chosen round-robin, so that two consecutive seeds cover every kind.
+     * The number of data losses that each run injects. Their kinds are chosen round-robin, based on the run's random
+     * seed. Two runs with consecutive seeds therefore cover every kind.
      */
     private static final int LOSSES = 2;
 
     private static final int MIN_MILLIS = 300;
     private static final int MAX_MILLIS = 3_000;
 
-    /** One in this many ledger outages is a long one, which lasts one to two minutes. */
+    /** The odds (1 in n) that an injected ledger outage is long. A long outage lasts one to two minutes. */
     private static final int LONG_OUTAGE_ODDS = 10;
 
     private static final int LONG_OUTAGE_MILLIS = 60_000;
@@ -85,9 +86,9 @@ public record FaultPlan(long seed, List<PlannedFault> faults, List<DataLossKind>
     }
 
     /**
-     * Picks a random kind of fault. If the pick is {@code KILL_EVERYBODY}, it is replaced with {@code KILL_AT_POINT}
-     * where supported. Killing all programs takes as long as all other faults of a run together, so it is left to the
-     * round-robin selection.
+     * Picks a random kind of fault. {@code KILL_EVERYBODY} (kill all programs) is replaced with {@code KILL_AT_POINT}
+     * (crash one program) if the latter is supported. Killing all programs takes as long as all other faults of a run
+     * together. Plans therefore get that fault from their round-robin choices instead.
      */
     private static FaultKind randomKind(Random random, List<FaultKind> kinds) {
         FaultKind kind = kinds.get(random.nextInt(kinds.size()));

@@ -72,8 +72,8 @@ public final class MessageForger {
     }
 
     /**
-     * Builds a well-formed change to the medical section of an existing card. The key that it claims to modify (its
-     * touch key) is random. No member has seen its content.
+     * Builds a well-formed change to the medical section of an existing card. The change claims to modify a random
+     * touch key. No member has seen the change's content.
      */
     Proposal proposal(CardId card, OrganizationId author, ChangeId requires, Bytes ciphertext, Header template) {
         Header header = new Header(

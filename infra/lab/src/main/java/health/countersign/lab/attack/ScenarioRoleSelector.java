@@ -8,8 +8,8 @@ import health.countersign.domain.Role;
 import java.util.List;
 
 /**
- * Chooses which organizations act as hospital, billing office and insurer in a scenario, based on their roles in the
- * consortium. If no organization has a role, only the method that asks for that role fails.
+ * Chooses which organizations act as hospital, billing office and insurer in a test scenario, based on their roles in
+ * the consortium. A role that no organization has causes an error only when a caller asks for that role.
  */
 public record ScenarioRoleSelector(ConsortiumDocument document) {
 

@@ -69,8 +69,8 @@ public final class MemberClients implements AutoCloseable {
     }
 
     /**
-     * Fetches a citation, which consists of selected fields of an entry and their Merkle proofs. With a citation, an
-     * organization can refer to the entry in a claim even though it is not allowed to read the entry.
+     * Fetches a citation: selected fields of a card entry, with Merkle proofs that they were committed. An organization
+     * that is not allowed to read the entry uses the citation to refer to it in an insurance claim.
      */
     public Future<Response> citation(
             OrganizationId owner, OrganizationId caller, String card, String change, String entry) {

@@ -2,8 +2,8 @@ package health.countersign.lab.cluster;
 
 /**
  * The number of replicas of each program. The replicas of an organization's service share one database. Each validator
- * replica belongs to a different organization. All notification service replicas use the same key for stream cursors,
- * so a subscriber can resume at any replica.
+ * replica belongs to a different organization. The notification service's replicas share the secret key that protects
+ * event stream cursors, so a subscriber can resume at any replica.
  */
 public record ReplicaCounts(int services, int validators, int notifications) {
     public static final ReplicaCounts ONE = new ReplicaCounts(1, 1, 1);

@@ -150,7 +150,8 @@ public final class DemoCommand extends ConsoleCommand {
     private int run(Console console, DemoRun run, ConsortiumDirectoryLayout files, ShutdownSignal stop)
             throws Exception {
         LogConfigurator.logTo(files.log(), parent.verbose());
-        // Use two lanes, because one attack needs a wrong lane: it places a change on a lane other than its card's.
+        // Use two lanes, because one of the demo's simulated attacks puts a change on a lane to which its card does not
+        // belong.
         LocalConsortiumSettings settings = new LocalConsortiumSettings(
                 files, LocalPorts.free(), FoundingAgreement.localExample().withLanes(2));
         console.line("running one broker and one ledger node in this JVM;"

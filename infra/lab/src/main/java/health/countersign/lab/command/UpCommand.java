@@ -189,10 +189,10 @@ public final class UpCommand extends ConsoleCommand {
     }
 
     /**
-     * Returns an action that gives a newly created consortium its first amendment (an update of the consortium
-     * document). For an existing consortium the action does nothing, so that its operators can still roll back to an
-     * earlier software release. Call this method before startup, because it recognizes a new consortium by the absence
-     * of the consortium file.
+     * Returns an action that applies the first amendment (an update of the consortium document) to a newly created
+     * consortium. For an existing consortium the action does nothing, because an amendment would prevent a rollback to
+     * an earlier software release. Call this method before startup. It treats the consortium as new only if the
+     * consortium file does not exist yet.
      */
     private static Runnable amendmentStep(Console console, ConsortiumDirectoryLayout files) {
         if (Files.exists(files.consortium())) {
@@ -205,8 +205,8 @@ public final class UpCommand extends ConsoleCommand {
     }
 
     /**
-     * Returns the paths of the consortium's files inside the cluster's directory. A cluster hosts only one consortium,
-     * so their data is stored together.
+     * Returns the paths of the consortium's files. They are stored inside the cluster's directory, because a cluster
+     * hosts only one consortium.
      */
     private ConsortiumDirectoryLayout clusterFiles() {
         if (spec.commandLine().getParseResult().hasMatchedOption("--dir")) {

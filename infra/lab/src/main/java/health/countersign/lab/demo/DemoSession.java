@@ -78,9 +78,10 @@ public final class DemoSession implements AutoCloseable {
     }
 
     /**
-     * Subscribes to the events of additional organizations, and returns the current consortium document. That document
-     * can limit an organization's new cards to a list of partner organizations. No single member then receives the
-     * events of all cards. This method therefore subscribes as each founding medical organization that has such a list.
+     * Subscribes to the events of additional organizations, and returns the current consortium document. The document
+     * can restrict an organization's new cards to a list of partner organizations. In that case, no single member
+     * receives the events of all cards. This method therefore adds a subscription for each founding medical
+     * organization that has a partner list.
      */
     public ConsortiumDocument listenAsAuthors() {
         ScenarioRoleSelector founders =

@@ -2,7 +2,10 @@ package health.countersign.lab.load;
 
 /** Samples the number of changes that were sent but not yet completed during a load run. */
 final class BacklogSampler {
-    /** How much the backlog is allowed to grow: by the number of changes that are sent in this many seconds. */
+    /**
+     * The tolerated growth of the backlog of uncompleted changes, in seconds. Multiplied by the send rate, it gives a
+     * number of changes.
+     */
     private static final double SLACK_SECONDS = 0.5;
 
     private final int total;
@@ -15,7 +18,12 @@ final class BacklogSampler {
         this.rate = rate;
     }
 
-    /** Records a sample, given the numbers of changes sent and completed so far. */
+    /**
+     * Records the current size of the backlog.
+     *
+     * @param sent the number of changes sent so far
+     * @param done the number of changes completed so far
+     */
     void sample(int sent, int done) {
         int third = Math.min(2, (int) (3L * sent / total));
         sum[third] += sent - done;

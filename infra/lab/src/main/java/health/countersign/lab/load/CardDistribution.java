@@ -14,7 +14,7 @@ public enum CardDistribution {
             return () -> random.nextInt(cards);
         }
     },
-    /** The nth card is chosen 1/n times as often as the first (Zipf, exponent 1). */
+    /** A Zipf distribution with exponent 1. The nth card is chosen 1/n times as often as the first. */
     ZIPF {
         @Override
         IntSupplier sampler(int cards, long seed) {

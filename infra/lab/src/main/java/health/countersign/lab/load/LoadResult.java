@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The result of a load run at one rate.
+ * The result of a load test at one send rate.
  *
- * @param cpuSeconds the CPU time of each process during the run
- * @param signatures the signature cost of one change
- * @param activity the resource counters of this process during the run
+ * @param cpuSeconds the CPU time used during the run. The key is a process name, and the value is in seconds.
+ * @param signatures the CPU time needed to create and verify the signatures of one change
+ * @param activity the thread wake-ups, Kafka requests and bytes written to Kafka in this process during the run
  * @param ledger the data written to the ledger during the run
  * @param organizations the number of organizations that share the work
  */

@@ -35,7 +35,7 @@ final class LoadStatisticsCollector {
         failed++;
     }
 
-    /** Counts a change that was rejected because too many others were waiting. */
+    /** Counts a change that the service rejected because too many changes were already pending. */
     void countRefusal() {
         refused++;
     }
@@ -61,7 +61,7 @@ final class LoadStatisticsCollector {
         return rate;
     }
 
-    /** Returns the seconds from the first scheduled send to the last delivery. */
+    /** Returns the duration of the run in seconds, from the first scheduled send to the last commit notification. */
     double seconds() {
         return seconds;
     }

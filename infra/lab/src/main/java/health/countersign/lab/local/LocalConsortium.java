@@ -68,7 +68,7 @@ public final class LocalConsortium implements AutoCloseable {
         LocalPorts ports = settings.ports();
         ports.requireUsable(ConsortiumSettingsWriter.size(files, settings.agreement()));
 
-        // The broker takes longest to start, so it is started first.
+        // Start the Kafka broker first, because it takes longest to start.
         BrokerSettings brokerSettings = BrokerSettings.in(files.kafka()).withPort(ports.kafka());
         CompletableFuture<EmbeddedBroker> starting =
                 lifecycleStack.startAsync("kafka", () -> EmbeddedBroker.start(brokerSettings), EmbeddedBroker::close);

@@ -36,7 +36,7 @@ import java.util.Optional;
 public final class LocalIdentityProvider {
     private static final int TOKEN_TTL_SECONDS = 600;
     private static final long CODE_MILLIS = 60_000;
-    /** The suffix of a cookie name. That cookie stores which organization the signed-in user represents. */
+    /** The suffix of the name of the cookie that stores the signed-in user's organization. */
     private static final String ORGANIZATION_SUFFIX = "-as";
 
     private static final long YEAR_SECONDS = 31_536_000;
@@ -185,8 +185,8 @@ public final class LocalIdentityProvider {
     }
 
     /**
-     * Returns whether this organization is the one that the browser signed in as most recently. All organizations share
-     * one dashboard, which shows the data of that organization.
+     * Returns whether the browser's most recent sign-in was for this organization. All organizations share one
+     * dashboard, and the most recent sign-in determines whose data it shows.
      */
     private boolean isSelected(RoutingContext context, OrganizationId organization) {
         Cookie entered = context.request().getCookie(cookie + ORGANIZATION_SUFFIX);

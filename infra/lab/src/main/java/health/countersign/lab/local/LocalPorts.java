@@ -30,8 +30,8 @@ public record LocalPorts(int dashboard, int kafka, int ledger) {
 
     private static final int MAX_PORT = 65_535;
     /**
-     * The most organizations that fit into the normal port layout. With more, a management port would collide with
-     * Kafka's default port, so a wider layout is used.
+     * The maximum number of organizations for which the default port numbering works. With more organizations, a
+     * management port would collide with Kafka's default port. The ports are then spread over a wider range.
      */
     private static final int MAX_ORGANIZATIONS_BELOW_KAFKA = 11;
 

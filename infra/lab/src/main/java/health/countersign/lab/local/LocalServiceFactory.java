@@ -85,7 +85,7 @@ final class LocalServiceFactory {
                 Map.of("COUNTERSIGN_STORE_SQLITE_DURABILITY", "process"));
     }
 
-    /** Returns the validator's settings. The state of the lanes is stored outside the organizations' folders. */
+    /** Returns the validator's settings. They place the validator's local state outside the organizations' folders. */
     ValidatorSettings validatorSettings(OrganizationSettingsWriter organization, Map<String, String> overrides)
             throws IOException {
         Map<String, String> environment = new HashMap<>(overrides);
@@ -96,9 +96,9 @@ final class LocalServiceFactory {
     }
 
     /**
-     * Returns the settings of the notification service. One instance serves all organizations, so its two files are
-     * stored outside their folders. One file holds the key that protects stream cursors. The other, next to the
-     * consortium file, logs who was notified about which card.
+     * Returns the settings of the notification service. One instance serves all organizations, so its files are stored
+     * outside the organizations' folders. Its key file protects the cursors with which subscribers resume an event
+     * stream. Its audit log, next to the consortium file, records who was notified about which card.
      */
     NotificationSettings notificationSettings(OrganizationSettingsWriter organization) throws IOException {
         Map<String, String> environment = Map.of(

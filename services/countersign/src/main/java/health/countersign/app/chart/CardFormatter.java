@@ -33,8 +33,8 @@ public record CardFormatter(PatientChart chart, TwoColumnLayout layout, boolean 
     private static final int MAX_ENTRIES = 12;
     private static final String UUID = "[0-9a-fA-F]{8}(-[0-9a-fA-F]{4}){3}-[0-9a-fA-F]{12}";
     /**
-     * The resource types that are left out of the final "other entries" part of the output. Each of them either has its
-     * own heading or makes no sense on its own.
+     * The resource types that the printed record does not list in its final part, "Everything else". Each of these
+     * types either has its own heading or is meaningless when shown alone.
      */
     private static final String EXCLUDED_FROM_SUMMARY =
             "Patient|AllergyIntolerance|Observation|Claim|ExplanationOfBenefit|ClaimResponse|PaymentNotice|Condition"
@@ -192,7 +192,10 @@ public record CardFormatter(PatientChart chart, TwoColumnLayout layout, boolean 
                 collect.apply(response -> join(" ", each(response.path("processNote"), note -> text(note, "text")))));
     }
 
-    /** Writes all remaining entries, grouped by kind. */
+    /**
+     * Writes the entries that no earlier heading of the printed record covers, grouped by resource type. Unless {@code
+     * showAll} is set, they are only counted.
+     */
     private void writeOtherEntries() {
         Map<String, List<ChartEntry>> kinds = chart.of().stream()
                 .filter(entry -> !entry.type().matches(EXCLUDED_FROM_SUMMARY))
@@ -207,8 +210,8 @@ public record CardFormatter(PatientChart chart, TwoColumnLayout layout, boolean 
     }
 
     /**
-     * Writes entries under a heading, each with the organization that recorded it and the date. If all entries share an
-     * organization and date, both appear only in the heading.
+     * Writes a heading and its entries. Each entry shows which organization recorded it and on which date. If the
+     * organization and date are the same for all entries, they are shown once, in the heading.
      */
     private void writeGroup(String title, List<ChartEntry> entries, Function<ChartEntry, String> describe) {
         List<ChartEntry> shown =

@@ -58,8 +58,10 @@ record ChartEntry(String card, JsonNode node) {
     }
 
     /**
-     * Resolves the FHIR reference in {@code field} to the lookup key of the referenced entry (see {@link #key}). The
-     * reference can be Type/id, a URL or urn:uuid:id. The last form has no resource type, so {@code type} supplies it.
+     * Returns the lookup key (see {@link #key}) of the entry that a FHIR reference points to.
+     *
+     * @param field the field that holds the reference, in the form Type/id, URL or urn:uuid:id
+     * @param type the resource type to assume for a urn:uuid reference, which does not name one
      */
     String target(String field, String type) {
         String reference = text(resource().path(field), "reference").replaceFirst("/_history/.*", "");

@@ -12,14 +12,14 @@ import java.util.Map;
  */
 record ChartWarningFormatter(PatientChart chart) {
     /**
-     * The code of a card flag that describes this organization's read-only access to the card. Unlike other flags, it
-     * does not mean that data is missing, so no warning is printed for it.
+     * The code of the flag that the server sets on a card if this organization has read-only access. No warning is
+     * printed for this flag. Unlike the other flags, it does not mean that data is missing.
      */
     private static final String READER_ONLY = "reader-only";
 
     /**
-     * The fallback warning, used for a card flag that has no text of its own. Examples are the flags for a failed
-     * verification and for a missing attachment.
+     * The default warning text. It is printed if the server flags a problem with a card and no specific text exists for
+     * that problem. Examples are a failed verification and a missing attachment.
      */
     private static final String DEFAULT_TEXT = "some data is missing here or failed verification";
 
@@ -42,9 +42,9 @@ record ChartWarningFormatter(PatientChart chart) {
     }
 
     /**
-     * Returns the warning to print for a flag that the server set on a card. The key is the heading and the value is
-     * the text. If the flag carries its own message, as the flag for possible duplicate patients does, that message is
-     * the text.
+     * Returns the warning to print for a problem that the server flagged on a card. The returned entry's key is the
+     * warning's heading, and its value is the warning's text. A message from the server, such as one about a possible
+     * duplicate patient, is used as the text if present.
      */
     private static Map.Entry<String, String> row(JsonNode flag) {
         return flag.has("message")

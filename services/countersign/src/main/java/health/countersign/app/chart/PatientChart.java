@@ -163,7 +163,8 @@ public final class PatientChart {
     }
 
     /**
-     * Describes what an uncommitted change or entry is waiting for, usually the organizations that have not responded.
+     * Returns a status text for an uncommitted change or entry. The text usually names the organizations whose review
+     * is still missing.
      */
     String pendingStatus(JsonNode pending) {
         String names = names(pending.path("awaiting"));

@@ -90,9 +90,9 @@ final class DestroyReplacedKeysCommand extends ServiceCommand {
     }
 
     /**
-     * Returns the keys in {@code localKeys} that key rotation has replaced. A key qualifies if an earlier consortium
-     * version lists it for this organization and the latest version does not. Keys that no version lists are not
-     * returned: no data is encrypted with them, and a future version might start using them.
+     * Returns the keys in {@code localKeys} that key rotation has replaced. A replaced key is listed for this
+     * organization in an earlier epoch, but not in the latest epoch. Keys that no epoch lists are not returned. No data
+     * is encrypted with them yet, and a future epoch might start using them.
      */
     private List<PublicKey> findReplaced(Epoch latest, List<PublicKey> localKeys, Path directory) {
         PublicKey current = wrappingKey(latest)

@@ -37,7 +37,7 @@ public abstract class RootCommand extends CommandGroup {
     @Option(names = "--verbose", scope = ScopeType.INHERIT, description = "Show log output and the causes of errors.")
     private boolean verbose;
 
-    /** Returns whether to print the causes of errors and log lines. */
+    /** Returns whether to print log output and the causes of errors. */
     public final boolean verbose() {
         return verbose;
     }

@@ -10,8 +10,9 @@ import java.time.Instant;
 import picocli.CommandLine.Command;
 
 /**
- * {@code countersign reads unclaimed}: lists proofs of care that were disclosed but never used. Another organization
- * can request such a proof (a citation) only to support a claim. The command lists the requests that no claim followed.
+ * {@code countersign reads unclaimed}: lists citations that were requested but never used in an insurance claim. A
+ * citation discloses selected fields of an entry, to prove that care was given. Another organization is allowed to
+ * request one only to support a claim.
  */
 @Command(
         name = "unclaimed",

@@ -52,7 +52,8 @@ public final class Console {
         return terminal ? new BarProgress(task, total) : new LineProgress(task, total, this::note, System::nanoTime);
     }
 
-    // The null check is needed, because System.console() can return null on JDK 17 to 21. Later JDKs are handled below.
+    // Suppresses the warning about the null check, because System.console() can return null on JDK 17 to 21. The method
+    // body handles later JDKs separately.
     @SuppressWarnings("SystemConsoleNull")
     private static boolean onTerminal() {
         java.io.Console console = System.console();

@@ -51,7 +51,8 @@ public record ConsortiumDirectoryLayout(Path directory) {
     }
 
     /**
-     * Returns the files and folders that founding a consortium creates in this directory. They do not exist otherwise.
+     * Returns the files and folders that are created in this directory when a consortium is founded. None of them
+     * exists before the founding.
      */
     List<Path> foundingPaths() {
         return Stream.concat(
@@ -116,7 +117,7 @@ public record ConsortiumDirectoryLayout(Path directory) {
         return directory.resolve("issuer").resolve("jwks.json");
     }
 
-    /** Returns the path of the secret key for sign-in links, with which users of this machine log in. */
+    /** Returns the path of the secret key for sign-in links. Users of this machine log in by opening such a link. */
     public Path signInKey() {
         return directory.resolve("issuer").resolve("sign-in.key");
     }

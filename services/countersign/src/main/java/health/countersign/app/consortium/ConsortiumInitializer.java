@@ -40,8 +40,8 @@ public record ConsortiumInitializer(ConsortiumDirectoryLayout files, Ed25519 ed2
     }
 
     /**
-     * Returns the consortium with the given Tendermint chain as its agreed ledger. If no chain has been agreed yet, all
-     * members sign this one.
+     * Records the given Tendermint chain as the consortium's ledger, and returns the resulting consortium. If the
+     * members have not agreed on a chain yet, they all sign the given one.
      *
      * @throws CommandFailure if the members have already signed a different chain
      */
@@ -106,8 +106,9 @@ public record ConsortiumInitializer(ConsortiumDirectoryLayout files, Ed25519 ed2
     }
 
     /**
-     * Fails if any organization's key directory is missing. Without this check, writing the settings would generate new
-     * keys for that organization. The other organizations would then receive public keys that are not its real ones.
+     * Fails if any organization's key directory is missing. Without this check, new keys would be generated for that
+     * organization when its settings are written. The other organizations would then be given the wrong public keys for
+     * it.
      */
     private void requireAllKeys(Consortium consortium) {
         List<String> missing = consortium.document().organizations().stream()

@@ -99,7 +99,7 @@ public final class ConsortiumSettingsWriter {
 
     /**
      * Opens the directory of an organization that joins an existing consortium. The given amendment to the consortium
-     * agreement admits it.
+     * agreement adds that organization as a member.
      */
     public static ConsortiumSettingsWriter ofNewcomer(
             ConsortiumDirectoryLayout files, AmendmentFile joined, Organization own) throws IOException {
@@ -109,8 +109,8 @@ public final class ConsortiumSettingsWriter {
     }
 
     /**
-     * Returns the public keys for verifying the access tokens with which an organization's service calls other
-     * services. Generates a key if there is none.
+     * Returns the public keys that verify an organization's access tokens. Its service uses these tokens to call other
+     * services. A key is generated if the organization has none.
      */
     public static Object tokenKeys(ConsortiumDirectoryLayout files, OrganizationId organization) throws IOException {
         return ServiceTokenSettingsGenerator.local(files, organization).keySet();

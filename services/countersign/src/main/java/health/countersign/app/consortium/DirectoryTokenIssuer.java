@@ -24,7 +24,10 @@ public final class DirectoryTokenIssuer {
         this.issuer = issuer;
     }
 
-    /** Loads or generates the issuer's key and publishes the public key. */
+    /**
+     * Loads the token issuer's private key, or generates one if there is none. Then writes the public key to the file
+     * that services read.
+     */
     static void publish(ConsortiumDirectoryLayout files) throws IOException {
         LocalTokenIssuer.loadOrCreate(files.issuerKey(), ISSUER, WallClock.system())
                 .publish(files.issuerKeys());
@@ -60,8 +63,8 @@ public final class DirectoryTokenIssuer {
     }
 
     /**
-     * Issues a ten-minute access token that only one organization's service accepts. That service can belong to a
-     * different organization than the caller.
+     * Issues a ten-minute access token for calling the service of one organization, {@code service}. No other service
+     * accepts the token. The caller belongs to {@code organization}, which can be a different organization.
      */
     public String tokenAt(OrganizationId service, OrganizationId organization, String subject, Set<String> scopes) {
         return issuer.issue(Set.of(audiences().service(service)), organization, subject, scopes);

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * messages, and a key for signing access tokens.
  */
 public record GatewaySettingsWriter(ConsortiumDirectoryLayout files, OrganizationId organization) {
-    /** The registered port for HL7. */
+    /** The standard TCP port for HL7 v2 over MLLP, as registered with IANA. */
     public static final int MLLP_PORT = 2575;
 
     public static final int HTTP_PORT = 8575;

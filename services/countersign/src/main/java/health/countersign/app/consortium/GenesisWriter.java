@@ -70,7 +70,10 @@ public record GenesisWriter(Vertx vertx, Ledger ledger) {
                         : ledger.post(genesis).compose(posted -> awaitCommit(genesis, POLL_MILLIS.initial())));
     }
 
-    /** Polls for the transaction with exponential backoff, because constant polling would starve the node. */
+    /**
+     * Polls the ledger until the genesis transaction is committed. It uses exponential backoff, because constant
+     * polling would overload the ledger node.
+     */
     private Future<Void> awaitCommit(Transaction genesis, long pause) {
         return ledger.find(genesis.id())
                 .compose(found -> found.isPresent()

@@ -18,7 +18,8 @@ import java.util.function.Function;
  * @param kafkaClient Kafka's transport and authentication properties. If a key ends in {@code -file}, its value names a
  *     file that contains the real value.
  * @param store an organization's database settings, in the format of its service's settings
- * @param isPlain whether the setup is simple enough for the embedded Kafka broker and ledger node to provide it
+ * @param isPlain whether the setup uses SQLite and no Kafka authentication. Only such a setup can use the embedded
+ *     Kafka broker and ledger node.
  */
 public record InfrastructureEndpoints(
         List<String> brokers,

@@ -29,8 +29,8 @@ public final class MemberContactResolver {
     private final Map<OrganizationId, Contact> known = new TreeMap<>();
 
     /**
-     * Loads each member's address and the public keys for its access tokens. The sources, in order of precedence, are
-     * amendments to the consortium agreement, the file from the consortium's founding, and local settings files.
+     * Loads each member's address and the public keys for its access tokens. Amendments to the consortium agreement
+     * take precedence. Next comes the file that the founding members signed, and last come the local settings files.
      */
     public MemberContactResolver(ConsortiumDirectoryLayout files, OrganizationId self, ConsortiumHistory history)
             throws IOException {

@@ -97,9 +97,9 @@ public record OrganizationSettingsWriter(
     }
 
     /**
-     * Returns a program's settings as a map, without writing its settings file. Files that the settings refer to are
-     * still written. The settings work only on this machine, because they point to public keys in the other
-     * organizations' folders.
+     * Returns a program's settings as a map, without writing the settings file itself. Other files that the settings
+     * refer to are written. The returned settings work only on this machine, because they point to public keys in the
+     * other organizations' folders.
      */
     public Map<String, Object> tree(ProgramKind kind, InfrastructureEndpoints endpoints, ProgramPorts ports)
             throws IOException {
@@ -207,7 +207,7 @@ public record OrganizationSettingsWriter(
         return ledger;
     }
 
-    /** Copies a file into the folder and returns its name there. */
+    /** Copies a file into the organization's folder, and returns the name of the copy. */
     private String copyIntoFolder(Path file, String name) throws IOException {
         Files.copy(file, folder().resolve(name), StandardCopyOption.REPLACE_EXISTING);
         return name;

@@ -74,8 +74,8 @@ public record ProgramPorts(
     }
 
     /**
-     * Returns a port layout with a range of 100 ports for each kind of program. Each organization uses the port at its
-     * own index in each range.
+     * Returns a port layout with a range of 100 ports for each kind of program. The nth organization uses the nth port
+     * of each range.
      *
      * @param base the port of the first organization's service
      * @throws IllegalArgumentException if there are not enough ports above the base

@@ -21,7 +21,7 @@ import java.util.UUID;
 /**
  * Generates the access token settings for calls between organizations' services. A service makes such calls to fetch
  * evidence that billed care took place, and to show patients who has read their records. Each service signs its own
- * tokens with a key in its folder. Such a token is valid only on behalf of the organization that signed it.
+ * tokens with a key in its folder. A token lets the service act only for its own organization.
  */
 final class ServiceTokenSettingsGenerator {
     private static final String KEY = "tokens.key";
@@ -96,9 +96,9 @@ final class ServiceTokenSettingsGenerator {
     }
 
     /**
-     * Gives the organization {@code holder} a copy of the public keys that verify the access tokens of {@code owner}.
-     * Returns the path of the copy. If {@code owner} runs on another machine, {@link #storeMemberKeys} has already
-     * written the copy.
+     * Copies the public keys that verify the access tokens of {@code owner} into the folder of {@code holder}. Returns
+     * the path of the copy. If {@code owner} runs on another machine, nothing is copied, because {@link
+     * #storeMemberKeys} has already written the file.
      */
     private Path publishCopy(OrganizationId owner, OrganizationId holder) throws IOException {
         Path file = keySet(files, holder, owner);
@@ -132,8 +132,8 @@ final class ServiceTokenSettingsGenerator {
     }
 
     /**
-     * Generates an additional key for signing the service's access tokens. The service starts to use it once a new
-     * version of the consortium agreement lists it.
+     * Generates an additional key for signing the service's access tokens. The service starts to use the key only after
+     * a new version of the consortium agreement lists that key.
      */
     static LocalTokenIssuer generateNextKey(ConsortiumDirectoryLayout files, OrganizationId organization)
             throws IOException {

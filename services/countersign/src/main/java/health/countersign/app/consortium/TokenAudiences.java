@@ -34,7 +34,8 @@ public record TokenAudiences(boolean separate, String notification) {
 
     /**
      * Returns the audience ({@code aud}) values that a consortium's programs require in access tokens. Each
-     * organization gets its own value. A consortium that was started earlier with one common value keeps that value.
+     * organization normally gets its own value. If the consortium already uses one value for all organizations, that
+     * value is kept.
      *
      * @param notification the audience of the notification service, used if each organization has its own audience
      * @throws IOException if the address file from an earlier start is damaged

@@ -61,7 +61,7 @@ public record CardVerdict(
     }
 
     /**
-     * Returns report lines that show, for each of the card's changes, who approved it and whether the pack has its
+     * Returns report lines about each of the card's changes: who approved the change, and whether the pack has its
      * content. The lines are not indented, because indentation marks an error in the report.
      */
     List<String> evidence() {

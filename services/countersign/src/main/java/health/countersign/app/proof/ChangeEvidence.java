@@ -46,10 +46,10 @@ public record ChangeEvidence(
     }
 
     /**
-     * Returns a copy that marks this change's content as erased. If the erasure does not apply to this change, returns
-     * this object unchanged.
+     * Returns a copy that marks this change's content as erased. If the given erasure does not cover this change,
+     * returns this object unchanged.
      *
-     * @param erasure the latest change that erased data in this change's section
+     * @param erasure the most recent erasure in this change's section. An erasure is itself a change.
      */
     ChangeEvidence withErasure(ChangeEvidence erasure) {
         boolean survives =

@@ -17,7 +17,10 @@ import java.util.Optional;
 
 /** Verifies each block of a pack once, and verifies the proofs that a transaction is in one of these blocks. */
 final class PackBlockVerifier {
-    /** The ledger's Tendermint chain id and validator nodes in each consortium version, oldest version first. */
+    /**
+     * The ledger's Tendermint chain id and validator nodes, with one element for each version of the consortium, oldest
+     * first.
+     */
     private final List<LedgerChain> chains;
 
     private final Map<LedgerChain, CommitProofVerifier> verifiers = new HashMap<>();
@@ -25,14 +28,16 @@ final class PackBlockVerifier {
     private long lastHeight = -1;
 
     /**
-     * A ledger block and the results of checking its signatures. In the map, the key is a chain with its Tendermint
-     * validators. The value is the verification error, or empty if those validators signed the block.
+     * A ledger block and the results of checking its signatures.
+     *
+     * @param flaws the results. The key is a Tendermint chain id with one set of validator nodes. The value is the
+     *     verification error, or empty if those nodes signed the block.
      */
     private record VerifiedBlock(BlockProof proof, Map<LedgerChain, Optional<ProofError>> flaws) {
         /**
-         * Returns why the block failed verification, or empty if it is valid. It is valid if the Tendermint validators
-         * of one of the {@code allowed} chains signed it. At most one set of validators can match, because a block
-         * names its validators.
+         * Returns why the block failed verification, or empty if it is valid. Each element of {@code allowed} lists a
+         * set of ledger nodes (Tendermint validators). The block is valid if one of these sets signed it. At most one
+         * set can match, because a block names its signers' set.
          */
         Optional<ProofError> flaw(List<LedgerChain> allowed) {
             Optional<ProofError> wrongValidators = Optional.of(ProofError.VALIDATORS);
@@ -96,8 +101,9 @@ final class PackBlockVerifier {
      * Verifies the proof that a transaction is included in a ledger block.
      *
      * @param line the proof as a line of the pack, or empty if it is missing
-     * @param version the consortium version in effect at the transaction. The Tendermint validators of the previous and
-     *     next versions are also accepted, because the ledger does not switch validators exactly when an epoch starts.
+     * @param version the consortium version in effect at the transaction. Each version lists the ledger nodes that sign
+     *     blocks. The nodes of the previous and next versions are also accepted, because the ledger does not switch
+     *     nodes exactly when an epoch starts.
      */
     Proof verify(Optional<byte[]> line, Transaction tx, int version) {
         if (line.isEmpty()) {

@@ -82,8 +82,8 @@ final class PackFormat {
     }
 
     /**
-     * Returns the JSON content of the pack's description file ({@link #DESCRIPTION}). It is derived from the lane
-     * count, the cards and the optional parts that the pack has.
+     * Returns the JSON content of the pack's description file ({@link #DESCRIPTION}). The content depends on the number
+     * of lanes, on the cards, and on whether the pack has proofs or attachments.
      */
     static Map<String, Object> description(int lanes, NavigableSet<CardId> cards, boolean proofs, boolean attachments) {
         Map<String, Object> tree = new LinkedHashMap<>();

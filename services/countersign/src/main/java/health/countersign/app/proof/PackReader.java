@@ -112,8 +112,9 @@ public final class PackReader implements AutoCloseable {
     }
 
     /**
-     * Checks that the description file {@code pack.json} matches the other files in the archive. The expected
-     * description is rebuilt from their names and compared byte for byte, because a pack has only one valid encoding.
+     * Checks that the description file {@code pack.json} matches the other files in the archive. It rebuilds the
+     * expected description from the names of those files. The two descriptions must be equal byte for byte, because a
+     * pack has only one valid encoding.
      */
     private void checkDescription() throws IOException {
         byte[] expected =

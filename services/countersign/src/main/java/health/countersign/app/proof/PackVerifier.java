@@ -81,8 +81,8 @@ public record PackVerifier(PackReader pack, SignatureVerifier signatures, Option
     }
 
     /**
-     * Makes a first pass over lane 0 to discover all epochs. Their keys and policies are needed to verify the other
-     * lanes and the ledger blocks.
+     * Reads lane 0 in advance to discover all epochs. The keys and policies of these epochs are needed to verify the
+     * other lanes and the ledger blocks.
      */
     private void findEpochs(Consortium consortium, LedgerVerifier verifier) throws IOException {
         try (PackLineReader lines = pack.lane(0);
@@ -90,8 +90,8 @@ public record PackVerifier(PackReader pack, SignatureVerifier signatures, Option
             new PackLaneVerifier(0, consortium.lanes().get(0), verifier, Set.of(), true)
                     .verify(lines, Optional.empty(), proofs, () -> {});
         } catch (MalformedPackException truncated) {
-            // Ignore the malformed lane file here. The error is reported later, if the main pass verifies lane 0. The
-            // other lanes use the epochs found so far.
+            // Ignore a malformed file for lane 0 during this search for epochs. The error is reported later if lane 0
+            // itself is verified. The other lanes are verified with the epochs found so far.
         }
     }
 
@@ -142,7 +142,10 @@ public record PackVerifier(PackReader pack, SignatureVerifier signatures, Option
         }
     }
 
-    /** Returns whether both consortiums have the same signed data. The order of the signatures may differ. */
+    /**
+     * Returns whether the trusted consortium and the pack's consortium have the same signed data. The order of their
+     * signatures is ignored.
+     */
     private static boolean isSameConsortium(Consortium trusted, Consortium given) {
         return trusted.document().hash().equals(given.document().hash())
                 && trusted.lanes().equals(given.lanes())

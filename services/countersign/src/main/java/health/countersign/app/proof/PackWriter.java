@@ -85,7 +85,7 @@ public final class PackWriter implements AutoCloseable {
         writeLine(proofs.get(lane), CanonicalJson.bytes(proof.tree()));
     }
 
-    /** Adds a card to the pack. Call this before adding its contents, if it has any. */
+    /** Adds a card to the pack. Call this before adding the content of any of the card's changes. */
     public void open(CardId card) throws IOException {
         if (!cards.containsKey(card)) {
             cards.put(card, openFile(PackFormat.card(card)));
@@ -121,7 +121,8 @@ public final class PackWriter implements AutoCloseable {
     /** Writes the pack to the target file, including the given consortium file. */
     public void finish(byte[] consortium) throws IOException {
         closeFiles();
-        // Use a temp file, because only its owner can read it. This protects the card data in the pack.
+        // Write the ZIP to a temporary file first. Only the owner can read a temporary file, which protects the card
+        // data in the pack.
         Path temporary = Files.createTempFile(directory, "pack-", ".zip");
         try (ZipOutputStream zip = new ZipOutputStream(new BufferedOutputStream(Files.newOutputStream(temporary)))) {
             byte[] description = CanonicalJson.bytes(PackFormat.description(

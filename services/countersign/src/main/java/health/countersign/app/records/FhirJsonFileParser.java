@@ -66,8 +66,8 @@ final class FhirJsonFileParser {
     }
 
     /**
-     * Scans forward from {@code from} and returns the offset where the scan stops. If {@code space} is true, it skips
-     * whitespace. Otherwise it skips to the end of the line.
+     * Returns the offset at which a run of characters ends. The run starts at {@code from}. If {@code space} is true,
+     * the run is whitespace. Otherwise it is the rest of the line.
      */
     private int end(int from, boolean space) {
         int end = from;

@@ -37,8 +37,8 @@ final class FullUrlGenerator {
     }
 
     /**
-     * Returns a hash of all entries in a file. It goes into the fullUrl that is generated for a Patient without an id.
-     * Identical Patient resources in files with different content thus remain different patients.
+     * Returns a hash of all entries in a file. The hash is part of the fullUrl that is generated for a Patient without
+     * an id. As a result, two identical Patient resources count as different patients if their files differ.
      */
     private String fileDigest(String name) {
         return fileDigests.computeIfAbsent(

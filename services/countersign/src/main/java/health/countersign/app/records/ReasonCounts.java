@@ -5,8 +5,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Counts the FHIR entries for each reason in a report, such as an unsupported resource type. It remembers the first
- * entry for each reason as an example.
+ * Counts FHIR entries by the reason for which they appear in a report, such as an unsupported resource type. For each
+ * reason, it keeps the first entry as an example.
  */
 public final class ReasonCounts {
     private final Map<String, Count> counts = new TreeMap<>();

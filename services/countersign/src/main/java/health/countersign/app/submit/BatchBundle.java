@@ -94,7 +94,8 @@ final class BatchBundle {
     }
 
     /**
-     * Returns the resource's bytes from its input file. References that would not resolve in this Bundle are rewritten.
+     * Returns the bytes of a resource as they appear in its input file, with one exception. A reference is rewritten if
+     * the server could not resolve it from this Bundle.
      */
     private byte[] resource(PendingWrite each, Map<SourceResource, StoredLocation> locations) {
         byte[] body = each.entry().body().array();
@@ -131,8 +132,9 @@ final class BatchBundle {
     }
 
     /**
-     * Returns the card to which a resource will be written. This is the card of its patient. If its patient is not in
-     * the input files, it is the card of any resource that it references.
+     * Returns the card to which a resource will be written. Normally this is the card of the resource's patient. If
+     * that patient is not in the input files, the method follows the resource's references and uses the card of a
+     * referenced resource.
      */
     private static Optional<CardId> card(SourceResource item, Map<SourceResource, StoredLocation> locations) {
         List<SourceResource> people = item.latest().subjects().stream()

@@ -39,8 +39,8 @@ final class CrossFileReferenceResolver {
     }
 
     /**
-     * Finds the folders with id conflicts, where two files use the same id for different resources. A folder without
-     * conflicts is treated as one export, so its files can reference each other by id.
+     * Finds the folders in which two files use the same id for different resources. Every other folder is treated as a
+     * single export, whose files can reference each other's resources by id.
      */
     private void findConflictingFolders(List<SourceEntry> entries) {
         Map<String, SourceEntry> first = new HashMap<>();
@@ -94,9 +94,9 @@ final class CrossFileReferenceResolver {
     }
 
     /**
-     * Records which FHIR server holds the target of a reference, because the target may not name its own server. The
-     * server's URL comes from the reference if that is absolute, and otherwise from the fullUrl of the referencing
-     * entry.
+     * Records the source FHIR server of a referenced resource, because that resource might not name its server. The
+     * server's URL is taken from an absolute reference. For a relative reference, it is taken from the fullUrl of the
+     * referencing entry.
      */
     private void recordServer(SourceEntry from, String text) {
         Matcher address = ADDRESS.matcher(text);

@@ -91,8 +91,8 @@ final class PatientGroupSubmitter {
     }
 
     /**
-     * Builds the next Bundle from the unsent entries of one submitting organization. An entry is deferred if it
-     * references a resource that must first be sent in another Bundle.
+     * Builds the next Bundle from the unsent entries of one submitting organization. Some entries reference a resource
+     * that must first be sent in another Bundle. Those entries are left for a later Bundle.
      */
     private BatchBundle nextBundle() {
         PendingWrite first = waiting.iterator().next();
@@ -120,8 +120,8 @@ final class PatientGroupSubmitter {
     }
 
     /**
-     * Waits until {@code author} has received the changes that this import submitted through other organizations. Until
-     * then, {@code author} cannot submit entries that reference the resources in those changes.
+     * Waits until the organization {@code author} has received this import's earlier changes from the other
+     * organizations. Before that, {@code author} cannot submit entries that reference the resources in those changes.
      */
     private Future<Void> awaitOthersChanges(OrganizationId author) {
         List<Future<String>> lookups = changes.entrySet().stream()

@@ -80,8 +80,8 @@ final class PatientGrouper {
     }
 
     /**
-     * Returns the keys by which a resource is grouped. Resources that share a key are sent together. A Patient's
-     * identifiers are keys. A reference to a patient who is not in the input files is also a key.
+     * Returns the grouping keys of a resource. Resources that share a key are sent together. The keys are a Patient's
+     * identifiers, and any references to patients who are not in the input files.
      */
     private static Set<String> keys(SourceResource item) {
         Set<String> keys = new HashSet<>();
@@ -109,8 +109,8 @@ final class PatientGrouper {
             }
         }
         groups.values().forEach(placed::addAll);
-        // Place the resources that no patient's data references. If their file has exactly one patient group, they join
-        // that group. Otherwise they form a separate group for the file.
+        // Group the remaining resources, which no patient's data references. If a resource's file has exactly one group
+        // of patients, the resource joins that group. Otherwise the file's remaining resources form their own group.
         Map<String, Set<SourceResource>> rest = new LinkedHashMap<>();
         items.stream().filter(item -> !placed.contains(item)).forEach(item -> {
             String file = item.latest().file();

@@ -65,8 +65,8 @@ final class SourceResource {
 
     /**
      * Returns the versions of the resource to send, oldest first. The latest version is always included. An earlier
-     * version is included only if it has {@code meta.lastUpdated}. Without that field, the server could not tell that
-     * it is outdated.
+     * version is included only if it has {@code meta.lastUpdated}. The server needs that field to recognize a version
+     * as outdated.
      */
     List<SourceEntry> versionsToSend() {
         Stream<SourceEntry> earlier = versions.subList(0, versions.size() - 1).stream()

@@ -14,8 +14,8 @@ record StoredLocation(CardId card, String type, String id) {
     /**
      * Determines where an entry was stored, based on the FHIR server's response.
      *
-     * @param name the {@code Type/id} in the response. This id can differ from the id on the card, because the server
-     *     derives a new one if another entry already uses it.
+     * @param name the {@code Type/id} in the response. This id can differ from the entry's id on its card. If another
+     *     entry already uses that id, the server responds with a derived, globally unique id.
      * @param sent the entry's id in the input file
      */
     static StoredLocation of(CardId card, String type, String name, String sent) {
@@ -25,8 +25,10 @@ record StoredLocation(CardId card, String type, String id) {
     }
 
     /**
-     * Returns a FHIR reference to this entry, for use in a resource on the card {@code other}. A reference to a Patient
-     * always uses a globally unique id, so that any server can determine the patient's card.
+     * Returns a FHIR reference to this entry. A reference to a Patient always uses a globally unique id, so that any
+     * server can determine the patient's card.
+     *
+     * @param other the card of the resource that will contain the reference
      */
     String referenceFrom(Optional<CardId> other) {
         boolean local =

@@ -15,9 +15,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Merges the versions of a resource that appears in several exports, such as nightly files. Versions are matched by id,
- * patient and clinical code, as on the server. Without merging, importing the files again would appear to revert the
- * resource to an older version.
+ * Merges the versions of a resource that appears in several exports, such as nightly files. Like the server, it matches
+ * versions by id, patient and clinical code. Without merging, a repeated import would look like a request to restore an
+ * older version.
  */
 final class VersionMerger {
     private final Map<String, List<SourceResource>> byName = new HashMap<>();

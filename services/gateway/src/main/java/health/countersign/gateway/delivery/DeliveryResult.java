@@ -57,17 +57,17 @@ public record DeliveryResult(
     }
 
     /**
-     * Returns a copy of this refusal that lets later messages about the same patient be delivered. If this result is
-     * not a refusal, it is returned unchanged.
+     * Returns a copy of this delivery result that does not block later messages about the same patient. This applies
+     * only to a refused message. Any other result is returned unchanged.
      */
     public DeliveryResult nonBlocking() {
         return state == MessageState.REFUSED ? new DeliveryResult(state, reason, entries, codes, false) : this;
     }
 
     /**
-     * Runs the next step of a message's delivery and combines the two results. The step is skipped if this result is
-     * marked as {@code blocking}. The combined result lists the resources of both steps. Its state is delivered only if
-     * both steps were delivered.
+     * Runs the next step of a message's delivery, and combines that step's result with this one. The step is skipped if
+     * this result is {@code blocking}, which means that later messages must wait. The combined result lists the
+     * resources of both steps. It counts as delivered only if both steps succeeded.
      */
     public Future<DeliveryResult> then(Supplier<Future<DeliveryResult>> next) {
         if (blocking) {

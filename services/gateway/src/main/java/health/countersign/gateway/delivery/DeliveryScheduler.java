@@ -102,8 +102,8 @@ public final class DeliveryScheduler {
         } else if (!stopped && !paused && inFlight.size() < settings.parallel()) {
             polling = true;
             pollAgain = false;
-            // Note which messages are being delivered now, so that they are not started twice. The query below can
-            // still return a message whose delivery finishes while the query runs.
+            // Take a snapshot of the messages that are being delivered, so that none is started twice. The query for
+            // due messages can still return a message whose delivery finishes while the query runs.
             Set<String> busy = Set.copyOf(inFlight.keySet());
             journal.due(saturatedFormats(), settings.parallel()).onComplete(due -> {
                 if (due.succeeded() && !stopped) {
@@ -197,7 +197,7 @@ public final class DeliveryScheduler {
                     DeliveryResult.waiting(failure.getMessage()),
                     min(MAX_OUTAGE_BACKOFF, settings.longestPause()));
         }
-        // Do not log the exception's text, because it may quote the message.
+        // Do not log the exception's text, because it might quote the HL7 v2 or X12 message.
         LOG.atError()
                 .addKeyValue("message", message.id())
                 .addKeyValue("failure", failure.getClass().getName())

@@ -46,7 +46,7 @@ public final class MemberServiceConnection {
         this.client = new BoundedHttpClient(vertx, TIMEOUT, MAX_BYTES);
     }
 
-    /** Returns a FHIR client for general requests, which are not part of delivering an HL7 v2 or X12 message. */
+    /** Returns a FHIR client for requests that are unrelated to the delivery of a particular HL7 v2 or X12 message. */
     public FhirServer fhir() {
         return new FhirServerClient(this, "");
     }

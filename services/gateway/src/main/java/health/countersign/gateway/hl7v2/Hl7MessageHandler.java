@@ -47,11 +47,11 @@ public final class Hl7MessageHandler implements MessageFormat {
     private final SenderDefaults defaults;
     private final InstantSource clock;
 
-    /** A message as it is stored, with its acknowledgment. */
+    /** A parsed HL7 v2 message in the form in which the gateway stores it, together with the ACK for its sender. */
     private record ParsedMessage(IncomingMessage incoming, Acknowledgment acknowledge) {}
 
     /**
-     * Creates the format for one endpoint.
+     * Creates the handler for the HL7 v2 messages of one MLLP endpoint.
      *
      * @param name the name of the endpoint
      */

@@ -24,8 +24,9 @@ record PatientDataWriter(FhirServer fhir, PatientUpdate subject, String organiza
     private static final int IDS_PER_SEARCH = 100;
 
     /**
-     * Writes the message's data for this patient. The message is refused if its patient identifier belongs to a stored
-     * Patient who may be a different person. That refusal does not block later messages about the stored Patient.
+     * Writes an HL7 v2 message's data for one patient. The message is refused if a stored Patient has the same
+     * identifier but might be a different person. Such a refusal does not block later messages about the stored
+     * Patient.
      */
     Future<DeliveryResult> run() {
         return find().compose(match -> match.conflict()
@@ -84,9 +85,9 @@ record PatientDataWriter(FhirServer fhir, PatientUpdate subject, String organiza
     }
 
     /**
-     * Writes a message's clinical data after its update of the Patient resource was refused. Nothing is written unless
+     * Writes only the clinical data of an HL7 v2 message whose Patient update was refused. The data is written only if
      * the message's demographics clearly match the stored Patient. The message stays marked as refused, so that an
-     * operator notices the missing update.
+     * operator notices that the Patient was not updated.
      */
     private Future<DeliveryResult> withoutUpdate(ObjectNode patient, List<ObjectNode> stored, String cause) {
         DeliveryResult refusal = DeliveryResult.refused(

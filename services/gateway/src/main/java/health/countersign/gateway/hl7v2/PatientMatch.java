@@ -62,9 +62,9 @@ record PatientMatch(Optional<ObjectNode> patient, Optional<String> conflict) {
     }
 
     /**
-     * Selects one of the stored Patients that have the message's first patient identifier. Patients whose demographics
-     * contradict the message are excluded. If any Patient was excluded, the selected one must also have the same name
-     * as in the message.
+     * Selects one of the stored Patients that have the HL7 v2 message's first patient identifier. Patients whose
+     * demographics contradict the message are excluded. Any such exclusion makes the match stricter: the selected
+     * Patient's name must then equal the name in the message.
      */
     private static PatientMatch byFirstIdentifier(PatientUpdate update, List<ObjectNode> addressed) {
         ObjectNode sent = update.patient().create();
@@ -91,9 +91,8 @@ record PatientMatch(Optional<ObjectNode> patient, Optional<String> conflict) {
     }
 
     /**
-     * Selects a stored Patient by one of the message's secondary identifiers. A Patient is skipped if it conflicts with
-     * the message's primary identifier, that is, if it has a different value in the same system. Such a Patient is a
-     * separate registration.
+     * Selects a stored Patient by one of the HL7 v2 message's secondary identifiers. A Patient is skipped if it has a
+     * different value in the system of the message's primary identifier. Such a Patient is a separate registration.
      */
     private static PatientMatch byOtherIdentifier(PatientUpdate update, List<ObjectNode> candidates) {
         ObjectNode sent = update.patient().create();

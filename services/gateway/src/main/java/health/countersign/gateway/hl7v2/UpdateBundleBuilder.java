@@ -56,9 +56,9 @@ final class UpdateBundleBuilder {
     }
 
     /**
-     * Returns the candidate ids under which a resource may be stored. The first id is derived from {@link
-     * ResourceUpdate#key}. An Observation has two more, because a lab test can be repeated. The second id is derived
-     * from the test and its effective time. The third is the id of the test's first result.
+     * Returns the ids under which a resource might already be stored. The first id is derived from {@link
+     * ResourceUpdate#key}. An Observation has two more ids, because a lab test can be repeated. One is derived from the
+     * test and its effective time. The other is the id that the first result of that test gets.
      */
     static List<String> ids(String patient, ResourceUpdate entry) {
         String id = id(patient, entry.type(), entry.key());
@@ -136,8 +136,8 @@ final class UpdateBundleBuilder {
 
     /**
      * Returns whether an update of a lab result is older than the stored version. This can happen because messages
-     * arrive out of order. An update to an earlier status, such as from final to preliminary, is outdated unless its
-     * {@code issued} time is more recent.
+     * arrive out of order. An update that moves the status backward, such as from final to preliminary, counts as
+     * older. The exception is an update with a more recent {@code issued} time.
      */
     private static boolean isOutdated(ResourceUpdate entry, ObjectNode next, ObjectNode before) {
         if (!Set.of("Observation", "DiagnosticReport").contains(entry.type())

@@ -25,7 +25,9 @@ record MessageReportBuilder(Journal journal, MemberServiceConnection service) {
                 .put("tries", message.tries())
                 .put("erased", message.details().isEmpty());
         message.details().ifPresent(details -> report.setAll((ObjectNode) FhirServer.JSON.valueToTree(details)));
-        report.remove("codes"); // Omit the error codes, because the text of the reason already includes them.
+        // Omit the error codes from the report, because the text that explains the failed delivery already includes
+        // them.
+        report.remove("codes");
         return journal.findBlocker(message).map(earlier -> {
             earlier.ifPresent(other -> report.put("heldBackBy", other.id()));
             return report;

@@ -146,9 +146,9 @@ public record MessagesApi(
     }
 
     /**
-     * Returns the corrected HL7 v2 or X12 message from the request body. If the body is empty and the stored message
-     * was rejected, the stored bytes are parsed again. They may be accepted now, because the gateway's settings may
-     * have changed.
+     * Returns the message to use when a user resends a stored HL7 v2 or X12 message. Normally this is the corrected
+     * message in the request body. If the body is empty and the stored message was rejected, the stored bytes are
+     * parsed again. The gateway might accept them now, because its settings might have changed.
      */
     private Future<Optional<IncomingMessage>> correction(JournalEntry message, Buffer body) {
         if (body.length() > 0) {

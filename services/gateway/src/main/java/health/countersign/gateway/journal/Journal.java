@@ -124,7 +124,10 @@ public final class Journal {
                 Stream.concat(Stream.of(clock.millis()), exceptFormats.stream()).toArray()));
     }
 
-    /** Returns the oldest undelivered message about the same patient that the given message must wait for. */
+    /**
+     * Returns the message that blocks the delivery of the given message, if any. This is the oldest undelivered,
+     * blocking message about the same patient.
+     */
     public Future<Optional<JournalEntry>> findBlocker(JournalEntry message) {
         return run(() ->
                 messages
@@ -216,8 +219,8 @@ public final class Journal {
     }
 
     /**
-     * Returns the bookkeeping value stored under the given name, such as the position up to which an outbound feed has
-     * sent its messages.
+     * Returns the value that the gateway saved under the given name for its own bookkeeping. An example is an outbound
+     * HL7 v2 feed's position in the stream of changes.
      */
     public Future<Optional<String>> note(String name) {
         return run(() -> file.query("SELECT value FROM notes WHERE name = ?", row -> row.getBytes(1), name).stream()

@@ -34,8 +34,9 @@ record MessageRepository(JournalDatabase file, JournalCipher key, InstantSource 
                     clock.millis());
         } else if (existing.get().state() == MessageState.REJECTED
                 && incoming.rejection().isEmpty()) {
-            // The same message was rejected earlier, but is accepted now because of new settings or a newer release.
-            // Erase the old entry, so that the message is stored again at the end of the queue.
+            // Erase the stored copy of this message, so that the message is stored again at the end of the queue. The
+            // gateway rejected that copy earlier, but now accepts the message because of new settings or a newer
+            // release.
             erase(existing.get());
             file.update("DELETE FROM messages WHERE id = ?", id);
             return store(format, incoming);
@@ -153,7 +154,7 @@ record MessageRepository(JournalDatabase file, JournalCipher key, InstantSource 
         } catch (UnrecognizedPropertyException e) {
             throw new JournalException("cannot read the journal: it was written by a newer gateway version", null);
         } catch (IOException e) {
-            // The cause is omitted, because Jackson's message can quote personal data.
+            // Do not attach the Jackson exception as the cause, because its message can quote personal data.
             throw new JournalException("cannot read the journal: a message's details have an unexpected format", null);
         }
     }

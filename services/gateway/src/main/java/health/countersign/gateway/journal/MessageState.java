@@ -11,8 +11,8 @@ public enum MessageState {
     /** A delivery attempt did not succeed, and the gateway will retry automatically. */
     WAITING,
     /**
-     * The gateway acknowledged the message to its sender, but the delivery was then refused. A user must correct or
-     * discard the message.
+     * The gateway accepted and acknowledged the message, but its delivery to the FHIR server was then refused. A user
+     * must correct or discard the message.
      */
     REFUSED,
     /**

@@ -27,8 +27,8 @@ final class Claim837Mapper {
     static final String OWN = "https://countersign.health/x12/";
 
     /**
-     * The prefix of the identifier system for claim numbers. Like the other prefixes here, it is followed by the id of
-     * the organization that assigned the identifier.
+     * The prefix of the FHIR identifier system for claim numbers. The id of the organization that assigned the number
+     * is appended to it. The other prefixes in this class work the same way.
      */
     static final String CLAIM_NUMBER = OWN + "claim/";
 

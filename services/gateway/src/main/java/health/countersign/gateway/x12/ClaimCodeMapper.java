@@ -19,8 +19,8 @@ record ClaimCodeMapper(ObjectNode claim) {
     private static final String NUBC = "https://www.nubc.org/CodeSystem/";
 
     /**
-     * Maps an X12 qualifier for an ICD-9 diagnosis, such as BK, to the FHIR diagnosis type. The qualifiers for ICD-10
-     * add the prefix A, such as ABK.
+     * The FHIR diagnosis types. The key is an X12 qualifier for an ICD-9 diagnosis, such as BK, and the value is the
+     * FHIR type. An ICD-10 qualifier is the ICD-9 qualifier with the prefix A, such as ABK.
      */
     private static final Map<String, String> DIAGNOSES =
             Map.of("BK", "principal", "BF", "", "BJ", "admitting", "PR", "", "BN", "");

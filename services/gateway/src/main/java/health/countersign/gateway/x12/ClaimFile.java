@@ -25,8 +25,8 @@ record ClaimFile(List<FunctionalGroup> parts, List<String> problems, List<Incomi
     static final int MAX_CLAIMS = 5_000;
 
     /**
-     * The maximum total size of a file's claims, in bytes. Each claim is counted with its own copy of the provider,
-     * subscriber and patient segments.
+     * The maximum total size of a file's claims, in bytes. Claims can share provider, subscriber and patient segments.
+     * Those segments count once for each claim.
      */
     private static final int MAX_BYTES = 50_000_000;
 
@@ -35,8 +35,8 @@ record ClaimFile(List<FunctionalGroup> parts, List<String> problems, List<Incomi
     /** An X12 functional group (GS to GE) with its transaction sets. Each group is acknowledged separately. */
     record FunctionalGroup(Interchange interchange, Group group, List<Batch> batches) {
         /**
-         * Returns all errors in this X12 functional group. This includes the errors in claims that were already
-         * rejected with their envelope, so that the sender can fix everything at once.
+         * Returns all errors in this X12 functional group. If the group or a transaction set is rejected as a whole,
+         * the errors in its individual claims are still included. The sender can then fix everything at once.
          */
         private Stream<String> problems() {
             Stream<String> own = group.errors().stream()
@@ -128,8 +128,8 @@ record ClaimFile(List<FunctionalGroup> parts, List<String> problems, List<Incomi
                     claim.group().header().get(6),
                     claim.bht().get(3),
                     claim.claimLevel().first("REF", "D9").get(2));
-            // Pass an empty set of patients, so that a stuck claim does not block later claims for the same patient.
-            // Senders usually fix a stuck claim by sending a new one with the same claim number.
+            // Store the claim without patient identifiers, so that an undeliverable claim does not block later claims
+            // for the same patient. Senders usually fix such a claim by sending a new one with the same claim number.
             messages.add(new IncomingMessage(
                     content,
                     claim.isInstitutional() ? "837I" : "837P",

@@ -39,7 +39,7 @@ public final class ClaimFolderPoller {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     /**
-     * How far each search for new payments reaches back into the period of the previous search. This allows for clock
+     * The time by which each search for new insurer payments overlaps the previous search. The overlap allows for clock
      * skew between the gateway and the FHIR server.
      */
     private static final Duration OVERLAP = Duration.ofMinutes(10);
@@ -204,7 +204,10 @@ public final class ClaimFolderPoller {
         return Files.move(temporary, out.resolve(name), StandardCopyOption.ATOMIC_MOVE);
     }
 
-    /** Writes X12 835 remittance files for the insurer payments that have not been reported in one yet. */
+    /**
+     * Writes X12 835 remittance files for new insurer payments. A payment is new if no earlier 835 file has reported
+     * it.
+     */
     private Future<?> remit() {
         Instant startedAt = intake.clock().instant();
         return intake.journal()

@@ -82,7 +82,10 @@ public record ClaimIntake(
         return payments(claims, payment -> ids.contains(payment.claim().path("id")));
     }
 
-    /** Returns the payments whose claim responses reached the organization's service at or after the given time. */
+    /**
+     * Returns the insurer payments that arrived at or after the given time. A payment arrives when the organization's
+     * service receives the insurer's claim response.
+     */
     Future<List<InsurerPaymentDecision>> paymentsSince(Instant since) {
         return SequentialFutures.map(
                         PatientClaimHistory.RESPONSE_TYPES,

@@ -134,8 +134,8 @@ final class ClaimPatientMatcher {
     }
 
     /**
-     * Builds a FHIR Patient from the claim's name, birth date and sex. It uses the insured's dependent if the claim has
-     * one, and otherwise the subscriber.
+     * Builds a FHIR Patient from the name, birth date and sex in an X12 claim. If the claim is for a dependent of the
+     * subscriber, the dependent's data is used. Otherwise the subscriber's data is used.
      */
     private static ObjectNode claimedPatient(Parsed837Claim claim) {
         ObjectNode patient = FhirServer.JSON.createObjectNode();

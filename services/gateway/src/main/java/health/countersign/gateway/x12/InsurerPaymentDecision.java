@@ -117,9 +117,9 @@ record InsurerPaymentDecision(JsonNode patient, JsonNode claim, JsonNode respons
     }
 
     /**
-     * Returns the adjudications that explain why the claim was not paid in full. They come from the response's {@code
-     * adjudication}, {@code total} or {@code item} elements. Only the first of these that has an explanation is used,
-     * because insurers often repeat it.
+     * Returns the adjudications that explain why the claim was not paid in full. The insurer's response is searched in
+     * this order: {@code adjudication}, {@code total}, {@code item}. Only the first element with an explanation is
+     * used, because insurers often repeat the explanation in several elements.
      */
     List<JsonNode> claimAdjudications() {
         return Stream.of(

@@ -38,8 +38,8 @@ record Parsed837Claim(
     private static final String INSTITUTIONAL = "005010X223";
 
     /**
-     * Maps an X12 hierarchical level code (HL03) to its nesting depth. The codes are 20 (billing provider), 22
-     * (subscriber) and 23 (patient).
+     * The nesting depths of X12 hierarchical levels. The key is a level code (HL03), and the value is its depth. The
+     * codes are 20 (billing provider), 22 (subscriber) and 23 (patient).
      */
     private static final Map<String, Integer> LEVELS = Map.of("20", 0, "22", 1, "23", 2);
 

@@ -6,9 +6,9 @@ import health.countersign.notification.event.PositionedNotification;
 import health.countersign.platform.log.Topic;
 
 /**
- * A subscriber's position in one lane. A change passes through five Kafka topics, and this holds the first undelivered
- * position in each. Each topic is delivered in order, so the five positions determine exactly what was delivered. The
- * interleaving of the topics does not matter.
+ * A subscriber's position in one lane. It holds the first undelivered position in each of the five Kafka topics that a
+ * change passes through. Each topic is delivered in order, so these positions show exactly what was delivered, however
+ * the topics were interleaved.
  */
 public final class LaneOffsets {
     private final long[] offsets;
@@ -16,10 +16,10 @@ public final class LaneOffsets {
     private long[] lookback;
 
     /**
-     * Creates the offsets of a lane.
+     * Creates a subscriber's position in one lane.
      *
-     * @param lookback earlier offsets, one per topic; rereading from them finds every change that is still pending at
-     *     this position
+     * @param lookback for each Kafka topic, the earlier offset from which to reread in order to find all changes that
+     *     are still pending
      */
     LaneOffsets(long[] offsets, int[] indexes, long[] lookback) {
         this.offsets = offsets.clone();
@@ -71,8 +71,8 @@ public final class LaneOffsets {
     }
 
     /**
-     * Advances each topic to the given offset. All earlier records count as processed, including those that produced no
-     * notification.
+     * Advances the subscriber's position in each Kafka topic to the given offset. All earlier records count as
+     * processed, including those that produced no notification.
      */
     public void advanceTo(long[] next, long[] newLookback) {
         for (int topic = 0; topic < offsets.length; topic++) {
@@ -94,8 +94,8 @@ public final class LaneOffsets {
     }
 
     /**
-     * Rewinds after the log truncated a topic at the given offset. New records will reuse these offsets and must count
-     * as undelivered.
+     * Rewinds the subscriber's position after Kafka truncated a topic at the given offset. New records will reuse the
+     * truncated offsets and must count as undelivered.
      */
     void truncate(Topic topic, long from) {
         int index = LifecycleTopics.index(topic);

@@ -17,8 +17,8 @@ import org.slf4j.LoggerFactory;
  */
 public final class RestartCheckpoint {
     /**
-     * The placeholder organization for the checkpoint's cursor. Every cursor is bound to an organization, but the
-     * checkpoint belongs to none.
+     * The placeholder organization id under which the restart cursor is encoded. Encoding a cursor requires an
+     * organization, but this cursor belongs to the service itself.
      */
     private static final OrganizationId OWNER = new OrganizationId("notification");
 

@@ -67,8 +67,8 @@ public final class SubscriptionPosition {
     }
 
     /**
-     * Raises the stored Kafka append time of the latest delivered event to the given time. The given time is an upper
-     * bound. The stored time never moves backward.
+     * Sets the Kafka append time of the latest delivered event, unless a later time is already stored. The given time
+     * is an upper bound, so the event may be older.
      */
     public SubscriptionPosition upTo(Instant time) {
         latest = time.isAfter(latest) ? time : latest;

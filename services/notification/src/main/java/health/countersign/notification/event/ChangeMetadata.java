@@ -17,7 +17,7 @@ import java.util.Optional;
  * @param parties the card's parties before the change, as an explicit list
  * @param named the change's reviewers according to the section's approval policy, in ascending order
  * @param handover the card's new parties, if the change replaces them
- * @param readers the organizations that may read the card with the patient's consent; they are notified although they
+ * @param readers the organizations that the patient's consent allows to read the card; they are notified although they
  *     are not parties
  */
 public record ChangeMetadata(
@@ -26,7 +26,10 @@ public record ChangeMetadata(
         List<OrganizationId> named,
         Optional<Handover> handover,
         List<OrganizationId> readers) {
-    /** Returns the metadata of a proposal under the consortium version that the proposal names. */
+    /**
+     * Returns the attributes of a proposed change that determine who is notified. The given epoch must be the
+     * consortium version stated in the proposal.
+     */
     public static ChangeMetadata of(Proposal proposal, Epoch epoch) {
         Header header = proposal.header();
         return new ChangeMetadata(

@@ -12,9 +12,8 @@ public final class PositionedNotification {
     /**
      * Pairs a notification with the Kafka offsets of its lane.
      *
-     * @param before one offset per topic, taken just before this notification; all earlier records have been processed
-     * @param lookback one offset per topic; a subscription that resumes after this notification rereads from there to
-     *     rebuild its state
+     * @param before for each topic, the offset up to which records had been processed just before this notification
+     * @param lookback for each topic, the offset from which a resumed subscription rereads records to rebuild its state
      */
     public PositionedNotification(Notification notification, long[] before, long[] lookback) {
         this.notification = notification;

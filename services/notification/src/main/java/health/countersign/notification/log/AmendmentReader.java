@@ -72,8 +72,8 @@ final class AmendmentReader {
     }
 
     /**
-     * Opens the Kafka reader if there is none, or reopens it if it failed because its offset no longer exists. Reading
-     * an event twice has no effect.
+     * Opens the Kafka reader of the amendments topic, if it is not open yet. Also reopens a reader that failed because
+     * its offset no longer exists. This is safe, because reading an event twice has no effect.
      */
     private Future<Void> open() {
         if (opening.isComplete() && reader.map(open -> open.ended().failed()).orElse(true)) {

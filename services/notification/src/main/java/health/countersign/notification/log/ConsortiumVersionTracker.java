@@ -76,8 +76,8 @@ public final class ConsortiumVersionTracker {
     }
 
     /**
-     * Returns the consortium's current epoch. This is the latest epoch that an organization has reported, in a signed
-     * statement, as started on lane 0. The same instance is returned until the epoch changes.
+     * Returns the consortium's current epoch. An epoch becomes current when an organization publishes a signed
+     * statement that the epoch has started on lane 0. The same instance is returned until the epoch changes.
      */
     public Epoch inForce() {
         return agreed.get(0).epoch();

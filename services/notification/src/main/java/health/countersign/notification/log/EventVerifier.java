@@ -92,8 +92,8 @@ record EventVerifier(Consortium consortium, ConsortiumVersionTracker versions, S
         }
         result.unverified().add(candidate);
         if (candidate.event() instanceof BatchDrafted) {
-            // Accept the event of an invalid batch, but ignore its changes. Otherwise the seals on that batch would be
-            // delayed while waiting for the event.
+            // The batch is invalid, so ignore its changes but still accept its Kafka event. Seals are delivered only
+            // after the event of their batch, so dropping the event would delay them.
             result.accepted().add(candidate);
         }
     }

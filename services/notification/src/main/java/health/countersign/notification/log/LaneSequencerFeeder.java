@@ -68,8 +68,8 @@ final class LaneSequencerFeeder implements LaneHandler {
     private boolean closed;
 
     /**
-     * The state of a lane's topics at the moment when an event began to wait for an earlier, possibly missing event. It
-     * holds two offsets per topic: how far the topic had been read, and where it ended.
+     * A snapshot of a lane's Kafka offsets, used to decide whether an awaited event is missing. It is taken when an
+     * event starts to wait for an earlier one. It holds two offsets per topic: the read position and the end offset.
      */
     private record SuspectedGap(Map<TopicLane, Long> offered, Map<TopicLane, Long> ends) {}
 
@@ -183,8 +183,9 @@ final class LaneSequencerFeeder implements LaneHandler {
     }
 
     /**
-     * Periodically unblocks lanes in which an event waits for an earlier event that is missing. When a wait begins, the
-     * end offset of the missing event's topic is noted. The wait ends once that offset has been reached.
+     * Periodically unblocks lanes that wait for a missing event. When a lane starts to wait, this method records the
+     * end offset of the topic that should contain the event. The lane stops waiting once that topic has been read up to
+     * the recorded offset.
      */
     private void checkStalledLanes(EventReader reader) {
         List<Future<?>> checks = new ArrayList<>();

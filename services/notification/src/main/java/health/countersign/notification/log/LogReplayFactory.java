@@ -27,9 +27,9 @@ import java.util.stream.IntStream;
 /**
  * Opens replays of past notifications from Kafka, each with its own Kafka reader.
  *
- * @param cacheFactory creates a lane's cache of change states; its second argument looks up changes that were submitted
- *     before the replay's start
- * @param live returns the sequencer that orders a lane's new events in this process
+ * @param cacheFactory creates a lane's cache of change states. Its second argument is a lookup for changes that were
+ *     submitted before the replay's start.
+ * @param live returns, for a lane, the sequencer that orders newly arriving events in this process
  */
 record LogReplayFactory(
         Vertx vertx,
@@ -51,8 +51,8 @@ record LogReplayFactory(
     }
 
     /**
-     * Moves the position past all records appended before the given time. Changes that were submitted earlier and are
-     * still pending remain known, as long as this process has them cached.
+     * Moves a subscriber's position past all Kafka records appended before the given time. Pending changes from the
+     * skipped records can still produce notifications, as long as this process has them cached.
      */
     @Override
     public Future<Void> skip(SubscriptionPosition position, Instant until) {
@@ -71,9 +71,9 @@ record LogReplayFactory(
     }
 
     /**
-     * Rewinds a subscriber's position after a Kafka log truncation that this process did not notice. After a
-     * truncation, new records reuse old offsets. The position therefore moves back to the first record that is newer
-     * than the latest delivered event.
+     * Rewinds a subscriber's position to the first Kafka record that is newer than the last event delivered to that
+     * subscriber. This repairs the position after a log truncation that this process did not notice. After a
+     * truncation, new records reuse old offsets and would otherwise be skipped.
      */
     static Future<Void> mend(EventLog log, SubscriptionPosition position) {
         return position.latest().equals(Instant.EPOCH)
@@ -89,7 +89,7 @@ record LogReplayFactory(
         return TopicLane.all(LifecycleTopics.TOPICS, lanes);
     }
 
-    /** Returns the offsets of a lane, indexed by lifecycle topic. */
+    /** Returns the Kafka offsets of a lane as an array, in the order of {@link LifecycleTopics#TOPICS}. */
     static long[] offsets(int lane, Function<TopicLane, Long> offset) {
         return LifecycleTopics.TOPICS.stream()
                 .mapToLong(topic -> offset.apply(new TopicLane(topic, lane)))

@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
  * Confined to one Vert.x context.
  */
 public final class NotificationBuffer {
-    /** The number of notifications that a subscriber starts with when it asks for recent ones. */
+    /** The number of past notifications that a new subscriber receives when it asks to start with the recent ones. */
     public static final int RECENT = 5_000;
 
     private final PositionedNotification[] ring;

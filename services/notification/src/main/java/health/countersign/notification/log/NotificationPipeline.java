@@ -44,8 +44,9 @@ public final class NotificationPipeline {
     private LaneSequencerFeeder sequencers;
     private EventReader reader;
     /**
-     * The id of the timer that periodically saves the Kafka offsets for a restart. The timer starts only after the
-     * existing records have been read, because the offsets depend on which changes are pending.
+     * The id of the timer that periodically saves the Kafka offsets for a restart. It is empty until the existing
+     * records have been read. Before that, the offsets cannot be computed, because the pending changes are not yet
+     * known.
      */
     private Optional<Long> checkpointTimer = Optional.empty();
 

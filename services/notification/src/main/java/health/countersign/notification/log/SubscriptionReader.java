@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Supplies the next notification of one subscription, before any access check. It reads from the in-memory buffer, or
- * from the log if the position is older than the buffer. The position records exactly what was delivered, so switching
- * between the two neither repeats nor skips a notification.
+ * Supplies the next notification of one subscription, before any access check. It reads from the in-memory buffer of
+ * recent notifications, or from Kafka if the subscriber is further behind. Switching between the two sources neither
+ * repeats nor skips a notification, because the subscriber's position records exactly what was delivered.
  */
 public final class SubscriptionReader {
     /** Opens replays, which reread from Kafka the notifications that are no longer in memory. */

@@ -73,9 +73,9 @@ public final class ChangeStateCache {
     }
 
     /**
-     * Tells the cache that reading starts in the middle of the Kafka topics. The outcomes of older changes may then
-     * have been skipped. A change is therefore not treated as pending if it is older than the first record read from
-     * the {@code outcomes} topic.
+     * Tells the cache that reading starts in the middle of the Kafka topics. The cache then does not track a change as
+     * pending if the change predates the first record read from the {@code outcomes} topic. The outcome of such a
+     * change may be in the unread part of that topic.
      */
     public void startMidLog() {
         startedMidLog = true;

@@ -106,9 +106,9 @@ record EventDependency(Topic topic, Object key) {
     }
 
     /**
-     * Returns the events that must be emitted before a seal. These are its batch and, for each change in the batch, the
-     * proposal and the validator's decision. Waiting for the batch alone would not cover the proposals: when a
-     * subscription resumes, an already delivered batch can be processed before them.
+     * Returns the events that must be emitted before a seal. These are the sealed batch and, for each of its changes,
+     * the proposal and the validator's decision. The proposals are listed explicitly, because a resumed subscription
+     * can process an already delivered batch before its proposals.
      */
     private static List<EventDependency> ofSeal(Digest message, ChangeStateCache state) {
         Optional<DraftedBatch> batch = state.batch(message);

@@ -37,14 +37,14 @@ public final class LaneEventSequencer {
     public static final Duration TOLERANCE = Duration.ofSeconds(1);
 
     /**
-     * The time added to an event's append time for ordering, in all topics except {@code outcomes}. It exceeds {@link
-     * #TOLERANCE} by the duration of an empty poll.
+     * The time added to an event's Kafka append time when events of different topics are sorted into one order. It is
+     * not added in the {@code outcomes} topic. It equals {@link #TOLERANCE} plus the duration of an empty Kafka poll.
      */
     static final Duration DELAY = TOLERANCE.plusMillis(600);
 
     /**
-     * The time limit of the search for a missing dependency of an event. The search stops when the searched topic's
-     * buffer is full and holds a record appended this long after the event.
+     * Limits how far a topic is read ahead to find an event's missing dependency. The search stops when two conditions
+     * hold: the topic's buffer is full, and a buffered record is newer than the waiting event by this duration.
      */
     private static final Duration SEARCH_HORIZON = Duration.ofMinutes(1);
 
@@ -75,7 +75,8 @@ public final class LaneEventSequencer {
     }
 
     /**
-     * Records that all of the topic's records that were readable at the given time have been passed to {@link #offer}.
+     * Marks the topic as fully read up to the given time. All records that were readable at that time must have been
+     * passed to {@link #offer}.
      */
     public void markCurrent(Topic topic, Instant time) {
         buffers.get(topic).readUntil(time.minus(TOLERANCE));
@@ -97,8 +98,9 @@ public final class LaneEventSequencer {
     }
 
     /**
-     * Returns the sort time of a topic's next event. If no event is buffered, returns the earliest sort time that a
-     * future event can have. An event whose timestamp is later than {@code now} sorts first.
+     * Returns the timestamp by which a topic's next event is sorted against the events of other topics. If no event is
+     * buffered, returns the earliest such timestamp that a future event can have. An event dated after {@code now}
+     * sorts first.
      */
     private Instant orderingTime(Topic topic, Instant now) {
         TopicBuffer buffer = buffers.get(topic);
@@ -110,8 +112,9 @@ public final class LaneEventSequencer {
     }
 
     /**
-     * Returns the topic from which to emit next so that the given topic can advance. This is another topic if the given
-     * topic's next event depends on an event there. Empty if more records must be read first.
+     * Returns the topic whose next event must be emitted first. Normally this is the given topic. If that topic's next
+     * event depends on an event in another topic, the result is the other topic. Empty if more records must be read
+     * first.
      */
     private Optional<Topic> resolveNextTopic(Topic topic, Set<Topic> waiting) {
         Optional<VerifiedEvent> head = buffers.get(topic).head();
@@ -214,9 +217,11 @@ public final class LaneEventSequencer {
     }
 
     /**
-     * Declares that the given topic holds no unread dependency of the events before the given offsets. Those events
-     * then stop waiting for the topic. To use it, call {@link #offered} and note the topic's end offset. Once that end
-     * offset is reached, pass the result of {@link #offered} here.
+     * Stops events from waiting for dependencies that are missing from the given topic. It applies to all events before
+     * the given offsets.
+     *
+     * <p>First call {@link #offered} and fetch the topic's end offset. Then read the topic up to that end offset.
+     * Finally pass the saved result of {@link #offered} to this method.
      */
     public void settle(Topic topic, long[] offered) {
         buffers.get(topic).settle(offered);

@@ -76,8 +76,8 @@ public final class NotifiedStepTracker {
     }
 
     /**
-     * Returns a copy with only the steps that occurred before the given offsets. A reader that starts at those offsets
-     * needs the copy to recognize a resent event as a duplicate.
+     * Returns a copy of this tracker that has only the steps before the given Kafka offsets. A replay from those
+     * offsets uses the copy to recognize resent events as duplicates.
      */
     NotifiedStepTracker before(long[] from) {
         Predicate<EventPosition> earlier =

@@ -19,8 +19,8 @@ import java.util.Optional;
  */
 final class TopicBuffer {
     /**
-     * The normal number of events to read ahead. It applies unless an event in another topic is waiting for an event
-     * from this topic.
+     * The default number of events to buffer from one topic. More are buffered only while an event in another topic
+     * waits for an event from this topic.
      */
     private static final int DEFAULT_READ_AHEAD = 200;
 
@@ -31,8 +31,8 @@ final class TopicBuffer {
     private final Map<EventDependency, Integer> satisfied = new HashMap<>();
 
     /**
-     * The offsets before which events no longer wait for this buffer's topic, one offset per topic of the lane. For
-     * those events, every dependency in this topic has been read or does not exist.
+     * One offset for each Kafka topic of the lane. An event before its topic's offset no longer waits for dependencies
+     * in this buffer's topic. Those dependencies have all been read or do not exist.
      */
     private final long[] settled = new long[LifecycleTopics.TOPICS.size()];
 
@@ -116,8 +116,9 @@ final class TopicBuffer {
     }
 
     /**
-     * Returns whether an event can stop waiting for a dependency in this buffer's topic. It can stop once every record
-     * that existed here when the event was read has also been read.
+     * Returns whether the event at the given position can stop waiting for a dependency in this buffer's topic. It can
+     * stop once this topic has been read far enough. That point is the topic's end at the time when the waiting event
+     * was read.
      */
     boolean isSettledFor(EventPosition position) {
         return position.offset() < settled[LifecycleTopics.index(position.topic())];
@@ -132,8 +133,8 @@ final class TopicBuffer {
     }
 
     /**
-     * Reverses {@link #settle} for a truncated topic from the given offset on. New events will reuse those offsets and
-     * must wait for their own dependencies.
+     * Makes events wait for their dependencies again after a Kafka log truncation, which reverses {@link #settle}. It
+     * applies to the given topic from the given offset on, because new events will reuse those offsets.
      */
     void unsettle(Topic topic, long from) {
         settled[LifecycleTopics.index(topic)] = Math.min(settled[LifecycleTopics.index(topic)], from);

@@ -21,9 +21,9 @@ public final class FirstDeliveryTracker {
     private final Map<EventPosition, Map<OrganizationId, Instant>> firstDeliveries;
 
     /**
-     * Creates an empty log.
+     * Creates an empty tracker.
      *
-     * @param size the capacity of the buffer, in notifications
+     * @param size the capacity of the in-memory notification buffer, in notifications
      */
     public FirstDeliveryTracker(NotificationBuffer window, InstantSource clock, int size) {
         this.window = window;

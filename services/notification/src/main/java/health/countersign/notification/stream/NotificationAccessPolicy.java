@@ -13,9 +13,9 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Decides which organizations are notified of a change. A party of the card is notified if it may read the section or
- * is the author. The change's reviewers are notified, including those that must approve a data erasure. The change also
- * lists the organizations that have the patient's consent to read the card, and these are notified too. If the change
+ * Decides which organizations are notified of a change. A party of the card is notified if it is allowed to read the
+ * section or is the author. The change's reviewers are notified, including those that must approve a data erasure.
+ * Organizations that the change lists as having the patient's consent to read the card are notified too. If the change
  * replaces the card's parties, all old and new parties are notified. Nobody else is notified, regardless of their
  * filter. Confined to one Vert.x context.
  */
@@ -29,8 +29,8 @@ public final class NotificationAccessPolicy {
     }
 
     /**
-     * Returns the sections that each organization may read. The result is cached per consortium version, because it is
-     * needed for every notification and subscriber.
+     * Returns a map from each organization to the sections that it is allowed to read. The result is cached per
+     * consortium version, because it is needed for every notification and subscriber.
      */
     private Map<OrganizationId, Set<Section>> reads() {
         Epoch epoch = inForce.get();

@@ -51,8 +51,8 @@ public final class SubscriptionAuditor {
     }
 
     /**
-     * Records an access. The future succeeds once it is written. An empty {@code cards} means all cards that the reader
-     * may be notified about.
+     * Writes to the access audit log that a subscriber accessed the given cards. The future succeeds once the entry is
+     * written. An empty {@code cards} means all cards that the subscriber is allowed to be notified about.
      */
     public Future<Void> record(SubscriberIdentity reader, Collection<CardId> cards, String what) {
         long now = clock.millis();

@@ -50,8 +50,8 @@ record Delivery(
         DELIVERED,
         FAILED,
         /**
-         * The event was deliberately not sent, for one of two reasons. The organization is no longer allowed to receive
-         * it. Or it is a "subscription disabled" notice, and the subscription has no URL for notices.
+         * The event was deliberately not sent. This happens if the organization is no longer allowed to receive the
+         * event. It also happens to a "subscription disabled" notice if the subscription has no URL for notices.
          */
         WITHHELD
     }

@@ -23,8 +23,8 @@ import org.slf4j.LoggerFactory;
  */
 final class DeliveryEnqueuer {
     /**
-     * The maximum number of deliveries per subscription that are queued but not yet saved to Kafka. All subscriptions
-     * are saved in shared transactions, and this limit keeps one large backlog from slowing them down.
+     * The maximum number of webhook deliveries per subscription that are queued but not yet saved to Kafka. The limit
+     * keeps one large backlog from delaying the other subscriptions, which are saved in the same Kafka transactions.
      */
     private static final int MAX_UNSAVED = 200;
 
@@ -134,7 +134,7 @@ final class DeliveryEnqueuer {
         onChange.run();
     }
 
-    /** A stream that retains its cursor while it is closed. */
+    /** A notification stream that can be closed and later reopened at the same cursor. */
     private final class ResumableStream implements NotificationSource.Listener {
         private final Optional<ReplayRequest> replay;
         private Optional<NotificationSource.OpenStream> stream = Optional.empty();

@@ -55,9 +55,9 @@ final class Dispatcher {
     }
 
     /**
-     * Returns whether a subscription must be reloaded after its row with this key has changed. Rows of delivery
-     * progress need no reload, because this replica wrote them. The exception is a subscription that has since been
-     * deleted.
+     * Returns whether a webhook subscription must be reloaded because the table row with this key has changed. Rows
+     * that store delivery progress normally need no reload, because this replica wrote them itself. They do need one if
+     * their subscription has been deleted.
      */
     private boolean needsReload(String key) {
         String prefix = SubscriptionRowStore.prefix(key);

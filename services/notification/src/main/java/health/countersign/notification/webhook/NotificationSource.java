@@ -69,7 +69,7 @@ public interface NotificationSource {
 
     boolean isMember(OrganizationId organization);
 
-    /** Returns whether the consortium version in force lets the organization read the section. */
+    /** Returns whether the organization is allowed to read the section in the current epoch. */
     boolean reads(OrganizationId organization, Section section);
 
     /** Returns the base URL of this service as seen by the sender of the request. */

@@ -27,8 +27,8 @@ final class Outbox {
             Comparator.comparing(Delivery::due).thenComparingLong(Delivery::number);
 
     /**
-     * The unsaved updates of one webhook subscription: the table rows to write in one transaction, and the actions to
-     * run after the commit. Each row's key is relative to the subscription.
+     * The unsaved updates of one webhook subscription. They consist of the table rows to write in one Kafka
+     * transaction, and the actions to run after it commits. The row keys omit the subscription's key prefix.
      */
     record PendingWrites(Map<String, Optional<JsonObject>> rows, List<Runnable> afterCommit) {
         PendingWrites() {
@@ -37,8 +37,8 @@ final class Outbox {
     }
 
     /**
-     * The waiting deliveries. The key is a queue key, normally a card id. The value holds the deliveries that wait
-     * behind the one that is scheduled or being sent.
+     * The webhook deliveries that wait for an earlier delivery to finish. The key identifies a queue and is normally a
+     * card id. The value holds that queue's deliveries, except the one that is currently scheduled or being sent.
      */
     private final Map<String, Deque<Delivery>> queues = new HashMap<>();
 
@@ -78,8 +78,10 @@ final class Outbox {
     }
 
     /**
-     * Returns a due delivery that is first in its card's queue. It is in flight until {@link #retry} or {@link #finish}
-     * is called.
+     * Takes the next webhook delivery that is due and is first in its card's queue. The delivery counts as in flight
+     * until {@link #retry} or {@link #finish} is called.
+     *
+     * @param withEvents if false, only test events and notices are returned
      */
     Optional<Delivery> next(Instant now, boolean withEvents) {
         return pollDue(others, now).or(() -> withEvents ? pollDue(events, now) : Optional.empty());
@@ -108,8 +110,8 @@ final class Outbox {
     /** Makes failed events due immediately and resets their retry count. */
     void resetRetries() {
         resetFailures();
-        // Some failed deliveries may still be in the process of being saved. Reset the retries again after the commit
-        // to include them.
+        // Reset the retry counts again after the Kafka transaction commits. The first reset misses failed deliveries
+        // that are still being saved.
         pendingWrites.afterCommit().add(this::resetFailures);
     }
 

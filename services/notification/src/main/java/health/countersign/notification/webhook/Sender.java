@@ -35,8 +35,8 @@ final class Sender {
     private final EndpointClient client;
 
     /**
-     * The subscription commands (test, replay or resume) that have already been executed. Each stays here until its
-     * deletion from the shared table is visible, so that it does not run twice.
+     * The subscription commands (test, replay or resume) that have already been executed. This set keeps a command from
+     * running twice. A command is removed from the set once it has disappeared from the table that the replicas share.
      */
     private final Set<String> executed = new HashSet<>();
 

@@ -63,7 +63,7 @@ public final class WebhookCoordinator {
     }
 
     /**
-     * The settings for reaching external systems.
+     * The Kafka settings, master secret and DNS resolver that webhook delivery needs.
      *
      * @param key the master secret from which the subscriptions' encryption keys are derived; the same on all replicas
      *     and across restarts

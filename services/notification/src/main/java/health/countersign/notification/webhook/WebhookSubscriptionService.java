@@ -28,8 +28,8 @@ final class WebhookSubscriptionService {
     private static final int MAX_DESCRIPTION = 200;
 
     /**
-     * How far before the requested time range Kafka is read when past notifications are resent. The margin is needed to
-     * find each change's proposal. Without the proposal, the change's later events produce no notifications.
+     * The extra time to read from Kafka before the requested range when past notifications are resent. A change's
+     * events produce notifications only if its proposal has been read, and the proposal can precede the range.
      */
     private static final Duration REPLAY_LOOKBACK = Duration.ofHours(1);
 

@@ -36,8 +36,8 @@ import java.util.stream.Stream;
  */
 final class BatchBuilder {
     /**
-     * The number of bytes reserved in a batch's JSON for one change's sequence number on its card. The same amount is
-     * reserved for the name of the field that lists these numbers.
+     * The number of bytes reserved per change in a batch's JSON for the change's sequence number, which is its position
+     * in the card's history. The same amount is reserved for the name of the field that lists these numbers.
      */
     private static final int NUMBER_BYTES = 96;
 
@@ -152,8 +152,8 @@ final class BatchBuilder {
         }
 
         /**
-         * Adds a change to the batch, together with the changes that must be committed with it. Then adds the changes
-         * that were waiting for them, as long as there is room.
+         * Adds a change to the batch, together with the changes that must be committed atomically with it. Then adds
+         * the changes that were waiting for the added ones, as long as the batch has room.
          */
         void consider(PendingChange first) {
             Deque<PendingChange> ready = new ArrayDeque<>(List.of(first));

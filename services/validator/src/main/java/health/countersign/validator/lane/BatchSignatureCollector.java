@@ -172,8 +172,8 @@ final class BatchSignatureCollector {
     }
 
     /**
-     * Returns whether too few organizations remain to sign the batch, after excluding those whose signatures the ledger
-     * refused.
+     * Returns whether the batch can no longer get enough signatures. Organizations whose signatures the ledger has
+     * refused do not count as possible signers.
      */
     private boolean isExhausted() {
         Set<OrganizationId> remaining = new HashSet<>(policy.organizations());
@@ -182,9 +182,9 @@ final class BatchSignatureCollector {
     }
 
     /**
-     * Excludes signatures from the batch after the ledger has reported an invalid signature. It rechecks the signatures
-     * and excludes those that fail. If none fails, it excludes the first signature of the refused transaction, so each
-     * retry leaves out one more.
+     * Removes suspect signatures from the batch after the ledger has reported an invalid signature. All signatures are
+     * verified again, and the invalid ones are removed. If all are valid, the first signature of the refused
+     * transaction is removed instead. Each retry thus omits one more signature.
      */
     private void dropOffender(InFlightBatch current, InFlightBatchStore.Assembled assembled, LaneOutput output) {
         Set<OrganizationId> invalid = transactions
@@ -283,9 +283,9 @@ final class BatchSignatureCollector {
         components.flight().end();
         ledger.advance(committed.position());
         if (committed.changes().isEmpty()) {
-            // The commit event lists no changes, so recheck the pending changes against the ledger. Either the
-            // transaction starts an epoch, or a validator of an older release reported it and could not read its
-            // changes.
+            // Recheck the pending changes against the ledger, because the commit event lists no changes. This happens
+            // if the transaction starts an epoch. It also happens if an older validator release reported the commit and
+            // could not read the batch.
             ledger.markUnsure();
         }
         committed.changes().forEach(change -> components.finalizer().commit(change, output));
@@ -310,9 +310,9 @@ final class BatchSignatureCollector {
     }
 
     /**
-     * Updates the queue of late refusals after a batch is committed. A reviewer's refusal is late if it arrived after
-     * the refused change was put into a batch. Refusals that this batch missed are queued for the next batch. Those
-     * that it contained are removed from the queue.
+     * Updates the queue of late refusals after a batch is committed. A late refusal is a reviewer's refusal that
+     * arrived after the refused change was put into a batch. Late refusals that are not in the committed batch are
+     * queued for the next batch. The others are removed from the queue.
      */
     private void carryOverLateRefusals(InFlightBatch committed) {
         components.late().remove(committed.late());

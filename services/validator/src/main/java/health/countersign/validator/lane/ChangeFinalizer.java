@@ -47,8 +47,8 @@ record ChangeFinalizer(ChangeStateStore changes, PendingChangeIndex waiting, Com
     }
 
     /**
-     * Marks a change as committed and makes it the current version of everything that it touches. Pending changes that
-     * modify the same earlier versions become stale.
+     * Marks a change as committed and advances the version of each item that the change modifies. Pending changes that
+     * are based on the replaced versions become stale.
      */
     void commit(ChangeId id, LaneOutput output) {
         Optional<PendingChange> open = changes.open(id);

@@ -5,12 +5,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A persistent multimap from string keys to any number of change ids. The first ids of a key are stored together as one
- * list, because earlier releases can read only that format. A list must fit into one Kafka changelog record, so each
- * further id is stored in its own overflow entry.
+ * A persistent multimap from string keys to any number of change ids. A key's ids are stored as one list, because
+ * earlier releases can read only that format. The list's length is limited, because it must fit into one Kafka
+ * changelog record. Each id beyond the limit is stored in a separate entry.
  */
 record ChangeIdMultimap(StateTable table) {
-    /** The maximum length of a list. A full list is 670 KB, and Kafka accepts records of up to 1.4 MB. */
+    /**
+     * The maximum number of change ids that are stored as one list under a key. A full list is 670 KB, and Kafka
+     * accepts records of up to 1.4 MB.
+     */
     static final int MAX_LISTED = 10_000;
 
     private static final String OVERFLOW = "more|";
@@ -74,8 +77,8 @@ record ChangeIdMultimap(StateTable table) {
     }
 
     /**
-     * Returns how many ids of this key are stored in separate entries because the key's list was full. The count is
-     * almost always zero. Reading it is much cheaper than scanning for entries that do not exist.
+     * Returns how many of the key's change ids did not fit into its list and are stored in separate entries. The count
+     * is almost always zero. Reading it first avoids a much more expensive scan for those entries.
      */
     private long overflowCount(String key) {
         return table.get(COUNT + key).map(count -> ((Number) count).longValue()).orElse(0L);

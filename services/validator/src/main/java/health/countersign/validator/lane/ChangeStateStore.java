@@ -52,8 +52,8 @@ final class ChangeStateStore {
     }
 
     /**
-     * Returns all pending changes. If the state store has lost a change's proposal, the review responses to it are set
-     * aside until the author resends the proposal.
+     * Returns all pending changes, except those whose proposal the state store has lost. The review responses to such a
+     * change are kept until the author resends the proposal.
      */
     List<PendingChange> allOpen() {
         List<ChangeId> ids = new ArrayList<>();
@@ -102,8 +102,8 @@ final class ChangeStateStore {
 
     /**
      * Records the final outcome of a change. The proposal of a rejected or expired change is retained, because the
-     * ledger may still commit the change. The stored event that reports the outcome is written again on every call, in
-     * case the Kafka changelog lost the first write.
+     * ledger may still commit the change. Every call also rewrites the stored copy of the outcome event, in case the
+     * Kafka changelog lost the earlier write.
      */
     void end(ChangeId id, FinalOutcome finalOutcome) {
         decoded.remove(id);

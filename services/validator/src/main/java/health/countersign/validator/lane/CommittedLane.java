@@ -16,9 +16,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The validator's view of what is committed in a lane. It combines two sources: the events in Kafka, and this process's
- * own reading of the ledger. The view's position in the lane is the last commit reported in Kafka. The reading of the
- * ledger can be ahead of or behind that position.
+ * The validator's view of what is committed in a lane. It combines the commit events in Kafka with the transactions
+ * that this process has read from the ledger. The view's position is that of the last commit event. The transactions
+ * read from the ledger can be ahead of or behind that position.
  */
 final class CommittedLane implements LaneState {
     private static final String HEAD = "head";
@@ -132,13 +132,13 @@ final class CommittedLane implements LaneState {
     }
 
     /**
-     * Returns a committed change that makes the touch outdated. A touch names the version of an item that it modifies,
-     * and the returned change wrote a newer version. It is not necessarily the version that directly follows.
+     * Returns a committed change that has written a newer version of the touched item, which makes the touch outdated.
+     * The returned change did not necessarily write the version that directly follows the touch's version.
      */
     Optional<ChangeId> next(CardId card, Touch touch) {
         return recordedNext(card, touch).or(() -> {
-            // The order of the reads matters. First check that the version modified by the touch is committed, then
-            // read the item's current version. The current version then cannot be the older of the two.
+            // Check that the touch's base version is committed before reading the item's current version. In this
+            // order, the current version cannot be older than the base version.
             boolean based =
                     isLedgerRead() && touch.base().map(ledger::committed).orElse(true);
             return based
@@ -153,12 +153,12 @@ final class CommittedLane implements LaneState {
     }
 
     /**
-     * Returns whether the change names outdated parties, because the card has since been handed over to other parties.
+     * Returns whether the card's parties have been replaced, so that the parties listed in the change are outdated.
      * Returns false while a dependency of the change is not committed.
      */
     boolean isHandedOver(Header header) {
-        // The order of the reads matters. First check that the change's dependencies are committed, then read the
-        // card's parties. The parties then reflect those dependencies.
+        // Check that the change's dependencies are committed before reading the card's parties. In this order, the
+        // result includes any update that the dependencies made to the parties.
         boolean partiesDiffer = version > 1
                 && !header.opensCard()
                 && unmet(header).isEmpty()

@@ -17,8 +17,8 @@ record EpochTransition(LaneStateMachine.Components components, ProposalProcessor
 
     void run(LaneOutput output) {
         components.late().retainIf(components.check()::hasValidSignature);
-        // First reject the outdated changes that do not depend on another outdated change. The author then proposes the
-        // changes again in dependency order.
+        // Reject the changes that the new epoch invalidates, starting with those that depend on no other invalidated
+        // change. This order makes the author resubmit the changes in dependency order.
         open().filter(change -> components.ledger().unmet(change.header()).stream()
                         .flatMap(need -> components.changes().open(need).stream())
                         .noneMatch(need -> epoch.invalidates(need.header())))
@@ -45,8 +45,8 @@ record EpochTransition(LaneStateMachine.Components components, ProposalProcessor
     }
 
     /**
-     * Re-evaluates a change under the new epoch. A reviewer with a new key must respond again; one that has left is no
-     * longer needed.
+     * Re-evaluates the review responses to a pending change under the new epoch. A reviewer whose key has changed must
+     * respond again. A reviewer that has left the consortium no longer needs to respond.
      */
     private void reevaluate(PendingChange change, LaneOutput output) {
         List<ReceivedReviewResponse> valid = change.answers().stream()

@@ -146,8 +146,8 @@ final class InFlightBatchStore {
     }
 
     /**
-     * Returns how many batches have failed at this position in the lane. Failures caused by a change in the batch are
-     * not counted.
+     * Returns how many attempts to commit a batch have failed at this position in the lane. An attempt is not counted
+     * if one of the batch's changes caused the failure.
      */
     int setbacks(long seq) {
         return counter(seq, "setbacks");

@@ -182,8 +182,9 @@ public final class LaneStateMachine {
     }
 
     /**
-     * Brings the lane's state up to date with the ledger. It first commits or rejects the pending changes that the
-     * ledger has decided without an event in Kafka. Then it switches to the ledger's current epoch.
+     * Brings the lane's state up to date with the ledger. Kafka may lack the events for some commits, so the pending
+     * changes are first committed or rejected according to the ledger. The lane then switches to the ledger's current
+     * epoch.
      */
     private void syncWithLedger(LaneOutput output) {
         CommittedLane ledger = components.ledger();
@@ -207,8 +208,8 @@ public final class LaneStateMachine {
 
     /**
      * Builds the next batch, with at most {@code maxChanges} changes. A batch is built only if a change is ready and no
-     * earlier batch awaits commit. Beforehand, it commits or rejects the pending changes that the ledger has decided
-     * without an event in Kafka.
+     * earlier batch awaits commit. Kafka may lack the events for some commits, so the pending changes are first
+     * committed or rejected according to the ledger.
      */
     public LaneOutput draft(int maxChanges) {
         LaneOutput output = new LaneOutput();
@@ -298,8 +299,8 @@ public final class LaneStateMachine {
     }
 
     /**
-     * Returns how many attempts to commit the lane's next batch have failed. Failures caused by a change in the batch
-     * are not counted. Each counted failure lengthens the delay before the next attempt.
+     * Returns how many attempts to commit the lane's next batch have failed. An attempt is not counted if one of the
+     * batch's changes caused the failure. Each counted failure lengthens the delay before the next attempt.
      */
     public int setbacks() {
         return components.flight().setbacks(components.ledger().seq() + 1);

@@ -28,7 +28,9 @@ final class LateRefusalQueue {
     void add(Refusal refusal, long order) {
         long free = order;
         while (late.has(key(free)) && !refusal.equals(at(free))) {
-            free++; // Try the next key. Keys come from Kafka offsets, which can repeat after a log truncation.
+            // This key is taken, so try the next one. Keys come from Kafka offsets, which can repeat after a log
+            // truncation.
+            free++;
         }
         late.put(key(free), new ReceivedReviewResponse(refusal, new LogTime(java.time.Instant.EPOCH, order)).tree());
     }
@@ -42,7 +44,8 @@ final class LateRefusalQueue {
     }
 
     /**
-     * Returns the late refusals to include in the next batch. The map's key is the refusal's key in the state store.
+     * Returns the late refusals to include in the next batch. A refusal is late if it arrived after the refused change
+     * was committed. The key is the state store key, and the value is the refusal.
      */
     Map<String, Refusal> next() {
         Map<String, Refusal> next = new LinkedHashMap<>();

@@ -8,16 +8,17 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Derives a lane's current time from the Kafka records in the {@code answers} topic, which carries review responses. A
- * record has up to two timestamps: the broker's append time and the sender's time. Senders of earlier releases omit
- * theirs, so the broker's time is used alone. A large forward jump of that time is then trusted only after later
- * records confirm it. As a result, no proposal expires because one clock is briefly wrong. Replaying the records yields
- * the same times.
+ * Derives a lane's current time from the Kafka records in the {@code answers} topic, which carries review responses. It
+ * ensures that no proposal expires because one clock is briefly wrong. Replaying the records yields the same times.
+ *
+ * <p>A record normally has two timestamps, the broker's and the sender's, and the clock advances only to the earlier
+ * one. Records from earlier releases have only the broker's timestamp. A large forward jump in that timestamp is
+ * trusted only after later records confirm it.
  */
 final class LogClock {
     /**
-     * The largest gap between two record timestamps that is not treated as a clock jump. Longer gaps do not normally
-     * occur while a proposal is waiting for its deadline.
+     * The largest gap between two Kafka record timestamps that counts as normal. A longer gap is treated as a clock
+     * jump, because it does not normally occur while a proposal is waiting for its deadline.
      */
     private static final Duration MAX_STEADY_GAP = Duration.ofMinutes(10);
 
@@ -27,7 +28,10 @@ final class LogClock {
 
     private final StateTable table;
     private Instant now;
-    /** The first timestamp after a forward jump that is not yet confirmed. */
+    /**
+     * The timestamp of the Kafka record at which the broker's clock jumped forward. It is present only until later
+     * records confirm or refute the jump.
+     */
     private Optional<Instant> jumpStart;
 
     LogClock(StateTable table) {

@@ -103,8 +103,7 @@ final class PendingChangeIndex {
     }
 
     /**
-     * Removes a committed, rejected or expired change from the indexes. The index entry that lists its dependent
-     * changes is kept.
+     * Removes a committed, rejected or expired change from the indexes. The list of changes that depend on it is kept.
      */
     void remove(PendingChange change) {
         Header header = change.header();

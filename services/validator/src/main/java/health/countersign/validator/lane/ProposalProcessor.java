@@ -93,8 +93,8 @@ final class ProposalProcessor {
     }
 
     /**
-     * Returns whether a message would be valid in the next epoch, which is about to begin. In that case the sender has
-     * switched epochs before this validator, and will resend the message.
+     * Returns whether a message would be valid in the epoch that is about to begin. If so, the sender has switched
+     * epochs before this validator and will resend the message.
      */
     private boolean isValidInNextEpoch(Predicate<BatchValidator> isValid) {
         return components
@@ -184,8 +184,8 @@ final class ProposalProcessor {
     void onResponse(ReviewResponse response, LogTime logTime, LaneOutput output) {
         advanceTime(logTime, output);
         if (!validator.hasValidSignature(response)) {
-            // Report an invalid signature as a violation, unless it was made with a key of an earlier epoch or the next
-            // one. In that case the reviewer will resend the response.
+            // Report the invalid signature as a violation only if it does not match a key of an earlier epoch or of the
+            // next epoch either. If it matches such a key, the reviewer will resend the response.
             if (!epochs.anyMatch(other -> other.hasValidSignature(response))
                     && !isValidInNextEpoch(next -> next.hasValidSignature(response))) {
                 output.violation("answer-signature");

@@ -56,8 +56,8 @@ final class StateRepair {
     }
 
     /**
-     * Restores a change from the uncommitted batch that contains it, and marks it as approved. A change on its way to
-     * the ledger must not expire.
+     * Restores a pending change from its copy in the uncommitted batch, and marks the change as approved. The mark
+     * keeps the change from expiring while its batch is being committed.
      */
     private void endorse(EndorsedChange drafted) {
         LogTime longAgo = new LogTime(Instant.EPOCH, 0);

@@ -15,7 +15,7 @@ final class BatchResendBackoff {
     private long pause = MILLIS.initial();
 
     /**
-     * Creates the schedule.
+     * Creates the backoff schedule for resending a lane's uncommitted batch.
      *
      * @param before the batch that was uncommitted when this process took over the lane; it is republished immediately
      */

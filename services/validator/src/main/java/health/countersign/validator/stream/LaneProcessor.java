@@ -43,8 +43,9 @@ final class LaneProcessor implements Processor<byte[], byte[], byte[], byte[]> {
     private static final Duration IMMEDIATELY = Duration.ofMillis(1);
 
     /**
-     * The delay before retrying to build a batch when this process has not yet read the latest commit from the ledger.
-     * It is short because a commit appears on the ledger and in Kafka at about the same time.
+     * The delay before another attempt to build a batch. It applies when Kafka has reported a commit that this process
+     * has not yet read from the ledger. The delay is short, because a commit appears in both places at about the same
+     * time.
      */
     private static final Duration LEDGER_RETRY_DELAY = Duration.ofMillis(25);
     /**
@@ -154,8 +155,8 @@ final class LaneProcessor implements Processor<byte[], byte[], byte[], byte[]> {
     }
 
     /**
-     * Starts or stops the lane's periodic punctuation. It runs only while a change has a deadline or waits for its
-     * batch, because each run costs a Kafka transaction.
+     * Starts or stops the lane's periodic Kafka Streams punctuator. The punctuator runs only while a change has a
+     * deadline or is waiting to be committed, because each run costs a Kafka transaction.
      */
     private void updateTickSchedule() {
         if (machine.nextDeadline().isEmpty()
@@ -234,9 +235,9 @@ final class LaneProcessor implements Processor<byte[], byte[], byte[], byte[]> {
     }
 
     /**
-     * Commits the Kafka transaction, either at once or after a minimum interval. A transaction that contains a batch is
-     * committed at once. Other output waits until the interval since the last commit has elapsed. Waiting has a cost:
-     * an open transaction hides later records in its topics from consumers, including commit events of batches.
+     * Commits the Kafka transaction if it contains a batch event. Other output is committed only after a minimum
+     * interval since the last commit. This wait has a cost: while a transaction is open, consumers cannot see later
+     * records in its topics, including commit events of batches.
      *
      * <p>The interval is measured up to the input record's append time, not the current time. Otherwise a lagging lane
      * with slow commits would commit after every record and never catch up.

@@ -109,9 +109,9 @@ public final class LaneStreamsRunner {
     }
 
     /**
-     * Writes the current time to the marker file, which shows when the local lane state was last up to date. If the
-     * time already in the file is too old, restarts Kafka Streams instead. This happens when the process was suspended
-     * for days. Its state can then no longer be repaired by reading further.
+     * Writes the current time to the file that records when the local lane state was last up to date. If the previous
+     * time in that file is too old, restarts Kafka Streams instead. This happens after the process was suspended for
+     * days. Reading more Kafka records can then no longer repair the local state.
      */
     private void renew() {
         runOrdered(() -> {

@@ -56,8 +56,9 @@ final class LocalStateFreshnessCheck {
     }
 
     /**
-     * Returns whether the local state may be used. If not, it must be deleted before the lanes start. If Kafka has lost
-     * the state, the offsets are reset so that all remaining events are read again.
+     * Returns whether the lane state on the local disk can be reused. If not, the caller must delete that state before
+     * the lanes start. If Kafka has lost its copy of the state, this method also resets the consumer offsets, so that
+     * all remaining events are read again.
      *
      * @throws KafkaException if Kafka does not respond
      */
@@ -94,9 +95,9 @@ final class LocalStateFreshnessCheck {
     }
 
     /**
-     * Returns whether the local marker file shows that the lane state on disk can be reused. The file must name this
-     * changelog topic. Its age must be less than half of the topic's tombstone retention, which leaves time to read the
-     * rest of the changelog.
+     * Returns whether the lane state on disk can be reused, according to the marker file that records the last contact
+     * with Kafka. The file must name this changelog topic. The file's age must be less than half of the topic's
+     * tombstone retention, which leaves time to read the rest of the changelog.
      */
     private boolean isMarkerValid(Admin admin, TopicDescription topic, Optional<String> marker) {
         return marker.map(text -> text.split(" ", 2))
@@ -173,8 +174,8 @@ final class LocalStateFreshnessCheck {
     }
 
     /**
-     * Prevents any further write to the marker file, even by a call already in progress, because another process may
-     * take over the state directory.
+     * Stops all writes to the file that records the last contact with Kafka, including those of calls already in
+     * progress. This is needed because another process may take over the state directory.
      */
     synchronized void release() {
         released = true;

@@ -22,8 +22,8 @@ import java.util.TreeMap;
  */
 final class CommitReporter {
     /**
-     * The number of published events that are kept in memory, so that they can be published again after a Kafka log
-     * truncation. It is larger than the number of events that one lane can lose in a truncation.
+     * The number of published commit events that are kept in memory for republishing after a Kafka log truncation. It
+     * exceeds the number of events that one lane can lose in a truncation.
      */
     private static final int RETAINED_EVENTS = 1_000;
 
@@ -77,9 +77,9 @@ final class CommitReporter {
     }
 
     /**
-     * Returns whether the {@code outcomes} topic still matches the lane snapshot on disk, that is, the topic has not
-     * been recreated. It matches if the event for the snapshot's last commit is still in the topic or has expired from
-     * it. All commits must be reported again to a recreated topic.
+     * Returns whether the {@code outcomes} topic is still the one against which the lane snapshot on disk was saved.
+     * This is the case if the event for the snapshot's last commit is still in the topic or has expired from it.
+     * Otherwise the topic was recreated, and all commits must be reported again.
      */
     boolean isSameLog() {
         return sameLog;
@@ -103,8 +103,8 @@ final class CommitReporter {
     }
 
     /**
-     * Drops the oldest published events from memory and returns the lane position of the last ones dropped. Commits up
-     * to that position were published too long ago to be lost in a Kafka log truncation.
+     * Drops the oldest published commit events from memory. Returns the lane position of the newest transaction whose
+     * events were dropped. The events up to that position are too old to be lost in a Kafka log truncation.
      */
     private long settle() {
         while (size > RETAINED_EVENTS && events.firstKey() <= reportedUpTo) {
@@ -124,9 +124,9 @@ final class CommitReporter {
         Future<List<Event>> outcomeEvents = vertx.executeBlocking(
                 () -> {
                     verifiedLane.persistUpTo(position, offset);
-                    // Verify the transaction fully unless an earlier commit event lists its valid changes. An event
-                    // lists none if the transaction starts an epoch, or if the reporting validator could not read the
-                    // batch.
+                    // Verify the transaction fully, unless Kafka already has a commit event that lists its valid
+                    // changes. The list is empty if the transaction starts an epoch, or if the validator that published
+                    // the event could not read the batch.
                     return outcome == null || outcome.changes().isEmpty()
                             ? verifiedLane.verifyAndApply(tx, height)
                             : verifiedLane.replay(tx, outcome);

@@ -160,8 +160,8 @@ public final class LedgerWriter {
     }
 
     /**
-     * Refreshes the assigned lanes and reports their commits. This is repeated because the consumer group may reassign
-     * lanes at any time.
+     * Checks which lanes are assigned to this process, and publishes their commits to Kafka. It runs repeatedly,
+     * because the consumer group can reassign lanes at any time.
      */
     private void report() {
         consumer.lanes().onSuccess(own -> {
@@ -248,7 +248,7 @@ public final class LedgerWriter {
         return TransactionSender.ALERT_THRESHOLD;
     }
 
-    /** Returns when posting began for the oldest transaction whose outcome is still unknown. */
+    /** Returns the time at which this process began to post its oldest transaction whose outcome is still unknown. */
     public Optional<Instant> oldestUnknown() {
         return senders.stream().map(TransactionSender::since).min(Instant::compareTo);
     }

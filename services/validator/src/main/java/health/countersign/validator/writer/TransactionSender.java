@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
  */
 final class TransactionSender {
     private static final Logger LOG = LoggerFactory.getLogger(TransactionSender.class);
-    /** The time that the ledger gets to commit a transaction that a node has accepted. */
+    /** How long to wait for the commit after a ledger node has accepted a transaction, in milliseconds. */
     private static final Backoff COMMIT_WAIT_MILLIS = Backoff.doubling(3_000, 12_000);
 
     /**

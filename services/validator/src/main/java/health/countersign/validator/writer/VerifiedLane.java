@@ -136,8 +136,8 @@ final class VerifiedLane {
     }
 
     /**
-     * Applies a transaction without verifying it again, using the valid changes listed in its earlier commit event.
-     * Returns the same events that reported the commit then.
+     * Applies a transaction whose commit was already reported in Kafka, without verifying it again. The valid changes
+     * are taken from the given commit event. Returns the same events that originally reported the commit.
      */
     List<Event> replay(Transaction tx, BatchCommitted reported) {
         List<Proposal> changes = changes(tx, Set.copyOf(reported.changes()));

@@ -163,8 +163,8 @@ record ClaimFileSubmitter(Console console, CallerOptions caller, Duration timeou
 
     /**
      * Chooses the organization whose gateway receives the claims. The first choice is the organization given with
-     * {@code --as}. Without that option, it is the local directory's organization, if there is exactly one. Otherwise
-     * it is the first member that is allowed to write the billing section.
+     * {@code --as}. The second choice is the only organization that has a folder in the local consortium directory. The
+     * last choice is the first member that is allowed to write the billing section.
      */
     private OrganizationId organization(boolean explicitOrg) {
         if (explicitOrg || caller.directory().soleOrganization().isPresent()) {

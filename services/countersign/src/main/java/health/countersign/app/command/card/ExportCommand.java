@@ -138,8 +138,8 @@ public final class ExportCommand extends ServiceCommand {
         URI service = caller.service();
         ContentFetcher fetcher = new ContentFetcher(CallerOptions.client(vertx, service, caller.token()));
         AttachmentFetcher attachments = new AttachmentFetcher(service, caller.token());
-        // Pass 0 because the total number of cards is unknown. The export also includes linked cards of the same
-        // patients, which it discovers as it runs.
+        // Pass 0 as the progress total, because the number of cards is unknown. The export discovers further cards of
+        // the same patients while it runs.
         try (ProgressReporter progress = console.progress("cards read", 0)) {
             new LinkedCardExport(
                             console,

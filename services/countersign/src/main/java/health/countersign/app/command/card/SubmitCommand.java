@@ -203,8 +203,8 @@ public final class SubmitCommand extends ServiceCommand {
     }
 
     /**
-     * Submits all entries as a bulk import, in which the servers look up each patient's existing card. Returns the exit
-     * code.
+     * Submits all entries as a bulk import, and returns the exit code. During the import, the servers look up each
+     * patient's existing card.
      */
     private int sendAll(Console console, FhirFileContents records, boolean singleChange) {
         if (noWait || !bases.isEmpty()) {

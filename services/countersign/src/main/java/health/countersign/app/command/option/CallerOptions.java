@@ -91,9 +91,10 @@ public final class CallerOptions {
     }
 
     /**
-     * Returns a supplier of access tokens for calling an organization's own service. If the user passed {@code
-     * --token}, it always supplies that token. Otherwise it issues tokens for the organization that {@code actor}
-     * returns.
+     * Returns a supplier of access tokens with which an organization calls its own service. If the user passed {@code
+     * --token}, the supplier always returns that token.
+     *
+     * @param actor supplies the organization for which tokens are issued if {@code --token} is absent
      */
     public Supplier<String> tokenFor(Supplier<OrganizationId> actor) {
         return token(actor, (issuer, id) -> issuer.tokenAt(id, id, SUBJECT, LocalTokenScopes.ALL));
@@ -105,9 +106,9 @@ public final class CallerOptions {
     }
 
     /**
-     * Returns a supplier of access tokens for subscribing to change events. By default, the tokens are issued for the
-     * local notification service. With {@code --url}, they are issued for the calling organization's own programs,
-     * because that URL is assumed to point to one of them.
+     * Returns a supplier of access tokens for subscribing to change events. By default, the tokens' audience is the
+     * local notification service. If the user passed {@code --url}, the audience is the calling organization's own
+     * programs. That URL is assumed to point to one of them.
      */
     public Supplier<String> streamToken() {
         return token(

@@ -137,8 +137,8 @@ public final class ConsortiumApiClient {
     }
 
     /**
-     * Returns a printable list of the cards that a proposed consortium amendment would strand. A card is stranded if
-     * its parties can no longer write and approve changes to one of its sections.
+     * Returns printable lines that list the cards that a proposed consortium amendment would block. A card is blocked
+     * if its parties could no longer write and approve changes to one of its sections.
      */
     public List<String> describeStrandedCards(Amendment amendment) {
         JsonArray sections = caller.call(api -> api.post(AMENDMENTS + "/preview", body(amendment), Optional.empty()))

@@ -62,9 +62,9 @@ final class MembershipTracker {
     }
 
     /**
-     * Returns whether the organization is a newly admitted member that has apparently never written to Kafka. Founding
-     * members are never new. Members publish a report for each epoch that they see, so a missing report indicates a new
-     * member.
+     * Returns whether the organization joined after the consortium was founded and has apparently never written to
+     * Kafka. Every running member publishes a report to Kafka for each epoch that it sees. An organization without such
+     * a report is therefore assumed to be new.
      */
     boolean isNew(OrganizationId organization) {
         Epoch epoch = inForce();

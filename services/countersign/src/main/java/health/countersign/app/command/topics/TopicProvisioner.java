@@ -14,8 +14,8 @@ import java.util.function.Function;
 import org.apache.kafka.common.KafkaException;
 
 /**
- * Creates a consortium's Kafka topics and ACLs. It is separate from the command class, so that {@code countersign
- * verify} can run without the Kafka libraries. Every run of the program loads all command classes.
+ * Creates a consortium's Kafka topics and ACLs. This code is kept out of the command classes, because every run of the
+ * program loads all of them. As a result, {@code countersign verify} can run without the Kafka libraries.
  */
 final class TopicProvisioner {
     private TopicProvisioner() {}

@@ -159,9 +159,9 @@ public final class OutboundFeed {
     }
 
     /**
-     * Handles a committed change whose Provenance the organization's service did not return. The lookup is retried,
-     * because the service may not have seen the commit yet. The change is eventually skipped, because the service never
-     * returns changes that are erased or inaccessible.
+     * Handles a committed change for which the organization's service returned no Provenance resource. The lookup is
+     * retried, because the service might not have seen the commit yet. If the retries fail, the change is skipped,
+     * because the service never returns erased or inaccessible changes.
      */
     private Future<Void> handleMissing(String change) {
         return context.service().trace(change).compose(trace -> {

@@ -89,8 +89,8 @@ final class DataTypeMapper {
 
     /**
      * Returns whether an item of a FHIR array was mapped from a particular HL7 v2 field. Several fields can fill one
-     * array, such as home and work phones. The field is described by its {@code type} and {@code argument} in the
-     * mapping table {@code fields.txt}.
+     * array, such as home and work phones. The parameters {@code type} and {@code argument} come from the field's row
+     * in the mapping table {@code fields.txt}.
      */
     static boolean fills(String type, String argument, JsonNode item) {
         return switch (type) {
@@ -191,7 +191,7 @@ final class DataTypeMapper {
                         value.text(9)));
     }
 
-    /** Normalizes whitespace, because a FHIR code may contain only single spaces. */
+    /** Normalizes whitespace, because a FHIR code is not allowed to contain any whitespace other than single spaces. */
     static String token(String text) {
         return text.replaceAll("(?U)\\s+", " ").strip();
     }

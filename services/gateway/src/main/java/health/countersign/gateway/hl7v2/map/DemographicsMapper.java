@@ -64,8 +64,8 @@ final class DemographicsMapper {
 
     /**
      * Returns the text of a family name or street address. This is normally the first subcomponent. If that is empty,
-     * subcomponents {@code one} and {@code other} are joined instead. A {@code &} between spaces is treated as text,
-     * not as a separator.
+     * the subcomponents at positions {@code one} and {@code other} are joined instead. An ampersand with a space on
+     * each side is treated as text, not as a subcomponent separator.
      */
     private static String componentText(Value component, int one, int other) {
         if (component.text().contains(" & ")) {

@@ -87,9 +87,10 @@ final class EncapsulatedDataMapper {
     }
 
     /**
-     * Returns whether an OBX segment's data is the next part of the previous document. Data that starts with a known
-     * file signature (magic bytes) always begins a new document. Other data is a continuation in two cases: the
-     * previous document starts with a known signature, or its base64 length is not a multiple of four.
+     * Returns whether an OBX segment's data continues the previous embedded document. Data that starts with the magic
+     * bytes of a known file type always begins a new document. Other data is a continuation if the previous document
+     * starts with such magic bytes. It is also a continuation if the previous document's base64 length is not a
+     * multiple of four.
      */
     private static boolean continues(DocumentParts last, String data) {
         return signature(data).isEmpty()

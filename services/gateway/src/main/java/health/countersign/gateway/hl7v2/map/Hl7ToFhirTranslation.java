@@ -60,8 +60,8 @@ public record Hl7ToFhirTranslation(List<PatientUpdate> subjects, List<Hl7Error> 
                                 .map(group -> subject(context, group))
                                 .toList();
                 };
-        // Check whether the event reason (EVN-4) declares a new registration. HL7 leaves these codes to the user, and
-        // Countersign defines NEWREG.
+        // Check whether the event reason (EVN-4) is NEWREG, which declares a new patient registration. Countersign
+        // defines this code itself, because EVN-4 uses a user-defined table.
         boolean newRegistration = message.first("EVN")
                 .filter(event -> event.text(4).equals("NEWREG"))
                 .isPresent();
@@ -69,8 +69,8 @@ public record Hl7ToFhirTranslation(List<PatientUpdate> subjects, List<Hl7Error> 
     }
 
     /**
-     * Splits a message by patient. Only ORU may have several patients. With a single patient, segments before the PID
-     * also belong to that patient.
+     * Splits an HL7 v2 message into one segment group per patient. Only an ORU message is allowed to have several
+     * patients. If there is only one patient, the segments before the PID also belong to that patient.
      */
     private static List<SegmentGroup> patients(Hl7Message message, SegmentGroup all) {
         List<Segment> patients = all.all("PID");

@@ -40,8 +40,8 @@ record MappingContext(Hl7Message message, DataTypeMapper types, Map<String, Inte
     }
 
     /**
-     * Returns a key from which a resource's id is derived if its segments contain no identifier. The key is unique to
-     * this message, so it repeats only if the same message is resent.
+     * Returns a key for a resource whose HL7 v2 segments contain no identifier. The resource's id is derived from this
+     * key. The key is unique to the current message, so it recurs only if that message is resent.
      */
     String messageScopedKey(SegmentGroup group) {
         String content = group.segments().stream().map(Segment::content).collect(Collectors.joining("\r"));
@@ -50,8 +50,9 @@ record MappingContext(Hl7Message message, DataTypeMapper types, Map<String, Inte
     }
 
     /**
-     * Returns a unique version of the key from which a resource's id is derived. If the key already occurred in this
-     * message, a counter is appended. An item that appears twice in a message thus becomes two resources.
+     * Makes a resource's key unique within the current HL7 v2 message. The resource's id is derived from this key. If
+     * the key has already occurred, a counter is appended. An item that appears twice in a message thus becomes two
+     * resources.
      */
     String uniqueKey(String key) {
         int count = keys.merge(key, 1, Integer::sum);

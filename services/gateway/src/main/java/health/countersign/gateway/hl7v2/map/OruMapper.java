@@ -18,8 +18,8 @@ record OruMapper(MappingContext context, Optional<ObjectNode> visit) {
     private static final Set<String> ONLY_STATUS = Set.of("U", "D", "W");
 
     /**
-     * Returns a mapper for the next patient in the HL7 v2 message. It resets the counters that give repeated results
-     * distinct resource ids.
+     * Returns a mapper for the next patient in the HL7 v2 message. Repeated results are numbered so that they get
+     * distinct resource ids. This method restarts that numbering.
      */
     static OruMapper of(MappingContext context, Optional<ObjectNode> visit) {
         context.keys().clear();
@@ -110,8 +110,8 @@ record OruMapper(MappingContext context, Optional<ObjectNode> visit) {
     }
 
     /**
-     * Returns a key that identifies an order; resource ids are derived from it. The key uses the first of these that is
-     * present: the filler order number, the placer order number or the observation time.
+     * Returns a key that identifies an order. Resource ids are derived from this key. The key uses the filler order
+     * number if there is one. Otherwise it uses the placer order number or, failing that, the observation time.
      */
     private String key(SegmentGroup order) {
         return Stream.of(order.value("OBR", 3), order.value("ORC", 3), order.value("OBR", 2), order.value("ORC", 2))

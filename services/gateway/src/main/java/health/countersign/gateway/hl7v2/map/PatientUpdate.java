@@ -22,11 +22,11 @@ public record PatientUpdate(
         this(patient, role, entries, Optional.empty());
     }
 
-    /** The ways in which an HL7 v2 message may affect the stored Patient. */
+    /** The effects that an HL7 v2 message is allowed to have on the stored Patient. */
     public enum Role {
         /** The message creates or updates the Patient. */
         REGISTERS,
-        /** The message creates or updates the Patient, and may correct its birth date or sex. */
+        /** The HL7 v2 message creates or updates the Patient. It is also allowed to correct the birth date or sex. */
         CORRECTS,
         /** The message creates the Patient if no stored Patient has its identifier, but never updates one. */
         MENTIONS,
@@ -50,8 +50,9 @@ public record PatientUpdate(
     }
 
     /**
-     * Returns the identifiers by which to search for the stored Patient. The message's first identifier is always
-     * included. So are any other medical record numbers and similar ids, except for placeholders such as 000000000.
+     * Returns the identifiers by which to search for the stored Patient. The HL7 v2 message's first identifier is
+     * always included. Its other identifiers are included if they are medical record numbers or similar ids. Among
+     * those, placeholders such as 000000000 are left out.
      */
     public List<ObjectNode> lookupIdentifiers() {
         List<ObjectNode> all = patient.identifiers();

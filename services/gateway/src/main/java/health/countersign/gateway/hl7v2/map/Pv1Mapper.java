@@ -38,7 +38,10 @@ final class Pv1Mapper {
                         new ResourceUpdate(TYPE, identifier.path("value").asText(), List.of(identifier)));
     }
 
-    /** Returns the visit update of an ADT message. A visit without a number is identified by its admission time. */
+    /**
+     * Returns the Encounter update for an ADT message. A visit without a visit number is identified by its admission
+     * time.
+     */
     static Optional<ResourceUpdate> updated(MappingContext context, SegmentGroup group) {
         String event = context.message().event();
         Optional<ResourceUpdate> visit = referenced(context, group)
@@ -120,8 +123,8 @@ final class Pv1Mapper {
     }
 
     /**
-     * Returns one FHIR resource update for each segment that has a code in the given field. A DG1 or PR1 segment
-     * without a code is also mapped if the following field has a description.
+     * Returns one FHIR resource update for each segment that has a code in the given field. DG1 and PR1 segments need
+     * no code if they have a description, which is in the field after the code.
      */
     private static List<ResourceUpdate> mapSegments(
             MappingContext context,

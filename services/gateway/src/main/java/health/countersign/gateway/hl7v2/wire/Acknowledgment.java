@@ -14,8 +14,8 @@ import java.util.Set;
  */
 public record Acknowledgment(Hl7Message message, Optional<Hl7Error> error, List<Hl7Error> warnings) {
     /**
-     * The maximum size of an acknowledgment, in bytes. Many senders read at most 4,096 bytes, once, and assume that
-     * they have the whole acknowledgment. That limit includes 3 bytes of MLLP framing.
+     * The maximum size of an acknowledgment, in bytes. Many senders make a single read of at most 4,096 bytes, and
+     * treat the result as the whole acknowledgment. Those 4,096 bytes must also hold 3 bytes of MLLP framing.
      */
     private static final int MAX_BYTES = 4_000;
 

@@ -19,8 +19,9 @@ import java.util.stream.Stream;
  */
 final class CharsetDetector {
     /**
-     * Maps the character set names of HL7 table 0211 that Java does not know to Java's names. 8859/1 maps to
-     * Windows-1252, because senders that declare 8859/1 often send Windows-1252 characters.
+     * Translates the character set names that Java does not know. The key is a name from HL7 table 0211, and the value
+     * is Java's name. 8859/1 maps to Windows-1252, because senders that declare 8859/1 often send Windows-1252
+     * characters.
      */
     private static final Map<String, String> NAMES = Map.of(
             "8859/1", "windows-1252",
@@ -57,8 +58,9 @@ final class CharsetDetector {
     }
 
     /**
-     * Decodes the bytes of an HL7 v2 hexadecimal escape sequence. It uses {@code fallback} if they are invalid in the
-     * message's character set. That can happen because the rest of the message may be pure ASCII.
+     * Decodes the bytes of an HL7 v2 hexadecimal escape sequence. It uses {@code fallback} if the bytes are invalid in
+     * the message's character set. That character set can be wrong for them, because it may have been detected from
+     * text that is pure ASCII.
      */
     static String read(byte[] bytes, Charset charset, Charset fallback) {
         return new String(bytes, canDecode(charset, bytes) ? charset : fallback);

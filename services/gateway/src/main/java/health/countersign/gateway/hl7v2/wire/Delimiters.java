@@ -8,7 +8,7 @@ import java.util.Optional;
 record Delimiters(char field, char component, char repetition, char escape, char subcomponent) {
     static final Delimiters DEFAULT = new Delimiters('|', '^', '~', '\\', '&');
 
-    /** The stand-in for a delimiter that MSH-2 omits. This character never occurs in text. */
+    /** The value that represents a delimiter that is missing from MSH-2. This character never occurs in text. */
     private static final char NONE = '\uFFFF';
 
     /**

@@ -42,8 +42,9 @@ public record Hl7Batch(List<Buffer> messages, boolean wrapped) {
     }
 
     /**
-     * Returns whether a piece of the input is a single batch or file header or trailer (BHS, BTS, FHS or FTS). Returns
-     * false if other segments follow that line. The piece is then treated as an invalid message.
+     * Returns whether a piece of the input consists of exactly one BHS, BTS, FHS or FTS segment. These are the headers
+     * and trailers of HL7 batches and files. If other segments follow, the result is false, and the piece is treated as
+     * an invalid message.
      */
     private static boolean isEnvelope(String piece) {
         String text = trim(piece);

@@ -18,8 +18,8 @@ public final class SegmentBuilder {
     private final List<String> fields = new ArrayList<>();
 
     /**
-     * The offset between an HL7 field number and its index in {@code fields}: the index is the number minus this
-     * offset. Header segments such as MSH have a different offset, because their field 1 is the separator itself.
+     * The number to subtract from an HL7 field number to get its index in {@code fields}. It is different for header
+     * segments such as MSH, because their field 1 is the field separator itself.
      */
     private final int shift;
 

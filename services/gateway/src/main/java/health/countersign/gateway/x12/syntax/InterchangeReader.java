@@ -24,7 +24,7 @@ public final class InterchangeReader {
 
     /**
      * The logger of the StAEDI parser. Its level is raised to stop StAEDI from printing its schemas to standard error.
-     * The logger is held in a field, because its level would be lost if it were garbage collected.
+     * This field keeps the logger from being garbage collected, which would reset the level.
      */
     private static final Logger LIBRARY = Logger.getLogger("io.xlate.edi");
 

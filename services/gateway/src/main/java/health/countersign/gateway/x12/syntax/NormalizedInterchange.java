@@ -17,9 +17,9 @@ import java.util.regex.Pattern;
  */
 public record NormalizedInterchange(Delimiters delimiters, String text) {
     /**
-     * A character that replaces the repetition separator (ISA11), so that the parser never splits an element into
-     * repetitions. This is safe, because no element of an 837 repeats. It is needed because some senders put a letter
-     * in ISA11, or use the separator in names.
+     * The character that replaces the repetition separator (ISA11), so that the parser never splits an element into
+     * repetitions. Some senders put a letter in ISA11, or use the separator inside names. The replacement is safe,
+     * because no element of an 837 repeats.
      */
     private static final char NO_REPETITION = '\u0007';
 
