@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  */
 public record Amendment(
         ConsortiumDocument document,
-        Optional<LedgerChain> chain,
+        Optional<BlockchainTrustAnchor> chain,
         List<String> forms,
         List<Contact> contacts,
         List<MemberSignature> signatures) {
@@ -98,7 +98,7 @@ public record Amendment(
         return JsonTrees.object(
                 "v", 1L,
                 "document", document.tree(),
-                "ledger", chain.map(LedgerChain::tree).orElse(null),
+                "ledger", chain.map(BlockchainTrustAnchor::tree).orElse(null),
                 "forms", List.<Object>copyOf(forms),
                 "contacts", JsonTrees.list(contacts, Contact::tree),
                 "signatures", JsonTrees.list(signatures, MemberSignature::tree));
@@ -115,7 +115,7 @@ public record Amendment(
                     fields.object("document", ConsortiumDocument::of),
                     fields.raw("ledger") == null
                             ? Optional.empty()
-                            : Optional.of(fields.object("ledger", LedgerChain::of)),
+                            : Optional.of(fields.object("ledger", BlockchainTrustAnchor::of)),
                     fields.list("forms", form -> Objects.requireNonNull((String) form)),
                     fields.list("contacts", Contact::of),
                     fields.list("signatures", MemberSignature::of));

@@ -1,6 +1,6 @@
 package health.countersign.domain;
 
-import health.countersign.domain.Objection.Violation;
+import health.countersign.domain.BatchSealRefusal.Violation;
 import health.countersign.domain.ReviewResponse.Refusal;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -54,7 +54,7 @@ public final class BatchValidator {
                             .ifPresent(violation -> violations.add(
                                     new Violation(Optional.of(verdict.change().id()), violation))));
         }
-        return violations.subList(0, Math.min(violations.size(), Objection.MAX_VIOLATIONS));
+        return violations.subList(0, Math.min(violations.size(), BatchSealRefusal.MAX_VIOLATIONS));
     }
 
     /**

@@ -20,7 +20,7 @@ public record Consortium(
         ConsortiumDocument document,
         List<MemberSignature> signatures,
         List<String> lanes,
-        Optional<LedgerChain> chain,
+        Optional<BlockchainTrustAnchor> chain,
         List<MemberSignature> annexSignatures) {
     private static final String CHAIN = "ledger";
 
@@ -50,7 +50,8 @@ public record Consortium(
      * Returns the bytes that members sign to bind the consortium document to its lanes and blockchain. This signed
      * statement is called the annex. Its format version is 2 if a blockchain is given, and 1 otherwise.
      */
-    public static byte[] annexBytes(ConsortiumDocument document, List<String> lanes, Optional<LedgerChain> chain) {
+    public static byte[] annexBytes(
+            ConsortiumDocument document, List<String> lanes, Optional<BlockchainTrustAnchor> chain) {
         Map<String, Object> annex = JsonTrees.object(
                 "v", chain.isPresent() ? 2L : 1L, "document", document.hash().hex(), "lanes", List.copyOf(lanes));
         chain.ifPresent(present -> annex.put(CHAIN, present.tree()));
@@ -98,7 +99,7 @@ public record Consortium(
                 fields.object("document", ConsortiumDocument::of),
                 fields.list("signatures", MemberSignature::of),
                 fields.list("lanes", String.class::cast),
-                fields.optionalObject(CHAIN, LedgerChain::of),
+                fields.optionalObject(CHAIN, BlockchainTrustAnchor::of),
                 fields.list("annexSignatures", MemberSignature::of));
         fields.end();
         if (!CanonicalJson.text(consortium.tree()).equals(CanonicalJson.text(tree))) {

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  */
 public final class Epoch {
     private final ConsortiumDocument document;
-    private final Optional<LedgerChain> chain;
+    private final Optional<BlockchainTrustAnchor> chain;
     private final List<Epoch> earlier;
     private final Optional<Amendment> amendment;
     private final List<OrganizationId> members;
@@ -21,7 +21,7 @@ public final class Epoch {
 
     private Epoch(
             ConsortiumDocument document,
-            Optional<LedgerChain> chain,
+            Optional<BlockchainTrustAnchor> chain,
             List<Epoch> earlier,
             Optional<Amendment> amendment) {
         this.document = document;
@@ -69,7 +69,7 @@ public final class Epoch {
      * Returns the blockchain's identity and the nodes that sign its blocks, or empty for a ledger without commit
      * proofs.
      */
-    public Optional<LedgerChain> chain() {
+    public Optional<BlockchainTrustAnchor> chain() {
         return chain;
     }
 

@@ -82,7 +82,7 @@ public sealed interface Event {
     record BatchSealed(Seal seal) implements Event {}
 
     /** An organization declined to seal a batch and gave its reasons. */
-    record BatchObjected(Objection objection) implements Event {}
+    record BatchObjected(BatchSealRefusal objection) implements Event {}
 
     /**
      * A batch has enough seals. This event records the final transaction before it is sent to the ledger.

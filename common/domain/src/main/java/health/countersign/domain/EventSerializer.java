@@ -108,12 +108,12 @@ public final class EventSerializer {
                     event -> JsonTrees.object(
                             "batch", event.objection().batch().tree(),
                             "organization", event.objection().organization().value(),
-                            "faults", JsonTrees.list(event.objection().violations(), Objection.Violation::tree),
+                            "faults", JsonTrees.list(event.objection().violations(), BatchSealRefusal.Violation::tree),
                             "signature", event.objection().signature().base64()),
-                    fields -> new BatchObjected(new Objection(
+                    fields -> new BatchObjected(new BatchSealRefusal(
                             fields.object("batch", BatchDraftId::of),
                             fields.value("organization", OrganizationId::new),
-                            fields.list("faults", Objection.Violation::of),
+                            fields.list("faults", BatchSealRefusal.Violation::of),
                             fields.value("signature", Signature::new)))),
             new EventType<>(
                     "transaction-assembled",

@@ -59,7 +59,7 @@ class BatchValidatorTest {
                 new EndorsedChange(opening.proposal(), opening.approvals().subList(0, 1), List.of());
 
         assertThat(validator.violations(batch(bare), state))
-                .containsExactly(new Objection.Violation(Optional.of(opening.id()), BatchValidityRule.QUORUM));
+                .containsExactly(new BatchSealRefusal.Violation(Optional.of(opening.id()), BatchValidityRule.QUORUM));
     }
 
     @Test
@@ -226,7 +226,7 @@ class BatchValidatorTest {
 
         assertThat(new BatchValidator(Epoch.first(document), ConsortiumFixture::verifies)
                         .violations(batch(read, unread), state))
-                .containsExactly(new Objection.Violation(Optional.of(unread.id()), BatchValidityRule.QUORUM));
+                .containsExactly(new BatchSealRefusal.Violation(Optional.of(unread.id()), BatchValidityRule.QUORUM));
     }
 
     @Test
@@ -240,7 +240,7 @@ class BatchValidatorTest {
                 new Batch(fixture.document.version(), other.lane(), 1, GENESIS, 1, List.of(opening), List.of());
 
         assertThat(validator.violations(misplaced, other))
-                .containsExactly(new Objection.Violation(Optional.of(opening.id()), BatchValidityRule.LANE));
+                .containsExactly(new BatchSealRefusal.Violation(Optional.of(opening.id()), BatchValidityRule.LANE));
     }
 
     @Test
@@ -260,7 +260,7 @@ class BatchValidatorTest {
 
     private List<BatchValidityRule> conditions(Batch batch) {
         return validator.violations(batch, state).stream()
-                .map(Objection.Violation::condition)
+                .map(BatchSealRefusal.Violation::condition)
                 .toList();
     }
 

@@ -51,12 +51,12 @@ class ByteVectorsTest {
     @Test
     void objectionMatchesVector() {
         BatchDraftId position = new BatchDraftId(2, 7, 1, new Digest(TestVectorFixtures.hex("55", 32)));
-        List<Objection.Violation> violations = List.of(
-                new Objection.Violation(
+        List<BatchSealRefusal.Violation> violations = List.of(
+                new BatchSealRefusal.Violation(
                         Optional.of(ChangeId.of(TestVectorFixtures.header())), BatchValidityRule.QUORUM),
-                new Objection.Violation(Optional.empty(), BatchValidityRule.PARENT));
+                new BatchSealRefusal.Violation(Optional.empty(), BatchValidityRule.PARENT));
 
-        assertThat(sha256(Objection.signedBytes(position, TestVectorFixtures.INSURER, violations)))
+        assertThat(sha256(BatchSealRefusal.signedBytes(position, TestVectorFixtures.INSURER, violations)))
                 .isEqualTo(vectors.get("objection-sha256"));
     }
 

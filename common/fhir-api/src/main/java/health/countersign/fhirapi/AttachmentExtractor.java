@@ -163,7 +163,7 @@ record AttachmentExtractor(StoreExecutor store, AttachmentFileService files, Bin
             }
             return found;
         };
-        return new BinaryLinkResolver(sender.baseUrl(), bundled, lookup)
+        return new BinaryFileReferenceAdder(sender.baseUrl(), bundled, lookup)
                 .edits(FhirJson.read(resource))
                 .apply(resource);
     }

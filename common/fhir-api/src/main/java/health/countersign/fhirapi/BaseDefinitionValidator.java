@@ -22,8 +22,8 @@ final class BaseDefinitionValidator {
     private Optional<BaseProfileValidator> validation = Optional.empty();
 
     /** Loads HAPI's FHIR validator if the configured validation mode needs it. */
-    Future<Void> start(Vertx vertx, ValidationMode mode) {
-        return mode == ValidationMode.STRUCTURE
+    Future<Void> start(Vertx vertx, ResourceValidationLevel mode) {
+        return mode == ResourceValidationLevel.STRUCTURE
                 ? Future.succeededFuture()
                 : BaseProfileValidator.start(vertx, THREADS, QUEUE)
                         .onSuccess(started -> validation = Optional.of(started))

@@ -70,7 +70,7 @@ record BinaryApi(
         (isStream(context.request()) ? uploadStream(context, caller) : uploadJson(context, caller))
                 .map(binary -> FhirResponseBuilder.of(201, BinaryUploadService.resource(binary))
                         .with("location", requests.baseUrl(context) + "/" + binary.path())
-                        .with("etag", BinaryResponseWriter.etag(binary)))
+                        .with("etag", AttachmentResponseWriter.etag(binary)))
                 .compose(response -> response.send(context))
                 .onFailure(failure -> context.fail(
                         context.response().closed()
@@ -145,15 +145,15 @@ record BinaryApi(
                 ? format.contains("json")
                 : String.valueOf(request.getHeader("accept")).contains("fhir+json");
         if (!json) {
-            return new BinaryResponseWriter(files).send(context, binary);
+            return new AttachmentResponseWriter(files).send(context, binary);
         }
         String resource = BinaryUploadService.resource(binary).toString();
         String withData = resource.substring(0, resource.length() - 1) + ","
                 + binary.attachment().field("data") + "}";
-        return new BinaryResponseWriter(files)
+        return new AttachmentResponseWriter(files)
                 .send(
                         context,
                         FhirResponseBuilder.of(200, withData.getBytes(StandardCharsets.UTF_8))
-                                .with("etag", BinaryResponseWriter.etag(binary)));
+                                .with("etag", AttachmentResponseWriter.etag(binary)));
     }
 }

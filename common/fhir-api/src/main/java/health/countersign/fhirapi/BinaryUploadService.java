@@ -100,7 +100,7 @@ record BinaryUploadService(LocalMember self, StoreExecutor store, AttachmentFile
         entry.putObject("response")
                 .put("status", "201 Created")
                 .put("location", baseUrl + "/" + binary.path())
-                .put("etag", BinaryResponseWriter.etag(binary));
+                .put("etag", AttachmentResponseWriter.etag(binary));
         return entry;
     }
 }

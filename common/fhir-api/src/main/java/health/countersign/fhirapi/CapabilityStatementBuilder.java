@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  * Builds the server's CapabilityStatement from the tables of resource types and search parameters that the server also
  * uses to handle requests.
  */
-record CapabilityStatementBuilder(LocalMember self, ValidationMode validation) {
+record CapabilityStatementBuilder(LocalMember self, ResourceValidationLevel validation) {
     private static final List<String> READ_INTERACTIONS = List.of("read", "vread", "history-instance", "search-type");
 
     private static final List<String> WRITE_INTERACTIONS = List.of("create", "update", "patch");
@@ -96,7 +96,7 @@ record CapabilityStatementBuilder(LocalMember self, ValidationMode validation) {
         statement.putArray("format").add("json").add("application/fhir+json");
         statement.putArray("patchFormat").add("application/json-patch+json").add("application/fhir+json");
         ObjectNode rest = statement.putArray("rest").addObject().put("mode", "server");
-        String checked = validation == ValidationMode.BASE
+        String checked = validation == ResourceValidationLevel.BASE
                 ? "On write, resources are validated against the complete FHIR base definitions."
                 : "On write, resources are validated for FHIR structure only.";
         rest.put("documentation", checked + " Searches support chained parameters and reverse chaining (_has).");

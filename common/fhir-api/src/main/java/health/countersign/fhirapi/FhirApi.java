@@ -34,7 +34,7 @@ public final class FhirApi {
         this.member = member;
         this.settings = settings;
         this.requests = new FhirRequestParser(
-                member.self().id(), settings, member.clock(), new BinaryResponseWriter(member.files()));
+                member.self().id(), settings, member.clock(), new AttachmentResponseWriter(member.files()));
     }
 
     /** Returns how a request's body is read. Resources may contain base64 attachments, and a Binary may be streamed. */

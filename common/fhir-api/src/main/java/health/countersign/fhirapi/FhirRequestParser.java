@@ -32,7 +32,7 @@ import java.util.stream.Stream;
  * resources in the body.
  */
 public record FhirRequestParser(
-        OrganizationId self, FhirSettings settings, InstantSource clock, BinaryResponseWriter downloads) {
+        OrganizationId self, FhirSettings settings, InstantSource clock, AttachmentResponseWriter downloads) {
     private static final String PATH = "/fhir";
 
     /**

@@ -17,7 +17,7 @@ import java.util.Optional;
 public record FhirSettings(
         Optional<URI> publicUrl,
         @Default("8s") Duration writeTimeout,
-        @Default("structure") ValidationMode validation) {
+        @Default("structure") ResourceValidationLevel validation) {
     /** The maximum time that a write request can wait for the outcome of its change. */
     static final Duration MAX_WAIT = Duration.ofSeconds(25);
 

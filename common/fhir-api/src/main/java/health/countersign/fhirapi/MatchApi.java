@@ -5,8 +5,8 @@ import health.countersign.fhirapi.plan.BundleRequest;
 import health.countersign.fhirapi.response.FhirResponseBuilder;
 import health.countersign.fhirapi.search.MatchRequest;
 import health.countersign.fhirapi.search.MatchSearch;
-import health.countersign.fhirapi.search.SearchVisibility;
-import health.countersign.member.api.ReadinessHandler;
+import health.countersign.fhirapi.search.OrganizationReadStatus;
+import health.countersign.member.api.ReadModelReadyGate;
 import health.countersign.member.audit.AccessAuditor;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.runtime.StoreExecutor;
@@ -34,7 +34,7 @@ record MatchApi(LocalMember self, StoreExecutor store, FhirRequestParser request
         }
         List<Map.Entry<String, String>> query = FhirRequestParser.parameters(context);
         Supplier<byte[]> body = FhirRequestParser.body(context);
-        SearchVisibility searchVisibility = SearchVisibility.of(self, ReadinessHandler.isBehind(context));
+        OrganizationReadStatus searchVisibility = OrganizationReadStatus.of(self, ReadModelReadyGate.isBehind(context));
         String baseUrl = requests.baseUrl(context);
         Optional<String> purpose = PurposeOfUseParser.of(context.request());
         store.compute(() -> parse(BundleRequest.parseJson(body.get()), query))

@@ -22,7 +22,7 @@ class BaseDefinitionValidatorTest {
             {"resourceType": "Observation", "status": "final", "code": {"text": "Weight"}, "valueString": "72 kg",
              "dataAbsentReason": {"text": "not asked"}}""";
 
-    private static Optional<Problem> validate(ValidationMode validation) {
+    private static Optional<Problem> validate(ResourceValidationLevel validation) {
         BaseDefinitionValidator check = new BaseDefinitionValidator();
         check.start(VERTX, validation).await();
         Optional<Problem> problem = check.check(CONTRADICTION.getBytes(UTF_8)).await();
@@ -32,8 +32,8 @@ class BaseDefinitionValidatorTest {
 
     @Test
     void checksInvariantsOnlyInBaseMode() {
-        assertThat(validate(ValidationMode.STRUCTURE)).isEmpty();
-        assertThat(validate(ValidationMode.BASE)).hasValueSatisfying(problem -> {
+        assertThat(validate(ResourceValidationLevel.STRUCTURE)).isEmpty();
+        assertThat(validate(ResourceValidationLevel.BASE)).hasValueSatisfying(problem -> {
             assertThat(problem.status()).isEqualTo(422);
             assertThat(OperationOutcomeIssue.of(problem))
                     .anyMatch(issue -> issue.text().contains("obs-6"));

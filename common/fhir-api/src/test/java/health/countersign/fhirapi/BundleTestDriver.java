@@ -15,7 +15,7 @@ import health.countersign.fhirapi.plan.BundleRequest;
 import health.countersign.fhirapi.plan.BundleRequest.Sender;
 import health.countersign.fhirapi.plan.ChangePartitioner;
 import health.countersign.fhirapi.plan.EntryDecision;
-import health.countersign.fhirapi.plan.ResourceWrite;
+import health.countersign.fhirapi.plan.RequestedResourceWrite;
 import health.countersign.fhirapi.response.FhirResourceRenderer;
 import health.countersign.member.InMemoryConsortium;
 import health.countersign.member.submit.ErasedDataCheckMode;
@@ -98,7 +98,7 @@ public final class BundleTestDriver implements AutoCloseable {
         ChangePartitioner.of(plan.writes()).forEach(group -> {
             String outcome = write(
                     organization,
-                    ResourceWrite.submission(
+                    RequestedResourceWrite.submission(
                             group.stream().map(plan.writes()::get).toList(), ""));
             group.forEach(index -> results.replace(index, outcome));
         });

@@ -94,7 +94,7 @@ class CapabilityStatementBuilderTest {
     private JsonNode statement(String organization, Optional<SmartConfiguration> smart) throws Exception {
         try (InMemoryConsortium consortium = new InMemoryConsortium(directory)) {
             CapabilityStatementBuilder capabilities = new CapabilityStatementBuilder(
-                    consortium.member(organization).self(), ValidationMode.STRUCTURE);
+                    consortium.member(organization).self(), ResourceValidationLevel.STRUCTURE);
             return capabilities.statement("https://records.example.org/fhir", smart);
         }
     }

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import health.countersign.domain.CardId;
 import health.countersign.fhirapi.search.FhirReader;
+import health.countersign.fhirapi.search.OrganizationReadStatus;
 import health.countersign.fhirapi.search.SearchQuery;
-import health.countersign.fhirapi.search.SearchVisibility;
 import health.countersign.fhirapi.search.SearchWarning;
 import health.countersign.member.InMemoryConsortium;
 import health.countersign.platform.auth.Caller;
@@ -87,7 +87,7 @@ class ChainsTest {
                                 session,
                                 caller,
                                 request.permission(),
-                                SearchVisibility.of(node.self(), false),
+                                OrganizationReadStatus.of(node.self(), false),
                                 BundleTestDriver.BASE)))
                 .page();
     }

@@ -9,9 +9,9 @@ import health.countersign.domain.Event.ProposalSubmitted;
 import health.countersign.fhirapi.plan.BundleRequest;
 import health.countersign.fhirapi.plan.BundleRequest.Sender;
 import health.countersign.fhirapi.plan.FeedTest;
-import health.countersign.fhirapi.plan.ResourceWrite;
+import health.countersign.fhirapi.plan.RequestedResourceWrite;
+import health.countersign.store.proposal.AutoResubmissionTable;
 import health.countersign.store.proposal.ProposalTable;
-import health.countersign.store.proposal.ResubmissionTable;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -155,10 +155,11 @@ class SourceMatchingTest extends NightlyExportFixture {
         String sodium = MONDAY.get(2).replace("Potassium", "Sodium");
         send(A, posts(IdScheme.FILE, MONDAY.subList(0, 2)));
         Sender sender = driver.sender(A);
-        ResourceWrite first = driver.plan(sender, posts(IdScheme.FILE, List.of(MONDAY.get(2))))
+        RequestedResourceWrite first = driver.plan(sender, posts(IdScheme.FILE, List.of(MONDAY.get(2))))
                 .writes()
                 .get(0);
-        ProposalSubmitted waiting = driver.consortium().member(A).sign(ResourceWrite.submission(List.of(first), ""));
+        ProposalSubmitted waiting =
+                driver.consortium().member(A).sign(RequestedResourceWrite.submission(List.of(first), ""));
 
         assertThat(send(A, posts(IdScheme.FILE, List.of(sodium)))).containsExactly("written");
         assertThat(send(A, posts(IdScheme.FILE, List.of(sodium)))).containsExactly("200");
@@ -209,11 +210,11 @@ class SourceMatchingTest extends NightlyExportFixture {
     @EnumSource
     void patientWithPendingRegistrationGetsOneCard(IdScheme idScheme) {
         Sender sender = driver.sender(A);
-        ResourceWrite first =
+        RequestedResourceWrite first =
                 driver.plan(sender, posts(idScheme, MONDAY)).writes().get(0);
-        driver.consortium().member(A).sign(ResourceWrite.submission(List.of(first), ""));
+        driver.consortium().member(A).sign(RequestedResourceWrite.submission(List.of(first), ""));
 
-        Map<Integer, ResourceWrite> next =
+        Map<Integer, RequestedResourceWrite> next =
                 driver.plan(sender, posts(idScheme, FRIDAY)).writes();
 
         assertThat(next).hasSize(4).allSatisfy((index, write) -> {
@@ -227,14 +228,15 @@ class SourceMatchingTest extends NightlyExportFixture {
     void expiredRegistrationDoesNotCreateSecondCard(IdScheme idScheme) {
         Sender sender = driver.sender(A);
         List<String> monday = withoutIdentifiers(MONDAY);
-        ResourceWrite first =
+        RequestedResourceWrite first =
                 driver.plan(sender, posts(idScheme, monday)).writes().get(0);
-        ProposalSubmitted late = driver.consortium().member(A).sign(ResourceWrite.submission(List.of(first), ""));
+        ProposalSubmitted late =
+                driver.consortium().member(A).sign(RequestedResourceWrite.submission(List.of(first), ""));
         driver.consortium()
                 .member(A)
                 .database()
                 .write(session -> {
-                    new ResubmissionTable(session).add(late.proposal().id(), Duration.ofDays(1));
+                    new AutoResubmissionTable(session).add(late.proposal().id(), Duration.ofDays(1));
                     return new ProposalTable(session)
                             .recordOutcome(new ProposalExpired(
                                     ChangeRef.of(late.proposal()),
@@ -248,9 +250,9 @@ class SourceMatchingTest extends NightlyExportFixture {
 
     @Test
     void updateDuringPendingRegistrationUsesSameCard() {
-        Map<Integer, ResourceWrite> first =
+        Map<Integer, RequestedResourceWrite> first =
                 driver.plan(single(withoutIdentifiers(MONDAY).get(0))).writes();
-        driver.consortium().member(A).sign(ResourceWrite.submission(List.copyOf(first.values()), ""));
+        driver.consortium().member(A).sign(RequestedResourceWrite.submission(List.copyOf(first.values()), ""));
 
         assertThat(driver.plan(single(withoutIdentifiers(FRIDAY).get(0)))
                         .writes()

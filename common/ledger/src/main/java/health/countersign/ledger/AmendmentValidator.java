@@ -1,10 +1,10 @@
 package health.countersign.ledger;
 
 import health.countersign.domain.Amendment;
+import health.countersign.domain.BlockchainTrustAnchor;
 import health.countersign.domain.ConsortiumDocument;
 import health.countersign.domain.ConsortiumVersion;
 import health.countersign.domain.Epoch;
-import health.countersign.domain.LedgerChain;
 import health.countersign.domain.Organization;
 import health.countersign.domain.PublicKey;
 import java.util.HashSet;
@@ -59,8 +59,8 @@ public final class AmendmentValidator {
                 && next.ledger().equals(old.ledger())
                 && amendment
                         .chain()
-                        .map(LedgerChain::chain)
-                        .equals(before.chain().map(LedgerChain::chain));
+                        .map(BlockchainTrustAnchor::chain)
+                        .equals(before.chain().map(BlockchainTrustAnchor::chain));
         return unless(same, "the number of lanes, the ledger and its chain id cannot be changed")
                 .or(() -> unless(
                         amendment.forms().containsAll(before.features()),

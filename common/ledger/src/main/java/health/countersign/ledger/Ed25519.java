@@ -28,7 +28,7 @@ public final class Ed25519 implements SignatureVerifier {
     private static final int SEED_BYTES = 32;
 
     private final Provider provider;
-    private final SynchronizedLruCache<PublicKey, Optional<SignaturePool>> verifiers =
+    private final SynchronizedLruCache<PublicKey, Optional<SignatureInstancePool>> verifiers =
             new SynchronizedLruCache<>(MAX_KEYS);
 
     private Ed25519(Provider provider) {
@@ -76,7 +76,7 @@ public final class Ed25519 implements SignatureVerifier {
         byte[] publicKey = new byte[SEED_BYTES];
         org.bouncycastle.math.ec.rfc8032.Ed25519.generatePublicKey(seed, 0, publicKey, 0);
         PrivateKey key = privateKey(seed);
-        return new SigningKey(PublicKey.of(publicKey), new SignaturePool(() -> {
+        return new SigningKey(PublicKey.of(publicKey), new SignatureInstancePool(() -> {
             java.security.Signature signature = signature();
             signature.initSign(key);
             return signature;
@@ -88,19 +88,19 @@ public final class Ed25519 implements SignatureVerifier {
         return Bytes.random(SEED_BYTES).array();
     }
 
-    private Optional<SignaturePool> verifier(PublicKey key) {
+    private Optional<SignatureInstancePool> verifier(PublicKey key) {
         if (!PublicKeyValidator.isValid(key)) {
             return Optional.empty();
         }
         java.security.PublicKey decoded = publicKey(key);
-        return Optional.of(new SignaturePool(() -> {
+        return Optional.of(new SignatureInstancePool(() -> {
             java.security.Signature signature = signature();
             signature.initVerify(decoded);
             return signature;
         }));
     }
 
-    private static boolean verifies(SignaturePool pool, byte[] message, byte[] bytes) {
+    private static boolean verifies(SignatureInstancePool pool, byte[] message, byte[] bytes) {
         return pool.execute(signature -> {
             signature.update(message);
             try {

@@ -6,9 +6,9 @@ import health.countersign.domain.Signature;
 /** An Ed25519 private key that can sign but never exposes its key material. Thread-safe. */
 public final class SigningKey {
     private final PublicKey publicKey;
-    private final SignaturePool signatures;
+    private final SignatureInstancePool signatures;
 
-    SigningKey(PublicKey publicKey, SignaturePool signatures) {
+    SigningKey(PublicKey publicKey, SignatureInstancePool signatures) {
         this.publicKey = publicKey;
         this.signatures = signatures;
     }

@@ -6,7 +6,7 @@ import static health.countersign.ledger.LedgerConsortiumFixture.PHARMACY;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.domain.Amendment;
-import health.countersign.domain.LedgerChain;
+import health.countersign.domain.BlockchainTrustAnchor;
 import health.countersign.domain.Organization;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.PublicKey;
@@ -94,7 +94,8 @@ class AmendmentValidatorTest {
         PublicKey none = new PublicKey("A".repeat(43));
         Organization.Keys keys = member(CLINIC).keys();
         Organization weak = with(CLINIC, new Organization.Keys(none, keys.seal(), keys.recovery(), keys.wrapping()));
-        LedgerChain chain = new LedgerChain("chain", List.of(new LedgerChain.Validator(none, 1)));
+        BlockchainTrustAnchor chain =
+                new BlockchainTrustAnchor("chain", List.of(new BlockchainTrustAnchor.Validator(none, 1)));
 
         assertThat(violation(SECOND, SECOND.amend().with(weak))).contains("a public key of clinic is invalid");
         assertThat(violation(SECOND, SECOND.amend().onChain(chain)))
@@ -134,9 +135,10 @@ class AmendmentValidatorTest {
         return new Organization(id, id.value(), Set.of(new Role("medical")), keys);
     }
 
-    private static LedgerChain chain(String id, String node) {
-        return new LedgerChain(
+    private static BlockchainTrustAnchor chain(String id, String node) {
+        return new BlockchainTrustAnchor(
                 id,
-                List.of(new LedgerChain.Validator(CONSORTIUM.key(CLINIC, node).publicKey(), 10)));
+                List.of(new BlockchainTrustAnchor.Validator(
+                        CONSORTIUM.key(CLINIC, node).publicKey(), 10)));
     }
 }

@@ -3,13 +3,13 @@ package health.countersign.ledger;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import health.countersign.domain.Batch;
+import health.countersign.domain.BlockchainTrustAnchor;
 import health.countersign.domain.CardId;
 import health.countersign.domain.Consortium;
 import health.countersign.domain.ConsortiumDocument;
 import health.countersign.domain.ConsortiumVersion;
 import health.countersign.domain.Digest;
 import health.countersign.domain.EndorsedChange;
-import health.countersign.domain.LedgerChain;
 import health.countersign.domain.Organization;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Parties;
@@ -124,8 +124,8 @@ public final class LedgerConsortiumFixture {
     }
 
     /** Returns this consortium's file with the given blockchain added to it, signed again by all members. */
-    public Consortium onChain(LedgerChain chain) {
-        Optional<LedgerChain> agreed = Optional.of(chain);
+    public Consortium onChain(BlockchainTrustAnchor chain) {
+        Optional<BlockchainTrustAnchor> agreed = Optional.of(chain);
         byte[] annex = Consortium.annexBytes(consortium.document(), consortium.lanes(), agreed);
         return new Consortium(
                 consortium.document(), consortium.signatures(), consortium.lanes(), agreed, signByAll(annex));

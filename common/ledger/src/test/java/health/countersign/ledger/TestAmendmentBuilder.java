@@ -1,10 +1,10 @@
 package health.countersign.ledger;
 
 import health.countersign.domain.Amendment;
+import health.countersign.domain.BlockchainTrustAnchor;
 import health.countersign.domain.ConsortiumDocument;
 import health.countersign.domain.ConsortiumVersion;
 import health.countersign.domain.EndorsementPolicy;
-import health.countersign.domain.LedgerChain;
 import health.countersign.domain.Organization;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.PolicyParser;
@@ -35,7 +35,7 @@ public final class TestAmendmentBuilder {
     private final Map<Section, SectionAccessRules> sections;
     private final List<Amendment.Contact> contacts = new ArrayList<>();
     private EndorsementPolicy sealPolicy;
-    private Optional<LedgerChain> chain;
+    private Optional<BlockchainTrustAnchor> chain;
     private List<String> features = ProtocolFeature.supportedNames();
 
     TestAmendmentBuilder(TestEpoch before) {
@@ -102,7 +102,7 @@ public final class TestAmendmentBuilder {
         return this;
     }
 
-    public TestAmendmentBuilder onChain(LedgerChain next) {
+    public TestAmendmentBuilder onChain(BlockchainTrustAnchor next) {
         chain = Optional.of(next);
         return this;
     }

@@ -2,6 +2,7 @@ package health.countersign.ledger;
 
 import health.countersign.domain.Amendment;
 import health.countersign.domain.Batch;
+import health.countersign.domain.BlockchainTrustAnchor;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Consortium;
@@ -15,7 +16,6 @@ import health.countersign.domain.Handover;
 import health.countersign.domain.Header;
 import health.countersign.domain.HeaderExtensions;
 import health.countersign.domain.KeyId;
-import health.countersign.domain.LedgerChain;
 import health.countersign.domain.Nonce;
 import health.countersign.domain.Organization;
 import health.countersign.domain.OrganizationId;
@@ -63,7 +63,7 @@ public final class TestEpoch {
     }
 
     /** Returns the founding epoch on the given chain. */
-    public static TestEpoch first(LedgerConsortiumFixture fixture, LedgerChain chain) {
+    public static TestEpoch first(LedgerConsortiumFixture fixture, BlockchainTrustAnchor chain) {
         Consortium agreed = fixture.onChain(chain);
         return new TestEpoch(fixture, agreed, Epoch.first(agreed));
     }

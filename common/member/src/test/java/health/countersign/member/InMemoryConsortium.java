@@ -45,8 +45,8 @@ import health.countersign.rules.rule.SharedRuleCatalog;
 import health.countersign.store.Database;
 import health.countersign.store.TestStoreFactory;
 import health.countersign.store.content.Content;
+import health.countersign.store.engine.ReadModelDatabaseSettings;
 import health.countersign.store.engine.SqlSession;
-import health.countersign.store.engine.StoreSettings;
 import health.countersign.store.entry.EntryTable;
 import health.countersign.store.ledger.CommittedChange;
 import health.countersign.store.ledger.EpochTable;
@@ -157,7 +157,7 @@ public final class InMemoryConsortium implements AutoCloseable {
     }
 
     private final Path directory;
-    private final Function<OrganizationId, StoreSettings> stores;
+    private final Function<OrganizationId, ReadModelDatabaseSettings> stores;
     private final LocalConsortiumCreator founding;
     private final FoundingResult foundingResult;
     private final Map<String, MemberNode> nodes = new HashMap<>();
@@ -169,7 +169,8 @@ public final class InMemoryConsortium implements AutoCloseable {
     }
 
     /** Creates a consortium whose members use the store settings that the function returns. */
-    public InMemoryConsortium(Path directory, Function<OrganizationId, StoreSettings> stores) throws Exception {
+    public InMemoryConsortium(Path directory, Function<OrganizationId, ReadModelDatabaseSettings> stores)
+            throws Exception {
         this.directory = directory;
         this.stores = stores;
         founding = new LocalConsortiumCreator(directory.resolve("consortium"), ED25519);

@@ -12,12 +12,12 @@ import health.countersign.domain.ProtocolFeature;
 import health.countersign.ledger.AmendmentSignatureCounter;
 import health.countersign.ledger.AmendmentSigningStatus;
 import health.countersign.ledger.AmendmentValidator;
-import health.countersign.member.amendment.AmendmentHandler;
+import health.countersign.member.amendment.SignedAmendmentActivator;
 import health.countersign.member.api.ApiScopes;
 import health.countersign.member.audit.AccessAuditor;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.runtime.StoreExecutor;
-import health.countersign.member.view.AmendmentImpact;
+import health.countersign.member.view.CardsBlockedByAmendment;
 import health.countersign.member.view.ConsortiumStatusRenderer;
 import health.countersign.member.view.ProposalStatusRenderer;
 import health.countersign.platform.auth.Caller;
@@ -45,7 +45,7 @@ import java.util.concurrent.TimeUnit;
 record AmendmentApi(
         LocalMember self,
         StoreExecutor store,
-        AmendmentHandler amendments,
+        SignedAmendmentActivator amendments,
         CertificateExpiryReporter certificates,
         InstantSource clock,
         ProposalStatusRenderer proposals,
@@ -162,13 +162,13 @@ record AmendmentApi(
                 .onFailure(context::fail);
     }
 
-    private List<AmendmentImpact> impacts(SqlSession session, Amendment amendment) {
+    private List<CardsBlockedByAmendment> impacts(SqlSession session, Amendment amendment) {
         Epoch latest = self.epoch();
         requireFollows(latest, amendment);
-        return AmendmentImpact.of(session, self.id(), latest, latest.next(amendment));
+        return CardsBlockedByAmendment.of(session, self.id(), latest, latest.next(amendment));
     }
 
-    private Future<Void> audit(Caller caller, List<AmendmentImpact> impacts, Optional<String> purpose) {
+    private Future<Void> audit(Caller caller, List<CardsBlockedByAmendment> impacts, Optional<String> purpose) {
         List<CardId> cards = impacts.stream()
                 .flatMap(each -> each.cards().stream())
                 .distinct()
@@ -176,10 +176,10 @@ record AmendmentApi(
         return cards.isEmpty() ? Future.succeededFuture() : auditor.record(caller, cards, "list", purpose);
     }
 
-    private static ObjectNode tree(List<AmendmentImpact> impacts) {
+    private static ObjectNode tree(List<CardsBlockedByAmendment> impacts) {
         ObjectNode body = JSON.createObjectNode();
         ArrayNode list = body.putArray("stranded");
-        for (AmendmentImpact each : impacts) {
+        for (CardsBlockedByAmendment each : impacts) {
             ObjectNode node =
                     list.addObject().put("section", each.section().wire()).put("count", each.count());
             each.cards().stream().map(CardId::value).forEach(node.putArray("cards")::add);

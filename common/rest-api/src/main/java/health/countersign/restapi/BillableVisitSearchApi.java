@@ -9,8 +9,8 @@ import health.countersign.member.api.RequestParameterParser;
 import health.countersign.member.audit.AccessAuditor;
 import health.countersign.member.citation.BillableVisit;
 import health.countersign.member.citation.BillableVisitFinder;
+import health.countersign.member.citation.BillableVisitQuery;
 import health.countersign.member.citation.ClaimCitationCollector;
-import health.countersign.member.citation.VisitQuery;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.platform.auth.Caller;
@@ -39,7 +39,7 @@ record BillableVisitSearchApi(
         boolean isOwn = BearerAuthHandler.caller(context).organization().equals(self.id());
         Caller caller = BearerAuthHandler.caller(context, isOwn ? ApiScopes.WRITE : ApiScopes.CITE);
         CardId card = RequestParameterParser.card(context);
-        VisitQuery query = VisitQuery.of(context.queryParams());
+        BillableVisitQuery query = BillableVisitQuery.of(context.queryParams());
         Optional<String> purpose = PurposeOfUseParser.of(context.request());
         OrganizationId requester = caller.organization();
         String what = "citation search %s/%s".formatted(query.from(), query.to());

@@ -1,7 +1,7 @@
 package health.countersign.restapi;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import health.countersign.member.api.InlineAttachmentWriter;
+import health.countersign.member.api.AttachmentInliningResponseWriter;
 import health.countersign.member.attachment.AttachmentFileService;
 import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.platform.SequentialFutures;
@@ -90,7 +90,7 @@ record CardResponseWriter(StoreExecutor store, AttachmentFileService files) {
                 .filter(available::get)
                 .mapToObj(all::get)
                 .toList();
-        return new InlineAttachmentWriter(files, /* keepsReferences= */ true)
+        return new AttachmentInliningResponseWriter(files, /* keepsReferences= */ true)
                 .send(context, serialized.response(), all, restored);
     }
 }

@@ -4,7 +4,7 @@ import health.countersign.domain.Epoch;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Section;
 import health.countersign.member.api.ApiScopes;
-import health.countersign.member.api.ReadinessHandler;
+import health.countersign.member.api.ReadModelReadyGate;
 import health.countersign.member.audit.AccessAuditor;
 import health.countersign.member.emergency.PatientQuery;
 import health.countersign.member.emergency.PatientQueryClient;
@@ -81,7 +81,7 @@ final class EmergencyPatientSearchApi {
         if (wait.isPresent()) {
             throw tooManyQueries(context, wait.get());
         }
-        search(query, own ? otherRegistrars() : List.of(), ReadinessHandler.isBehind(context))
+        search(query, own ? otherRegistrars() : List.of(), ReadModelReadyGate.isBehind(context))
                 .compose(result -> auditor.record(
                                 caller, result.cards(), "patient query", Optional.of("ETREAT: " + query.reason()))
                         .map(own ? result.toClinician() : result.toService()))

@@ -2,7 +2,7 @@ package health.countersign.restapi;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.ledger.Ledger;
-import health.countersign.member.amendment.AmendmentHandler;
+import health.countersign.member.amendment.SignedAmendmentActivator;
 import health.countersign.member.api.SharedApiDependencies;
 import health.countersign.member.api.SubmissionPipeline;
 import health.countersign.member.audit.AccessAuditor;
@@ -26,7 +26,7 @@ public record MemberApiRouter(
         SharedApiDependencies context,
         RemoteClients remote,
         Ledger ledger,
-        AmendmentHandler amendments,
+        SignedAmendmentActivator amendments,
         CertificateExpiryReporter certificates) {
     private static final SwaggerUiHandler PAGE = new SwaggerUiHandler(document());
 
@@ -71,12 +71,12 @@ public record MemberApiRouter(
         new BillableVisitSearchApi(self, store, pipeline.citations(), auditor).mount(router);
         proofApi().mount(router);
         amendmentApi().mount(router);
-        new EpochSealingApi(self, store, amendments).mount(router);
+        new EpochStartSealApi(self, store, amendments).mount(router);
         new ErasureApi(self, store, pipeline.submitter(), clock, reports, auditor).mount(router);
         new EmergencyApi(self, store, pipeline.submitter(), clock, remote.emergencies(), auditor).mount(router);
         new EmergencyPatientSearchApi(self, store, remote.patientQueries(), auditor, clock).mount(router);
         new PossibleDuplicatesApi(self, store, pipeline.submitter(), auditor).mount(router);
-        new AttachmentApi(self, store, context.files()).mount(router);
+        new PeerAttachmentDownloadApi(self, store, context.files()).mount(router);
     }
 
     private ProofApi proofApi() {

@@ -7,7 +7,7 @@ import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Section;
 import health.countersign.member.api.ApiScopes;
-import health.countersign.member.api.ReadinessHandler;
+import health.countersign.member.api.ReadModelReadyGate;
 import health.countersign.member.api.RequestParameterParser;
 import health.countersign.member.audit.AccessAuditor;
 import health.countersign.member.citation.UnusedCitationRequestFinder;
@@ -139,7 +139,7 @@ record ReadApi(
     }
 
     private static void flagBehind(RoutingContext context, ArrayNode flags) {
-        if (ReadinessHandler.isBehind(context)) {
+        if (ReadModelReadyGate.isBehind(context)) {
             flags.addObject().put("code", "view-behind");
         }
     }

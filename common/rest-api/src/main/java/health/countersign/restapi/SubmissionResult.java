@@ -9,8 +9,8 @@ import health.countersign.member.submit.Submitter;
 import health.countersign.platform.http.ApiResponse;
 import health.countersign.platform.http.ProblemException;
 import health.countersign.store.engine.SqlSession;
+import health.countersign.store.proposal.AutoResubmissionTable;
 import health.countersign.store.proposal.Outbox.OutboxRecord;
-import health.countersign.store.proposal.ResubmissionTable;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
@@ -39,7 +39,7 @@ record SubmissionResult(ApiResponse response, List<OutboxRecord> linked) {
         for (Submission handover : new LinkedCardHandoverPlanner(self, session).of(submission)) {
             try {
                 OutboxRecord outboxRecord = submitter.signWithin(session, handover);
-                new ResubmissionTable(session).add(outboxRecord.change(), handover.deadline());
+                new AutoResubmissionTable(session).add(outboxRecord.change(), handover.deadline());
                 linked.add(outboxRecord);
             } catch (ProblemException refusal) {
                 warnings.add(notHandedOver(handover.card(), refusal));

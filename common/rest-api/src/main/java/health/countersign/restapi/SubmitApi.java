@@ -18,8 +18,8 @@ import health.countersign.platform.http.BearerAuthHandler;
 import health.countersign.platform.http.JsonBodyParser;
 import health.countersign.platform.http.PurposeOfUseParser;
 import health.countersign.store.engine.SqlSession;
+import health.countersign.store.proposal.AutoResubmissionTable;
 import health.countersign.store.proposal.Outbox.OutboxRecord;
-import health.countersign.store.proposal.ResubmissionTable;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
@@ -120,7 +120,7 @@ record SubmitApi(
     private record ChangeRequest(Submission submission, boolean repeat) {
         void registerResubmission(SqlSession session, OutboxRecord outboxRecord) {
             if (repeat) {
-                new ResubmissionTable(session).add(outboxRecord.change(), submission.deadline());
+                new AutoResubmissionTable(session).add(outboxRecord.change(), submission.deadline());
             }
         }
     }

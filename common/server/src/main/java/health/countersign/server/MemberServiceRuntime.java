@@ -8,7 +8,7 @@ import health.countersign.fhirapi.FhirApi;
 import health.countersign.fhirapi.FhirSettings;
 import health.countersign.fhirapi.write.DuplicateCardLinker;
 import health.countersign.ledger.Ledger;
-import health.countersign.member.amendment.AmendmentHandler;
+import health.countersign.member.amendment.SignedAmendmentActivator;
 import health.countersign.member.api.ApiScopes;
 import health.countersign.member.api.SharedApiDependencies;
 import health.countersign.member.api.SubmissionPipeline;
@@ -22,9 +22,9 @@ import health.countersign.member.emergency.PatientQueryClient;
 import health.countersign.member.emergency.RemoteEmergencyAccessClient;
 import health.countersign.member.erasure.ErasureCompletionHandler;
 import health.countersign.member.identity.LocalMember;
-import health.countersign.member.keyrecovery.KeyRecoveryService;
+import health.countersign.member.keyrecovery.MissingDataRecoveryService;
 import health.countersign.member.link.ConsentCopier;
-import health.countersign.member.reviewer.ClockTickResponder;
+import health.countersign.member.reviewer.BrokerTimeRequestResponder;
 import health.countersign.member.reviewer.ReviewHandler;
 import health.countersign.member.reviewer.Reviewer;
 import health.countersign.member.reviewer.StaleProposalExpiryPolicy;
@@ -42,15 +42,15 @@ import health.countersign.member.submit.Submitter;
 import health.countersign.member.view.EpochListener;
 import health.countersign.member.view.FindingCatalog;
 import health.countersign.member.view.LedgerFollowerService;
-import health.countersign.member.view.OutcomeHandler;
 import health.countersign.member.view.ProposalStatusRenderer;
 import health.countersign.member.view.ReadModelReadiness;
+import health.countersign.member.view.ReviewAndOutcomeRecorder;
 import health.countersign.member.view.StaleProposalExpirer;
 import health.countersign.member.view.StartupEndOffsets;
 import health.countersign.platform.auth.CrossOrganizationHttpClient;
 import health.countersign.platform.auth.MemberEndpointRegistry;
 import health.countersign.platform.auth.OutboundClientDependencies;
-import health.countersign.platform.auth.OutboundSettings;
+import health.countersign.platform.auth.PeerServiceCallSettings;
 import health.countersign.platform.auth.SmartConfiguration;
 import health.countersign.platform.log.EventConsumer;
 import health.countersign.platform.log.EventLog;
@@ -98,7 +98,7 @@ public final class MemberServiceRuntime {
             Duration outcomeRetention,
             Ledger ledger,
             InstantSource clock,
-            Optional<OutboundSettings> outbound,
+            Optional<PeerServiceCallSettings> outbound,
             FhirSettings fhir,
             CertificateExpiryReporter certificates,
             Optional<AttachmentSettings> attachments,
@@ -110,8 +110,8 @@ public final class MemberServiceRuntime {
     private final StoreExecutor store;
     private final ReviewHandler reviews;
     private final BatchSealingHandler seals;
-    private final ClockTickResponder clockTicks;
-    private final OutcomeHandler outcomes;
+    private final BrokerTimeRequestResponder clockTicks;
+    private final ReviewAndOutcomeRecorder outcomes;
     private final StaleProposalExpirer lostOutcomes;
     private final LedgerFollowerService follower;
     private final Submitter submitter;
@@ -124,10 +124,10 @@ public final class MemberServiceRuntime {
     private final PeriodicTaskScheduler periodicTasks;
     private final ReadModelReadiness readiness;
     private final StartupEndOffsets startupOffsets;
-    private final KeyRecoveryService keys;
+    private final MissingDataRecoveryService keys;
     private final ErasureCompletionHandler receipts;
     private final Reviewer reviewer;
-    private final AmendmentHandler amendments;
+    private final SignedAmendmentActivator amendments;
     private final MemberEndpointRegistry endpoints;
     private final AttachmentFileService files;
     private final AttachmentDownloader attachments;
@@ -146,22 +146,22 @@ public final class MemberServiceRuntime {
         ProposalSigner signer = new ProposalSigner(self, resources, dependencies.clock(), log::brokerTime);
         StaleProposalExpiryPolicy retention = new StaleProposalExpiryPolicy(dependencies.outcomeRetention());
         this.reviewer = new Reviewer(self, rules, resources, retention, dependencies.clock());
-        this.clockTicks = new ClockTickResponder(self.id(), log);
+        this.clockTicks = new BrokerTimeRequestResponder(self.id(), log);
         this.lostOutcomes = new StaleProposalExpirer(self, memberContext, clockTicks, retention);
         this.periodicTasks = new PeriodicTaskScheduler(vertx);
         this.readiness = new ReadModelReadiness(vertx, store, self.id());
         this.startupOffsets = new StartupEndOffsets(log, self.document().lanes());
         this.files = new AttachmentFileService(vertx, store, dependencies.attachments(), dependencies.clock());
         this.receipts = new ErasureCompletionHandler(self, store, log, files);
-        this.keys = new KeyRecoveryService(self, memberContext, reviewer, receipts::onReceipt);
+        this.keys = new MissingDataRecoveryService(self, memberContext, reviewer, receipts::onReceipt);
         LaneStateProvider lanes = new LaneStateProvider(store, self.document().lanes());
         this.seals = new BatchSealingHandler(self, store, lanes, log);
         this.follower = new LedgerFollowerService(self, memberContext, lanes, seals);
         this.reviews = new ReviewHandler(self, reviewer, store, log, waiters, follower::catchUp);
-        this.amendments = new AmendmentHandler(vertx, self, store, log, seals);
+        this.amendments = new SignedAmendmentActivator(vertx, self, store, log, seals);
         this.submitter = new Submitter(vertx, store, signer, log, waiters, seals::ledgerNanos);
         Resubmitter resubmitter = new Resubmitter(self, signer, dependencies.clock());
-        this.outcomes = new OutcomeHandler(store, waiters, resubmitter, submitter, follower::catchUp);
+        this.outcomes = new ReviewAndOutcomeRecorder(store, waiters, resubmitter, submitter, follower::catchUp);
         this.resubmissionScheduler = new ResubmissionScheduler(store, resubmitter, submitter);
         this.joiner = new DuplicateCardLinker(
                 self, store, submitter, new ConsentCopier(self, store, submitter, dependencies.clock()));

@@ -11,7 +11,7 @@ import health.countersign.platform.operations.LogSettings;
 import health.countersign.platform.operations.ManagementSettings;
 import health.countersign.platform.settings.Default;
 import health.countersign.rules.RuleSettings;
-import health.countersign.store.engine.StoreSettings;
+import health.countersign.store.engine.ReadModelDatabaseSettings;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -36,7 +36,7 @@ public record MemberSettings(
         OrganizationId organization,
         Path consortium,
         Path keys,
-        StoreSettings store,
+        ReadModelDatabaseSettings store,
         HttpSettings http,
         AuthSettings auth,
         KafkaSettings kafka,

@@ -6,7 +6,7 @@ import health.countersign.fhirapi.response.OperationOutcomeFormatter;
 import health.countersign.ledger.BigchainDbLedger;
 import health.countersign.ledger.ConsortiumFile;
 import health.countersign.ledger.Ed25519;
-import health.countersign.member.api.ReadinessHandler;
+import health.countersign.member.api.ReadModelReadyGate;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.view.ReadModelReadiness;
 import health.countersign.platform.VerticleDependencies;
@@ -206,7 +206,7 @@ public final class MemberVerticle extends VerticleBase {
         platform.health().addInformational("issuers", authenticator::available);
         authenticator.followAmendments(member.endpoints());
         BearerAuthHandler bearer = new BearerAuthHandler(authenticator);
-        ReadinessHandler readinessHandler = new ReadinessHandler(member.readiness());
+        ReadModelReadyGate readinessHandler = new ReadModelReadyGate(member.readiness());
         router.route("/v1/*").handler(bearer).handler(readinessHandler);
         router.route("/fhir/*").handler(bearer).handler(readinessHandler);
         member.mount(router);

@@ -3,8 +3,8 @@ package health.countersign.server;
 import static health.countersign.processes.Eventually.await;
 import static health.countersign.processes.Eventually.until;
 
-import health.countersign.consortium.keys.Founder;
 import health.countersign.consortium.keys.FoundingAgreement;
+import health.countersign.consortium.keys.FoundingOrganization;
 import health.countersign.consortium.keys.LocalConsortiumCreator;
 import health.countersign.consortium.keys.LocalConsortiumCreator.FoundingResult;
 import health.countersign.domain.OrganizationId;
@@ -26,7 +26,7 @@ import health.countersign.member.submit.Submission;
 import health.countersign.platform.VerticleDependencies;
 import health.countersign.platform.auth.AuthSettings;
 import health.countersign.platform.auth.LocalTokenIssuer;
-import health.countersign.platform.auth.OutboundSettings.Local;
+import health.countersign.platform.auth.PeerServiceCallSettings.Local;
 import health.countersign.platform.http.ContractCheckingClientFactory;
 import health.countersign.platform.http.HttpSettings;
 import health.countersign.platform.log.EventLog;
@@ -45,7 +45,7 @@ import health.countersign.rules.RuleSettings;
 import health.countersign.rules.rule.SharedRuleCatalog;
 import health.countersign.store.Database;
 import health.countersign.store.engine.Durability;
-import health.countersign.store.engine.StoreSettings;
+import health.countersign.store.engine.ReadModelDatabaseSettings;
 import health.countersign.store.proposal.Outbox;
 import health.countersign.validator.ValidatorSettings;
 import health.countersign.validator.ValidatorVerticle;
@@ -94,7 +94,7 @@ final class EmbeddedConsortium {
     final BigchainDbLedger ledger;
     EventLog log;
     private final Path directory;
-    private final Function<OrganizationId, StoreSettings> stores;
+    private final Function<OrganizationId, ReadModelDatabaseSettings> stores;
     private final LocalConsortiumCreator founding;
     private final LocalTokenIssuer issuer;
     private final WebClient client;
@@ -109,11 +109,11 @@ final class EmbeddedConsortium {
         this(directory, inFiles(directory));
     }
 
-    static Function<OrganizationId, StoreSettings> inFiles(Path directory) {
-        return id -> StoreSettings.sqlite(file(directory, id), Durability.PROCESS);
+    static Function<OrganizationId, ReadModelDatabaseSettings> inFiles(Path directory) {
+        return id -> ReadModelDatabaseSettings.sqlite(file(directory, id), Durability.PROCESS);
     }
 
-    EmbeddedConsortium(Path directory, Function<OrganizationId, StoreSettings> stores) throws Exception {
+    EmbeddedConsortium(Path directory, Function<OrganizationId, ReadModelDatabaseSettings> stores) throws Exception {
         this.directory = directory;
         this.stores = stores;
         Ed25519 ed25519 = Ed25519.preferred();
@@ -146,7 +146,7 @@ final class EmbeddedConsortium {
         VerticleDependencies platform =
                 new VerticleDependencies(WallClock.system(), metrics, new HealthCheckRegistry(metrics));
         validator = await(vertx.deployVerticle(new ValidatorVerticle(validator(), platform)));
-        for (Founder founder : FoundingAgreement.localExample().founders()) {
+        for (FoundingOrganization founder : FoundingAgreement.localExample().founders()) {
             start(founder.id().value());
         }
         return this;

@@ -17,7 +17,7 @@ import health.countersign.domain.OrganizationId;
 import health.countersign.ledger.Ed25519;
 import health.countersign.platform.log.LogContents;
 import health.countersign.platform.log.Topic;
-import health.countersign.store.engine.StoreSettings;
+import health.countersign.store.engine.ReadModelDatabaseSettings;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonArray;
@@ -64,7 +64,7 @@ abstract class MemberApiTestBase {
     }
 
     /** Returns the store settings for each organization's read model. */
-    Function<OrganizationId, StoreSettings> stores() {
+    Function<OrganizationId, ReadModelDatabaseSettings> stores() {
         return EmbeddedConsortium.inFiles(directory);
     }
 

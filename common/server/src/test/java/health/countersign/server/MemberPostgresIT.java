@@ -10,7 +10,7 @@ import health.countersign.domain.OrganizationId;
 import health.countersign.member.InMemoryConsortium;
 import health.countersign.processes.LongRunning;
 import health.countersign.store.PostgresTestServer;
-import health.countersign.store.engine.StoreSettings;
+import health.countersign.store.engine.ReadModelDatabaseSettings;
 import health.countersign.store.proposal.Outbox;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
@@ -39,7 +39,7 @@ class MemberPostgresIT extends MemberIT {
             WHERE seq < (SELECT max(seq) FROM %1$s.transactions t WHERE t.lane = l.lane);
         """;
 
-    private final Map<OrganizationId, StoreSettings> stores = new HashMap<>();
+    private final Map<OrganizationId, ReadModelDatabaseSettings> stores = new HashMap<>();
     private PostgresTestServer postgres;
 
     @BeforeAll
@@ -59,8 +59,8 @@ class MemberPostgresIT extends MemberIT {
     }
 
     @Override
-    Function<OrganizationId, StoreSettings> stores() {
-        return id -> stores.computeIfAbsent(id, any -> StoreSettings.postgres(postgres.fresh()));
+    Function<OrganizationId, ReadModelDatabaseSettings> stores() {
+        return id -> stores.computeIfAbsent(id, any -> ReadModelDatabaseSettings.postgres(postgres.fresh()));
     }
 
     @Test

@@ -1,7 +1,7 @@
 package health.countersign.server;
 
 import health.countersign.domain.OrganizationId;
-import health.countersign.platform.auth.OutboundSettings;
+import health.countersign.platform.auth.PeerServiceCallSettings;
 import java.net.URI;
 import java.time.Duration;
 import java.util.HashMap;
@@ -15,10 +15,11 @@ import java.util.Optional;
 final class PeerSettingsBuilder {
     private PeerSettingsBuilder() {}
 
-    static OutboundSettings of(Map<OrganizationId, MemberVerticle> started, OutboundSettings.Local issuer) {
+    static PeerServiceCallSettings of(
+            Map<OrganizationId, MemberVerticle> started, PeerServiceCallSettings.Local issuer) {
         Map<String, URI> services = new HashMap<>();
         started.forEach((id, member) -> services.put(id.value(), URI.create("http://127.0.0.1:" + member.port())));
-        return new OutboundSettings(
+        return new PeerServiceCallSettings(
                 services, Optional.of("countersign"), Optional.empty(), Optional.of(issuer), Duration.ofSeconds(3));
     }
 }

@@ -5,10 +5,10 @@ import health.countersign.domain.Proposal;
 import health.countersign.domain.Section;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.OrphanFileTable;
+import health.countersign.store.proposal.AutoResubmissionTable;
 import health.countersign.store.proposal.ContentState;
 import health.countersign.store.proposal.ProposalState;
 import health.countersign.store.proposal.ProposalTable;
-import health.countersign.store.proposal.ResubmissionTable;
 import health.countersign.store.proposal.StoredProposal;
 import health.countersign.store.proposal.TouchVersionTable;
 import java.util.List;
@@ -111,7 +111,7 @@ public record ChangeContentEraser(SqlSession session) {
      */
     private void markErased(StoredProposal stored) {
         new ProposalTable(session).setContentState(stored.change(), ContentState.ERASED);
-        new ResubmissionTable(session).remove(stored.change());
+        new AutoResubmissionTable(session).remove(stored.change());
         if (stored.state() == ProposalState.SUBMITTED) {
             session.update("UPDATE proposals SET state = 'expired' WHERE ord = ?", stored.ord());
             new TouchVersionTable(session).removePending(stored.change());

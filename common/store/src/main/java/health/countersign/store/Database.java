@@ -1,13 +1,13 @@
 package health.countersign.store;
 
-import health.countersign.store.audit.AuditLogContinuityCheck;
+import health.countersign.store.audit.MissingAuditLogCheck;
 import health.countersign.store.engine.DatabaseDialect;
 import health.countersign.store.engine.GroupCommitWriter;
 import health.countersign.store.engine.PostgresEngine;
+import health.countersign.store.engine.ReadModelDatabaseSettings;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.engine.SqliteEngine;
 import health.countersign.store.engine.StoreException;
-import health.countersign.store.engine.StoreSettings;
 import health.countersign.store.engine.StoreUnavailableException;
 import java.io.IOException;
 import java.sql.SQLException;
@@ -36,7 +36,7 @@ public final class Database implements AutoCloseable {
      * Opens the database, assuming that callers time out after 30 seconds. That is also the default request timeout of
      * the APIs.
      */
-    public static Database open(StoreSettings settings) throws IOException, SQLException {
+    public static Database open(ReadModelDatabaseSettings settings) throws IOException, SQLException {
         return open(settings, DEFAULT_TIMEOUT);
     }
 
@@ -46,9 +46,9 @@ public final class Database implements AutoCloseable {
      * @param timeout how long callers wait for a result. The database's lock timeout is limited to half of this, so
      *     that a caller receives the lock error before it gives up.
      */
-    public static Database open(StoreSettings settings, Duration timeout) throws IOException, SQLException {
+    public static Database open(ReadModelDatabaseSettings settings, Duration timeout) throws IOException, SQLException {
         Duration lockTimeout = timeout.dividedBy(2);
-        AuditLogContinuityCheck.StoreState storeState = AuditLogContinuityCheck.inspect(settings, lockTimeout);
+        MissingAuditLogCheck.StoreState storeState = MissingAuditLogCheck.inspect(settings, lockTimeout);
         DatabaseDialect engine = settings.sqlite().isPresent()
                 ? SqliteEngine.open(settings.sqlite().get(), lockTimeout)
                 : PostgresEngine.open(settings.postgres().orElseThrow(), lockTimeout);

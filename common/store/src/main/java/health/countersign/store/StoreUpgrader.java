@@ -1,7 +1,7 @@
 package health.countersign.store;
 
-import health.countersign.store.audit.AuditLogContinuityCheck;
 import health.countersign.store.audit.LegacyAuditLogMigration;
+import health.countersign.store.audit.MissingAuditLogCheck;
 import health.countersign.store.engine.DatabaseDialect;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.engine.StoreMetadata;
@@ -20,8 +20,7 @@ record StoreUpgrader(DatabaseDialect engine) {
      * Upgrades the database and returns its generation id. This is a random id that is assigned when the database is
      * created.
      */
-    String run(AuditLogContinuityCheck.StoreState storeState, boolean allowNewAuditLog)
-            throws IOException, SQLException {
+    String run(MissingAuditLogCheck.StoreState storeState, boolean allowNewAuditLog) throws IOException, SQLException {
         // Move old audit log entries out of the read model's tables first. The schema migration that follows may tell
         // the operator to delete the read model, which would destroy those entries.
         Optional<String> next = Optional.of("")
@@ -39,7 +38,7 @@ record StoreUpgrader(DatabaseDialect engine) {
             more = inTransaction(session -> new PatientIndex(session).catchUp());
         }
         return inTransaction(session -> {
-            new AuditLogContinuityCheck(session).begin(storeState, allowNewAuditLog);
+            new MissingAuditLogCheck(session).begin(storeState, allowNewAuditLog);
             new ErasureTombstoneWriter(session).catchUp();
             StoreMetadata meta = new StoreMetadata(session);
             if (meta.get(GENERATION).isEmpty()) {

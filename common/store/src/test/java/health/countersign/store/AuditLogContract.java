@@ -11,8 +11,8 @@ import health.countersign.store.audit.AuditLogTable;
 import health.countersign.store.audit.AuditLogTable.AccessEvent;
 import health.countersign.store.audit.AuditLogVerifier;
 import health.countersign.store.audit.LegacyAuditLogMigration;
+import health.countersign.store.engine.ReadModelDatabaseSettings;
 import health.countersign.store.engine.SqlSession;
-import health.countersign.store.engine.StoreSettings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -31,7 +31,7 @@ public abstract class AuditLogContract {
     public Database database;
 
     /** Returns the store's settings. All calls within one test must return the same store. */
-    protected abstract StoreSettings settings();
+    protected abstract ReadModelDatabaseSettings settings();
 
     @BeforeEach
     public final void open() throws Exception {

@@ -7,7 +7,7 @@ import health.countersign.domain.CardId;
 import health.countersign.domain.OrganizationId;
 import health.countersign.store.audit.AuditLogTable;
 import health.countersign.store.audit.AuditLogTable.AccessEvent;
-import health.countersign.store.engine.StoreSettings;
+import health.countersign.store.engine.ReadModelDatabaseSettings;
 import java.nio.file.Path;
 import java.util.concurrent.ExecutionException;
 import org.junit.jupiter.api.io.TempDir;
@@ -88,7 +88,7 @@ class FullFileTest {
         return "a".repeat(1 + Integer.parseInt(length));
     }
 
-    private static StoreSettings settings(Path directory) {
+    private static ReadModelDatabaseSettings settings(Path directory) {
         return TestStoreFactory.in(directory);
     }
 }

@@ -3,8 +3,8 @@ package health.countersign.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import health.countersign.store.engine.ReadModelDatabaseSettings;
 import health.countersign.store.engine.SqliteEngine;
-import health.countersign.store.engine.StoreSettings;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
@@ -131,7 +131,7 @@ class KilledStoreTest {
 
     @Test
     void nextWriterReplaysJournalOfKilledProcess() throws Exception {
-        StoreSettings.File file = settings(storeDirectory).sqlite().orElseThrow();
+        ReadModelDatabaseSettings.File file = settings(storeDirectory).sqlite().orElseThrow();
         count(database, "a");
         SqliteEngine killed = SqliteEngine.open(file, TIMEOUT);
         killed.begin(killed.writer());
@@ -198,7 +198,7 @@ class KilledStoreTest {
         return Database.open(settings(directory));
     }
 
-    private static StoreSettings settings(Path directory) {
+    private static ReadModelDatabaseSettings settings(Path directory) {
         return TestStoreFactory.in(directory);
     }
 }

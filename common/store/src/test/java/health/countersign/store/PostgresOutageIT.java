@@ -9,9 +9,9 @@ import static org.awaitility.Awaitility.await;
 import health.countersign.processes.LongRunning;
 import health.countersign.store.engine.PostgresSettings;
 import health.countersign.store.engine.PostgresSettings.Timeouts;
+import health.countersign.store.engine.ReadModelDatabaseSettings;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.engine.StoreException;
-import health.countersign.store.engine.StoreSettings;
 import health.countersign.store.engine.StoreUnavailableException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -60,7 +60,7 @@ class PostgresOutageIT {
     @BeforeEach
     void open() throws Exception {
         settings = postgres.fresh(SHORT_TIMEOUTS, 1);
-        database = Database.open(StoreSettings.postgres(settings));
+        database = Database.open(ReadModelDatabaseSettings.postgres(settings));
     }
 
     /** The sequence numbers of the writes that were acknowledged and of those that failed. */
@@ -247,7 +247,7 @@ class PostgresOutageIT {
 
     private Database openAgain() {
         try {
-            return Database.open(StoreSettings.postgres(settings));
+            return Database.open(ReadModelDatabaseSettings.postgres(settings));
         } catch (Exception e) {
             // The test that waits for the result reports the failure.
             throw new IllegalStateException(e);

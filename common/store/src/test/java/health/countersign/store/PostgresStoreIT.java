@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import health.countersign.platform.settings.Secret;
 import health.countersign.store.engine.PostgresSettings;
 import health.countersign.store.engine.PostgresSettings.Login;
+import health.countersign.store.engine.ReadModelDatabaseSettings;
 import health.countersign.store.engine.StoreException;
-import health.countersign.store.engine.StoreSettings;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -33,9 +33,9 @@ class PostgresStoreIT extends StoreContract {
     }
 
     @Override
-    protected StoreSettings settings() {
+    protected ReadModelDatabaseSettings settings() {
         settings = settings == null ? postgres.fresh() : settings;
-        return StoreSettings.postgres(settings);
+        return ReadModelDatabaseSettings.postgres(settings);
     }
 
     @Override
@@ -68,7 +68,8 @@ class PostgresStoreIT extends StoreContract {
     void serviceWithoutMigratorOpensExistingSchema() throws Exception {
         String generation = database.generation();
 
-        try (Database reopened = Database.open(StoreSettings.postgres(PostgresTestServer.withoutMigrator(settings)))) {
+        try (Database reopened =
+                Database.open(ReadModelDatabaseSettings.postgres(PostgresTestServer.withoutMigrator(settings)))) {
             assertThat(reopened.generation()).isEqualTo(generation);
         }
     }
@@ -77,14 +78,14 @@ class PostgresStoreIT extends StoreContract {
     void serviceWithoutMigratorCannotCreateTables() {
         PostgresSettings empty = PostgresTestServer.withoutMigrator(postgres.fresh());
 
-        assertThatThrownBy(() -> Database.open(StoreSettings.postgres(empty)))
+        assertThatThrownBy(() -> Database.open(ReadModelDatabaseSettings.postgres(empty)))
                 .isInstanceOf(FlywayException.class)
                 .hasMessageContaining("permission denied");
     }
 
     @Test
     void twoStoresInOneDatabaseAreIndependent() throws Exception {
-        try (Database second = Database.open(StoreSettings.postgres(postgres.fresh()))) {
+        try (Database second = Database.open(ReadModelDatabaseSettings.postgres(postgres.fresh()))) {
             second.write(session -> {
                         put(session, "n-second");
                         return database.write(other -> put(other, "n-first")).join();
@@ -107,7 +108,7 @@ class PostgresStoreIT extends StoreContract {
                 1,
                 settings.timeouts());
 
-        assertThatThrownBy(() -> Database.open(StoreSettings.postgres(wrong)))
+        assertThatThrownBy(() -> Database.open(ReadModelDatabaseSettings.postgres(wrong)))
                 .isInstanceOf(SQLException.class)
                 .hasMessageContaining("password authentication failed");
     }
@@ -128,7 +129,7 @@ class PostgresStoreIT extends StoreContract {
                 Optional.of(new Login("hospital_a_maker", Optional.of(new Secret("and this")))),
                 1,
                 settings.timeouts());
-        try (Database opened = Database.open(StoreSettings.postgres(documented))) {
+        try (Database opened = Database.open(ReadModelDatabaseSettings.postgres(documented))) {
             assertThat(opened.write(session -> put(session, "n1")).get()).isEqualTo(1);
         }
     }

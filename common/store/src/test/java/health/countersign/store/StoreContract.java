@@ -28,10 +28,10 @@ import health.countersign.store.ledger.LaneHeadTable;
 import health.countersign.store.proposal.IdempotencyKeyTable;
 import health.countersign.store.proposal.IdempotencyKeyTable.DuplicateRequestException;
 import health.countersign.store.proposal.IdempotencyKeyTable.StoredResult;
-import health.countersign.store.proposal.LastSeenTable;
+import health.countersign.store.proposal.OrganizationLastActivityTable;
 import health.countersign.store.proposal.Outbox;
 import health.countersign.store.proposal.Outbox.OutboxRecord;
-import health.countersign.store.proposal.UncommittedMessageRepository;
+import health.countersign.store.proposal.UncommittedSignedMessageRepository;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -182,9 +182,9 @@ public abstract class StoreContract extends StoredResourceContract {
         }
         run(session -> new Outbox(session).remove(change(13)));
 
-        assertThat(database.<List<Byte>>read(session -> new UncommittedMessageRepository(session)
+        assertThat(database.<List<Byte>>read(session -> new UncommittedSignedMessageRepository(session)
                         .all(card -> 0).stream()
-                                .map(message -> new UncommittedMessageRepository(session)
+                                .map(message -> new UncommittedSignedMessageRepository(session)
                                         .record(message)
                                         .orElseThrow()
                                         .array()[0])
@@ -306,8 +306,9 @@ public abstract class StoreContract extends StoredResourceContract {
                 CHANGE.hex()));
 
         database.read(session -> {
-            LastSeenTable lastSeen = new LastSeenTable(session);
-            assertThat(lastSeen.last(new OrganizationId("ward"))).contains(new LastSeenTable.LastSeen(1, at));
+            OrganizationLastActivityTable lastSeen = new OrganizationLastActivityTable(session);
+            assertThat(lastSeen.last(new OrganizationId("ward")))
+                    .contains(new OrganizationLastActivityTable.LastSeen(1, at));
             assertThat(lastSeen.last(new OrganizationId("lab"))).isEmpty();
             assertThat(lastSeen.after(0, Instant.EPOCH, at.plusSeconds(1), 10)).containsExactly(CHANGE);
             return assertThat(lastSeen.firstAppendTime()).contains(at);

@@ -2,8 +2,8 @@ package health.countersign.store;
 
 import health.countersign.consortium.keys.OwnerOnlyFileWriter;
 import health.countersign.store.engine.Durability;
+import health.countersign.store.engine.ReadModelDatabaseSettings;
 import health.countersign.store.engine.SqlSession;
-import health.countersign.store.engine.StoreSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,8 +20,8 @@ public final class TestStoreFactory {
     private TestStoreFactory() {}
 
     /** Returns the settings for the file {@code view.db} in a directory. */
-    public static StoreSettings in(Path directory) {
-        return StoreSettings.sqlite(directory.resolve("view.db"), Durability.PROCESS);
+    public static ReadModelDatabaseSettings in(Path directory) {
+        return ReadModelDatabaseSettings.sqlite(directory.resolve("view.db"), Durability.PROCESS);
     }
 
     /** Runs a write that returns no result, and waits for it. */
@@ -37,7 +37,7 @@ public final class TestStoreFactory {
      * Creates an empty store in a new directory. After the first call, it copies cached database files, because
      * creating the tables takes longer than most tests.
      */
-    public static synchronized StoreSettings empty(Path directory) throws IOException, SQLException {
+    public static synchronized ReadModelDatabaseSettings empty(Path directory) throws IOException, SQLException {
         if (EMPTY.isEmpty()) {
             Database.open(in(directory)).close();
             for (String name : List.of("view.db", "reads-of-view.db")) {

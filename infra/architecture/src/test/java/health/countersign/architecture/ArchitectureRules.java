@@ -281,7 +281,7 @@ final class ArchitectureRules {
     }
 
     private static DescribedPredicate<JavaClass> areNotMain() {
-        Set<String> mainSupport = Set.of(ROOT_PACKAGE + "embedded.CommandLineLauncher");
+        Set<String> mainSupport = Set.of(ROOT_PACKAGE + "embedded.EmbeddedProgramRunner");
         return describe(
                 "are not main classes",
                 type -> !type.getSimpleName().endsWith("Main") && !mainSupport.contains(type.getName()));

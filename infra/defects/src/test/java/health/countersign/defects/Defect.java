@@ -107,7 +107,7 @@ enum Defect {
             "store.KilledStoreTest#recoversEveryAcknowledgedWriteExactlyOnce"),
     GIVE_KEYS_TO_STRANGERS(
             "A service sends a section's keys to any organization that requests them.",
-            "member.keyrecovery.KeyRecoveryResponder#isEntitled(KeyRequest, List)",
+            "member.keyrecovery.MissingKeyAndContentProvider#isEntitled(KeyRequest, List)",
             DefectAdvice.ReturnsTrue.class,
             "member.keyrecovery.KeyRecoveryTest#ignoresRequestsFromNonReadersAndForgedRequests"),
     TAKE_ANY_KEYS(
@@ -132,9 +132,9 @@ enum Defect {
             "member.keyrecovery.EntitledReadersTest#formerMemberHasNoKeyForLaterChanges"),
     TRUST_THE_CHANGELOG(
             "The validator trusts a lane's restored state although the brokers have lost part of the changelog.",
-            "validator.lane.StateRepair#run()",
+            "validator.lane.ChangelogGapRepairer#run()",
             DefectAdvice.DoesNothing.class,
-            "validator.lane.StateRepairTest#draftedChangeDoesNotExpireWhenQuorumIsLost"),
+            "validator.lane.ChangelogGapRepairerTest#draftedChangeDoesNotExpireWhenQuorumIsLost"),
     LET_A_STOLEN_KEY_REPLACE_ITSELF(
             "A signature made with an organization's approval key is accepted as its signature on an amendment.",
             "ledger.AmendmentSignatureCounter#verifies(ConsortiumDocument, MemberSignature, byte[], SignatureVerifier)",

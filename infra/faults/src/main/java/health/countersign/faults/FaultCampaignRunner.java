@@ -26,7 +26,7 @@ record FaultCampaignRunner(
     /** Runs a test for each random seed that has no recorded result yet, and returns the new results. */
     List<RunResult> run(List<Long> seeds) throws IOException, InterruptedException {
         Files.createDirectories(directory);
-        CampaignLog journal = new CampaignLog(directory.resolve("journal.jsonl"));
+        FaultRunResultLog journal = new FaultRunResultLog(directory.resolve("journal.jsonl"));
         List<Long> remaining = new ArrayList<>(seeds);
         remaining.removeAll(journal.seeds());
         progress.accept("%d fault injection tests requested (one per seed), %d of which have already been run"

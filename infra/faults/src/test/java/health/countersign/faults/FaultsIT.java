@@ -86,7 +86,7 @@ class FaultsIT {
     }
 
     private Set<Long> completedSeeds() throws IOException {
-        return new CampaignLog(directory.resolve("journal.jsonl")).seeds();
+        return new FaultRunResultLog(directory.resolve("journal.jsonl")).seeds();
     }
 
     /**

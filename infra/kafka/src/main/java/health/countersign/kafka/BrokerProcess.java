@@ -20,7 +20,7 @@ import org.apache.kafka.server.common.MetadataVersion;
 
 /** The process of one cluster node, which acts as both broker and controller. */
 record BrokerProcess(
-        ClusterMetadata cluster, ClusterMetadata.Node node, Path directory, CertificateAuthority authority) {
+        SavedClusterMetadata cluster, SavedClusterMetadata.Node node, Path directory, CertificateAuthority authority) {
 
     int id() {
         return node.id();

@@ -22,11 +22,11 @@ public final class KafkaCluster {
     private static final Duration TIMEOUT = Duration.ofMinutes(4);
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(30);
 
-    private final ClusterMetadata metadata;
+    private final SavedClusterMetadata metadata;
     private final CertificateAuthority authority;
     private final List<BrokerProcess> brokers;
 
-    private KafkaCluster(Path directory, ClusterMetadata metadata) {
+    private KafkaCluster(Path directory, SavedClusterMetadata metadata) {
         this.metadata = metadata;
         this.authority = CertificateAuthority.in(directory.resolve("certificates"), WallClock.system());
         this.brokers = metadata.nodes().stream()
@@ -42,11 +42,12 @@ public final class KafkaCluster {
      *     minutes. The brokers that this call started are then killed.
      */
     public static KafkaCluster start(ClusterSettings settings) {
-        ClusterMetadata metadata = ClusterMetadata.read(settings.directory()).orElseGet(() -> {
-            ClusterMetadata generated = ClusterMetadata.generate(settings);
-            generated.write(settings.directory());
-            return generated;
-        });
+        SavedClusterMetadata metadata = SavedClusterMetadata.read(settings.directory())
+                .orElseGet(() -> {
+                    SavedClusterMetadata generated = SavedClusterMetadata.generate(settings);
+                    generated.write(settings.directory());
+                    return generated;
+                });
         KafkaCluster cluster = new KafkaCluster(settings.directory(), metadata);
         List<BrokerProcess> starting =
                 cluster.brokers.stream().filter(broker -> !broker.isRunning()).toList();
@@ -66,7 +67,7 @@ public final class KafkaCluster {
      */
     public static Optional<KafkaCluster> find(Path directory) {
         Path absolute = directory.toAbsolutePath().normalize();
-        return ClusterMetadata.read(absolute).map(metadata -> new KafkaCluster(absolute, metadata));
+        return SavedClusterMetadata.read(absolute).map(metadata -> new KafkaCluster(absolute, metadata));
     }
 
     /** Returns the comma-separated {@code 127.0.0.1:port} client addresses of the brokers. */
@@ -101,7 +102,7 @@ public final class KafkaCluster {
 
     /** Returns the broker ids, which start at 1. */
     public List<Integer> brokers() {
-        return metadata.nodes().stream().map(ClusterMetadata.Node::id).toList();
+        return metadata.nodes().stream().map(SavedClusterMetadata.Node::id).toList();
     }
 
     /** Returns whether the broker's process exists. A paused broker counts as running. */

@@ -18,17 +18,17 @@ final class NodeProperties {
     private static final String LOOPBACK = "127.0.0.1";
     private static final int MEBIBYTE = 1024 * 1024;
 
-    private final ClusterMetadata cluster;
-    private final ClusterMetadata.Node node;
+    private final SavedClusterMetadata cluster;
+    private final SavedClusterMetadata.Node node;
     private final Map<String, String> properties = new TreeMap<>();
 
-    private NodeProperties(ClusterMetadata cluster, ClusterMetadata.Node node) {
+    private NodeProperties(SavedClusterMetadata cluster, SavedClusterMetadata.Node node) {
         this.cluster = cluster;
         this.node = node;
     }
 
     static Map<String, String> of(
-            ClusterMetadata cluster, ClusterMetadata.Node node, Path data, CertificateAuthority ca) {
+            SavedClusterMetadata cluster, SavedClusterMetadata.Node node, Path data, CertificateAuthority ca) {
         return new NodeProperties(cluster, node)
                 .identity(data)
                 .listeners()
@@ -40,7 +40,7 @@ final class NodeProperties {
                 .properties;
     }
 
-    static Principal principal(ClusterMetadata.Node node) {
+    static Principal principal(SavedClusterMetadata.Node node) {
         return new Principal(node.name(), Principal.Component.BROKER);
     }
 

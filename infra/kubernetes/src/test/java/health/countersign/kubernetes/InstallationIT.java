@@ -8,7 +8,7 @@ import static health.countersign.processes.Eventually.await;
 import static health.countersign.processes.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import health.countersign.app.consortium.DirectoryTokenIssuer;
+import health.countersign.app.consortium.LocalKeyTokenIssuer;
 import health.countersign.app.consortium.LocalTokenScopes;
 import health.countersign.client.Change;
 import health.countersign.client.EventStream;
@@ -66,7 +66,7 @@ class InstallationIT {
         installation.install();
         portForwarder =
                 PortForwarder.open(cluster, List.of(api(HOSPITAL), api(OFFICE), api(INSURER), STREAM), directory);
-        DirectoryTokenIssuer issuer = DirectoryTokenIssuer.of(installation.files());
+        LocalKeyTokenIssuer issuer = LocalKeyTokenIssuer.of(installation.files());
         tokens = new AccessTokenCache(
                 (caller, service) -> issuer.tokenAt(service, caller, "people", LocalTokenScopes.ALL));
         members = new MemberClients(

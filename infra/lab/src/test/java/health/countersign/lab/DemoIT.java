@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import health.countersign.app.command.CommandResult;
 import health.countersign.app.consortium.ConsortiumDirectoryLayout;
-import health.countersign.app.consortium.DirectoryTokenIssuer;
+import health.countersign.app.consortium.LocalKeyTokenIssuer;
 import health.countersign.app.consortium.LocalTokenScopes;
 import health.countersign.app.verify.LedgerLanesVerifier;
 import health.countersign.client.Response;
@@ -122,7 +122,7 @@ class DemoIT {
     private Set<String> foundByBrowser(ConsortiumClients clients) throws Exception {
         List<String> arguments = new ArrayList<>(List.of(
                 clients.addresses().services().get(HOSPITAL).toString(),
-                DirectoryTokenIssuer.of(clients.files()).token(HOSPITAL, "browser", LocalTokenScopes.ALL)));
+                LocalKeyTokenIssuer.of(clients.files()).token(HOSPITAL, "browser", LocalTokenScopes.ALL)));
         get(clients, "/v1/cards?limit=999").getJsonArray("cards").forEach(card -> arguments.add((String) card));
         return BrowserModules.withVerifier(Files.createDirectory(directory.resolve("modules")), "lanes.mjs")
                 .run("lanes.mjs", arguments)

@@ -4,7 +4,7 @@ import static health.countersign.processes.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.app.consortium.ConsortiumDirectoryLayout;
-import health.countersign.app.consortium.DirectoryTokenIssuer;
+import health.countersign.app.consortium.LocalKeyTokenIssuer;
 import health.countersign.app.consortium.LocalTokenScopes;
 import health.countersign.app.verify.LedgerLanesVerifier;
 import health.countersign.app.verify.LedgerReport;
@@ -107,7 +107,7 @@ class KilledProgramIT {
 
     private static EventStream follow(
             ConsortiumDirectoryLayout files, DemoSession demoSession, String from, StreamedEvents streamedEvents) {
-        DirectoryTokenIssuer issuer = DirectoryTokenIssuer.of(files);
+        LocalKeyTokenIssuer issuer = LocalKeyTokenIssuer.of(files);
         return EventStream.follow(
                         demoSession.clients().vertx(),
                         new Subscription(

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import health.countersign.app.command.CommandResult;
 import health.countersign.app.console.ExitCode;
 import health.countersign.app.consortium.ConsortiumDirectoryLayout;
-import health.countersign.app.consortium.DirectoryTokenIssuer;
+import health.countersign.app.consortium.LocalKeyTokenIssuer;
 import health.countersign.app.consortium.LocalTokenScopes;
 import health.countersign.app.consortium.ProgramAddresses;
 import health.countersign.app.proof.CliPackVerifier;
@@ -47,7 +47,7 @@ class NewConsortiumIT {
         ProgramAddresses addresses = cli.clients().addresses();
         URI hospital = addresses.services().get(HOSPITAL);
         URI insurer = addresses.services().get(INSURER);
-        DirectoryTokenIssuer issuer = DirectoryTokenIssuer.of(cli.clients().files());
+        LocalKeyTokenIssuer issuer = LocalKeyTokenIssuer.of(cli.clients().files());
         String own = issuer.token(HOSPITAL, "somebody", LocalTokenScopes.ALL);
         String forInsurer = issuer.tokenAt(INSURER, HOSPITAL, "somebody", LocalTokenScopes.ALL);
 

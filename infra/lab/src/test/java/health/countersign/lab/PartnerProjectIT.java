@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.app.console.LogConfigurator;
 import health.countersign.app.consortium.ConsortiumDirectoryLayout;
-import health.countersign.app.consortium.DirectoryTokenIssuer;
+import health.countersign.app.consortium.LocalKeyTokenIssuer;
 import health.countersign.app.consortium.LocalTokenScopes;
 import health.countersign.app.consortium.ProgramAddresses;
 import health.countersign.domain.OrganizationId;
@@ -33,7 +33,7 @@ class PartnerProjectIT {
             String output = partner.run(
                     addresses.services().get(HOSPITAL).toString(),
                     addresses.notification().toString(),
-                    DirectoryTokenIssuer.of(files).token(HOSPITAL, "partner", LocalTokenScopes.ALL));
+                    LocalKeyTokenIssuer.of(files).token(HOSPITAL, "partner", LocalTokenScopes.ALL));
 
             assertThat(output)
                     .contains("event: submitted", "outcome: committed []", "entry: {\"resourceType\":\"Patient\"")

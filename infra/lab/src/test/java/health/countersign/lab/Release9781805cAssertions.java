@@ -12,7 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import health.countersign.app.command.CommandResult;
 import health.countersign.app.command.option.CallerOptions;
 import health.countersign.app.consortium.ConsortiumDirectoryLayout;
-import health.countersign.app.consortium.DirectoryTokenIssuer;
+import health.countersign.app.consortium.LocalKeyTokenIssuer;
 import health.countersign.app.consortium.LocalTokenScopes;
 import health.countersign.app.proof.IndependentVerifier;
 import health.countersign.client.Response;
@@ -131,7 +131,7 @@ record Release9781805cAssertions(ConsortiumDirectoryLayout files, ConsortiumClie
     }
 
     void webhookKeepsItsFilterAndDeliveryLog() {
-        String token = DirectoryTokenIssuer.of(files).notificationToken(HOSPITAL, "test", LocalTokenScopes.ALL);
+        String token = LocalKeyTokenIssuer.of(files).notificationToken(HOSPITAL, "test", LocalTokenScopes.ALL);
         RestClient notification = client(clients.addresses().notification(), token);
         JsonObject webhook = until(() -> notification.get(WEBHOOK).await(), Response::isSuccess)
                 .json();
@@ -187,7 +187,7 @@ record Release9781805cAssertions(ConsortiumDirectoryLayout files, ConsortiumClie
     }
 
     private String token(OrganizationId organization) {
-        return DirectoryTokenIssuer.of(files).tokenAt(organization, organization, "test", LocalTokenScopes.ALL);
+        return LocalKeyTokenIssuer.of(files).tokenAt(organization, organization, "test", LocalTokenScopes.ALL);
     }
 
     private RestClient client(URI service, String token) {

@@ -9,7 +9,7 @@ import static org.awaitility.Awaitility.await;
 
 import health.countersign.app.command.CommandResult;
 import health.countersign.app.consortium.ConsortiumDirectoryLayout;
-import health.countersign.app.consortium.DirectoryTokenIssuer;
+import health.countersign.app.consortium.LocalKeyTokenIssuer;
 import health.countersign.app.consortium.LocalTokenScopes;
 import health.countersign.app.consortium.ProgramAddresses;
 import health.countersign.client.Response;
@@ -444,7 +444,7 @@ class X12ClaimsIT {
     }
 
     private static RestClient client(URI address, String audience, String caller) {
-        DirectoryTokenIssuer tokens = DirectoryTokenIssuer.of(files);
+        LocalKeyTokenIssuer tokens = LocalKeyTokenIssuer.of(files);
         return RestClient.of(
                 vertx,
                 address,

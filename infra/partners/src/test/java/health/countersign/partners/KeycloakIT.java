@@ -9,8 +9,8 @@ import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
 import health.countersign.domain.OrganizationId;
-import health.countersign.platform.auth.OutboundSettings;
 import health.countersign.platform.auth.OutboundTokenProvider;
+import health.countersign.platform.auth.PeerServiceCallSettings;
 import health.countersign.platform.http.Chromium;
 import health.countersign.platform.settings.Settings;
 import health.countersign.processes.LongRunning;
@@ -155,7 +155,8 @@ class KeycloakIT {
         String endpoint = keycloak.url() + "/realms/" + KeycloakRealm.NAME + "/protocol/openid-connect/token";
         Map<String, String> oauth = Map.of(
                 "token-uri", endpoint, "client-id", client, "client-secret", KeycloakRealm.SECRET, "scope", scope);
-        OutboundSettings settings = Settings.of(OutboundSettings.class, Map.of("oauth", oauth, "timeout", "1m"));
+        PeerServiceCallSettings settings =
+                Settings.of(PeerServiceCallSettings.class, Map.of("oauth", oauth, "timeout", "1m"));
         OrganizationId hospital = new OrganizationId(HOSPITAL);
         return new OutboundTokenProvider(vertx, settings, hospital, InstantSource.system(), "cards:read")
                 .tokenFor(hospital)

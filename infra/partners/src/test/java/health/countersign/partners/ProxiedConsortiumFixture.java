@@ -4,10 +4,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import health.countersign.app.consortium.ConsortiumDirectoryLayout;
 import health.countersign.app.consortium.ConsortiumSettingsWriter;
-import health.countersign.app.consortium.DirectoryTokenIssuer;
 import health.countersign.app.consortium.GenesisWriter;
 import health.countersign.app.consortium.InfrastructureEndpoints;
 import health.countersign.app.consortium.InfrastructureEndpoints.LedgerAddress;
+import health.countersign.app.consortium.LocalKeyTokenIssuer;
 import health.countersign.app.consortium.LocalTokenScopes;
 import health.countersign.app.consortium.OrganizationSettingsWriter;
 import health.countersign.app.consortium.ProgramKind;
@@ -147,7 +147,7 @@ final class ProxiedConsortiumFixture implements AutoCloseable {
 
     /** Returns a token for the notification service. */
     String notificationToken(String organization) {
-        return DirectoryTokenIssuer.of(files)
+        return LocalKeyTokenIssuer.of(files)
                 .notificationToken(new OrganizationId(organization), "partner", LocalTokenScopes.ALL);
     }
 
@@ -162,7 +162,7 @@ final class ProxiedConsortiumFixture implements AutoCloseable {
 
     /** Returns a token with all scopes for an organization. It is valid for ten minutes. */
     String token(String organization) {
-        return DirectoryTokenIssuer.of(files).token(new OrganizationId(organization), "partner", LocalTokenScopes.ALL);
+        return LocalKeyTokenIssuer.of(files).token(new OrganizationId(organization), "partner", LocalTokenScopes.ALL);
     }
 
     @Override

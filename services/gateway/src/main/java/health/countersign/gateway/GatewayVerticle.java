@@ -2,7 +2,7 @@ package health.countersign.gateway;
 
 import health.countersign.gateway.delivery.DeliveryScheduler;
 import health.countersign.gateway.delivery.MemberServiceConnection;
-import health.countersign.gateway.delivery.MessageFormat;
+import health.countersign.gateway.delivery.MessageFormatHandler;
 import health.countersign.gateway.delivery.MessageReceiver;
 import health.countersign.gateway.hl7v2.Hl7MessageHandler;
 import health.countersign.gateway.hl7v2.MllpServer;
@@ -78,7 +78,7 @@ public final class GatewayVerticle extends VerticleBase {
                 settings.auth().outbound().orElseThrow(),
                 platform.clock());
         stopActions.push(service::close);
-        List<MessageFormat> formats = new ArrayList<>();
+        List<MessageFormatHandler> formats = new ArrayList<>();
         DeliveryScheduler scheduler =
                 new DeliveryScheduler(vertx, journal, formats, service, settings.delivery(), platform);
         MessageReceiver receiver = new MessageReceiver(vertx, journal, formats, scheduler);
@@ -111,7 +111,7 @@ public final class GatewayVerticle extends VerticleBase {
         return folder.map(ClaimFolderPoller::start).orElseGet(Future::succeededFuture);
     }
 
-    private Future<Void> startEndpoints(List<MessageFormat> formats, MessageReceiver receiver) {
+    private Future<Void> startEndpoints(List<MessageFormatHandler> formats, MessageReceiver receiver) {
         List<Future<?>> endpoints = new ArrayList<>();
         settings.mllp().forEach((name, endpoint) -> {
             Hl7MessageHandler format =
@@ -129,7 +129,10 @@ public final class GatewayVerticle extends VerticleBase {
     }
 
     private Future<Void> startFeeds(
-            List<MessageFormat> formats, Journal journal, MemberServiceConnection service, MessageReceiver receiver) {
+            List<MessageFormatHandler> formats,
+            Journal journal,
+            MemberServiceConnection service,
+            MessageReceiver receiver) {
         OutboundFeed.FeedContext feedContext = new OutboundFeed.FeedContext(
                 vertx,
                 settings.organization(),

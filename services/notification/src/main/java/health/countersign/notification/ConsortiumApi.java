@@ -1,7 +1,7 @@
 package health.countersign.notification;
 
 import health.countersign.domain.OrganizationId;
-import health.countersign.notification.event.MessageCatalog;
+import health.countersign.notification.event.ReasonCodeMessageCatalog;
 import health.countersign.notification.log.ConsortiumVersionTracker;
 import health.countersign.notification.log.MemberActivityTracker;
 import health.countersign.notification.stream.NotificationAccessPolicy;
@@ -18,7 +18,7 @@ import io.vertx.ext.web.RoutingContext;
 record ConsortiumApi(
         ConsortiumVersionTracker versions,
         NotificationAccessPolicy accessPolicy,
-        MessageCatalog messages,
+        ReasonCodeMessageCatalog messages,
         MemberActivityTracker activity)
         implements Handler<RoutingContext> {
     @Override

@@ -10,7 +10,7 @@ import health.countersign.domain.Section;
 import health.countersign.domain.SectionAccessRules;
 import health.countersign.domain.UnsatisfiablePolicyException;
 import health.countersign.ledger.AmendmentSigningStatus;
-import health.countersign.notification.event.MessageCatalog;
+import health.countersign.notification.event.ReasonCodeMessageCatalog;
 import health.countersign.notification.log.ConsortiumVersionTracker;
 import health.countersign.notification.log.MemberActivityTracker;
 import java.util.ArrayList;
@@ -23,7 +23,10 @@ import java.util.TreeMap;
 
 /** Builds the response of {@code GET /v1/consortium}, which web pages use to show names instead of ids. */
 record ConsortiumResponseBuilder(
-        ConsortiumVersionTracker versions, Epoch epoch, MessageCatalog messages, MemberActivityTracker activity) {
+        ConsortiumVersionTracker versions,
+        Epoch epoch,
+        ReasonCodeMessageCatalog messages,
+        MemberActivityTracker activity) {
 
     Map<String, Object> of(OrganizationId caller) {
         ConsortiumDocument document = epoch.document();

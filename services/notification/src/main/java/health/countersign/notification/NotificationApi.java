@@ -15,7 +15,7 @@ record NotificationApi(
         Handler<RoutingContext> bearer,
         TicketApi tickets,
         ConsortiumApi consortium,
-        AuditLogEndpoint reads,
+        NotificationAuditEndpoint reads,
         TraceApi trace,
         SubscriptionsApi subscriptions) {
     private static final SwaggerUiHandler PAGE = new SwaggerUiHandler(document());

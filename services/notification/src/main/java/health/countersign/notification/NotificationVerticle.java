@@ -6,14 +6,14 @@ import health.countersign.ledger.Ed25519;
 import health.countersign.notification.cursor.CursorCodec;
 import health.countersign.notification.cursor.RestartCheckpoint;
 import health.countersign.notification.event.LifecycleTopics;
-import health.countersign.notification.log.ConsortiumConfig;
+import health.countersign.notification.log.ConsortiumAndMessageCatalog;
 import health.countersign.notification.log.ConsortiumVersionTracker;
 import health.countersign.notification.log.NotificationPipeline;
-import health.countersign.notification.stream.AuditLogFile;
 import health.countersign.notification.stream.CloudEventBuilder;
 import health.countersign.notification.stream.FilterReader;
 import health.countersign.notification.stream.FirstDeliveryTracker;
 import health.countersign.notification.stream.NotificationAccessPolicy;
+import health.countersign.notification.stream.NotificationAuditLogFile;
 import health.countersign.notification.stream.SubscriptionAuditor;
 import health.countersign.notification.stream.SubscriptionDependencies;
 import health.countersign.notification.webhook.Resolver;
@@ -75,14 +75,15 @@ public final class NotificationVerticle extends VerticleBase {
 
     @Override
     public Future<?> start() {
-        return vertx.executeBlocking(() -> ConsortiumConfig.read(settings.consortium(), settings.catalogue(), verifier))
+        return vertx.executeBlocking(
+                        () -> ConsortiumAndMessageCatalog.read(settings.consortium(), settings.catalogue(), verifier))
                 .compose(config -> Authenticator.open(vertx, settings.auth(), platform.clock())
                         .compose(authenticator ->
                                 startPipeline(config).compose(cursors -> serve(config, authenticator, cursors))));
     }
 
     /** Starts reading the event log and returns the codec that converts positions in this log to cursors. */
-    private Future<CursorCodec> startPipeline(ConsortiumConfig config) {
+    private Future<CursorCodec> startPipeline(ConsortiumAndMessageCatalog config) {
         int lanes = config.consortium().document().lanes();
         log = platform.log(vertx, settings.kafka());
         versions = new ConsortiumVersionTracker(config.consortium(), verifier);
@@ -104,7 +105,7 @@ public final class NotificationVerticle extends VerticleBase {
      * Creates the codec for subscribers' cursors. Cursors are bound to the first version of the consortium, so they
      * stay valid when the consortium is amended.
      */
-    private CursorCodec cursors(ConsortiumConfig config, String topics) {
+    private CursorCodec cursors(ConsortiumAndMessageCatalog config, String topics) {
         ConsortiumDocument document = config.consortium().document();
         return new CursorCodec(
                 secret(), document.version().id() + config.consortium().lanes(), topics, document.lanes());
@@ -114,10 +115,11 @@ public final class NotificationVerticle extends VerticleBase {
         return settings.cursorKey().reveal().getBytes(StandardCharsets.UTF_8);
     }
 
-    private Future<HttpServer> serve(ConsortiumConfig config, Authenticator authenticator, CursorCodec cursors) {
+    private Future<HttpServer> serve(
+            ConsortiumAndMessageCatalog config, Authenticator authenticator, CursorCodec cursors) {
         platform.health().addInformational("issuers", authenticator::available);
         NotificationAccessPolicy accessPolicy = new NotificationAccessPolicy(versions::inForce);
-        AuditLogFile auditLog = new AuditLogFile(settings.reads());
+        NotificationAuditLogFile auditLog = new NotificationAuditLogFile(settings.reads());
         SubscriptionAuditor auditor = new SubscriptionAuditor(vertx, auditLog, platform.clock());
         auditor.initialize().onSuccess(platform::reportAuditLogStart);
         SubscriptionDependencies streams = streams(config, accessPolicy, cursors, auditor);
@@ -140,7 +142,7 @@ public final class NotificationVerticle extends VerticleBase {
                         bearer,
                         new TicketApi(tickets),
                         new ConsortiumApi(versions, accessPolicy, config.sentences(), pipeline.lastActivity()),
-                        new AuditLogEndpoint(vertx, accessPolicy, auditLog, auditor),
+                        new NotificationAuditEndpoint(vertx, accessPolicy, auditLog, auditor),
                         new TraceApi(streams),
                         webhooks.api())
                 .mount(router);
@@ -151,7 +153,7 @@ public final class NotificationVerticle extends VerticleBase {
     }
 
     private SubscriptionDependencies streams(
-            ConsortiumConfig config,
+            ConsortiumAndMessageCatalog config,
             NotificationAccessPolicy accessPolicy,
             CursorCodec cursors,
             SubscriptionAuditor auditor) {

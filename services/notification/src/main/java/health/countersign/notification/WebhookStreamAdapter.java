@@ -13,7 +13,7 @@ import health.countersign.notification.stream.Subscription;
 import health.countersign.notification.stream.SubscriptionDependencies;
 import health.countersign.notification.stream.SubscriptionRequestParser;
 import health.countersign.notification.webhook.NotificationSource;
-import health.countersign.notification.webhook.Subscriber;
+import health.countersign.notification.webhook.WebhookSubscriptionOwner;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.http.Problem;
 import health.countersign.platform.http.RequestViolation;
@@ -32,7 +32,7 @@ import java.util.Set;
  */
 record WebhookStreamAdapter(Vertx vertx, SubscriptionDependencies streams) implements NotificationSource {
     @Override
-    public Future<Start> start(Subscriber subscriber, String cursor) {
+    public Future<Start> start(WebhookSubscriptionOwner subscriber, String cursor) {
         OrganizationId organization = subscriber.organization();
         Subscription.Request request;
         try {
@@ -70,7 +70,7 @@ record WebhookStreamAdapter(Vertx vertx, SubscriptionDependencies streams) imple
     }
 
     @Override
-    public OpenStream follow(Subscriber subscriber, String cursor, Listener listener) {
+    public OpenStream follow(WebhookSubscriptionOwner subscriber, String cursor, Listener listener) {
         WebhookSink webhookSink = new WebhookSink(subscriber, listener);
         try {
             webhookSink.begin(streams.cursors().decode(subscriber.organization(), cursor));
@@ -97,11 +97,11 @@ record WebhookStreamAdapter(Vertx vertx, SubscriptionDependencies streams) imple
 
     @Override
     public Map<String, Object> announce(
-            Subscriber subscriber, String name, String id, Instant time, Map<String, Object> data) {
+            WebhookSubscriptionOwner subscriber, String name, String id, Instant time, Map<String, Object> data) {
         return streams.envelope().announcement(name, id, time, data, subscriber.address());
     }
 
-    private static SubscriberIdentity reader(Subscriber subscriber) {
+    private static SubscriberIdentity reader(WebhookSubscriptionOwner subscriber) {
         return new SubscriberIdentity(
                 new Caller(subscriber.organization(), Set.of(), subscriber.subject()), subscriber.purpose());
     }
@@ -141,14 +141,14 @@ record WebhookStreamAdapter(Vertx vertx, SubscriptionDependencies streams) imple
      * and resumes after it. Unlike a WebSocket client, a webhook cannot choose another cursor.
      */
     private final class WebhookSink implements Subscription.Sink, OpenStream {
-        private final Subscriber subscriber;
+        private final WebhookSubscriptionOwner subscriber;
         private final Listener listener;
         private Subscription subscription;
         private Map<String, Object> lastEvent;
         private boolean begun;
         private boolean closed;
 
-        WebhookSink(Subscriber subscriber, Listener listener) {
+        WebhookSink(WebhookSubscriptionOwner subscriber, Listener listener) {
             this.subscriber = subscriber;
             this.listener = listener;
         }

@@ -36,7 +36,7 @@ class ApiDocumentTest {
                         RoutingContext::next,
                         new TicketApi(null),
                         new ConsortiumApi(null, null, null, null),
-                        new AuditLogEndpoint(null, null, null, null),
+                        new NotificationAuditEndpoint(null, null, null, null),
                         new TraceApi(null),
                         webhooks.api())
                 .mount(router);

@@ -8,9 +8,9 @@ import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Parties;
 import health.countersign.domain.Proposal;
 import health.countersign.domain.Section;
-import health.countersign.notification.event.ChangeMetadata;
-import health.countersign.notification.stream.AuditLogFile;
+import health.countersign.notification.event.ChangeRoutingAttributes;
 import health.countersign.notification.stream.NotificationAccessPolicy;
+import health.countersign.notification.stream.NotificationAuditLogFile;
 import health.countersign.platform.log.Topic;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
@@ -111,7 +111,8 @@ class EventsIT {
             List<String> expected = submitted.stream()
                     .filter(proposal -> accessPolicy.maySee(
                             organization,
-                            ChangeMetadata.of(proposal, fixture.members().epoch())))
+                            ChangeRoutingAttributes.of(
+                                    proposal, fixture.members().epoch())))
                     .map(proposal -> proposal.id().hex())
                     .toList();
             until(() -> changes(received.get(organization)).size() >= expected.size());
@@ -137,7 +138,7 @@ class EventsIT {
                     assertThat(read.getString("what")).isEqualTo("stream");
                 });
         assertThat(reads(card, TestMembers.RIVERSIDE).encode()).contains("\"what\":\"reads\"");
-        assertThat(AuditLogFile.audit(directory.resolve("reads-of-streams.jsonl"), Optional.empty())
+        assertThat(NotificationAuditLogFile.audit(directory.resolve("reads-of-streams.jsonl"), Optional.empty())
                         .isIntact())
                 .isTrue();
     }

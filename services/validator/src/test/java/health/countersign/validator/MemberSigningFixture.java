@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import health.countersign.domain.Batch;
 import health.countersign.domain.BatchDraftId;
+import health.countersign.domain.BatchSealRefusal;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Consortium;
@@ -16,7 +17,6 @@ import health.countersign.domain.HeaderExtensions;
 import health.countersign.domain.KeyId;
 import health.countersign.domain.MutableLaneState;
 import health.countersign.domain.Nonce;
-import health.countersign.domain.Objection;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Parties;
 import health.countersign.domain.Proposal;
@@ -148,9 +148,11 @@ public final class MemberSigningFixture {
                 position, by, first.key(by, "seal").sign(position.message().bytes()));
     }
 
-    public Objection object(OrganizationId by, BatchDraftId position, List<Objection.Violation> violations) {
-        byte[] bytes = Objection.signedBytes(position, by, violations);
-        return new Objection(position, by, violations, first.key(by, "approval").sign(bytes));
+    public BatchSealRefusal object(
+            OrganizationId by, BatchDraftId position, List<BatchSealRefusal.Violation> violations) {
+        byte[] bytes = BatchSealRefusal.signedBytes(position, by, violations);
+        return new BatchSealRefusal(
+                position, by, violations, first.key(by, "approval").sign(bytes));
     }
 
     /** Returns the transaction of a batch, signed by all members. */

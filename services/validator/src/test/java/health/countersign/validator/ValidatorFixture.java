@@ -24,8 +24,8 @@ import health.countersign.ledger.BigchainDbSettings;
 import health.countersign.ledger.Transaction;
 import health.countersign.platform.RunningService;
 import health.countersign.platform.log.EventLog;
+import health.countersign.platform.log.KafkaRecordEvents;
 import health.countersign.platform.log.KafkaSettings;
-import health.countersign.platform.log.LoggedEvents;
 import health.countersign.platform.log.RecordBatch;
 import health.countersign.platform.log.Topic;
 import health.countersign.platform.log.TopicLane;
@@ -60,7 +60,7 @@ final class ValidatorFixture implements AutoCloseable {
     final BigchainDbLedger ledger;
     final EventLog log;
     /** All records of the batches and outcomes topics, in arrival order. */
-    final Queue<LoggedEvents> seen = new ConcurrentLinkedQueue<>();
+    final Queue<KafkaRecordEvents> seen = new ConcurrentLinkedQueue<>();
 
     private final Queue<BatchDrafted> unsealed = new ConcurrentLinkedQueue<>();
     private final List<RunningService> validators = new ArrayList<>();

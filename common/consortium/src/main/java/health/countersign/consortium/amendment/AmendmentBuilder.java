@@ -4,15 +4,15 @@ import health.countersign.consortium.founding.FoundingException;
 import health.countersign.consortium.founding.MemberFile;
 import health.countersign.consortium.keys.DefaultCardPartiesAssigner;
 import health.countersign.consortium.keys.DefaultSealPolicy;
-import health.countersign.consortium.keys.Founder;
 import health.countersign.consortium.keys.FoundingAgreement;
+import health.countersign.consortium.keys.FoundingOrganization;
 import health.countersign.domain.Amendment;
 import health.countersign.domain.Amendment.Contact;
+import health.countersign.domain.BlockchainTrustAnchor;
 import health.countersign.domain.ConsortiumDocument;
 import health.countersign.domain.ConsortiumVersion;
 import health.countersign.domain.EndorsementPolicy;
 import health.countersign.domain.Epoch;
-import health.countersign.domain.LedgerChain;
 import health.countersign.domain.Organization;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.ProtocolFeature;
@@ -43,7 +43,7 @@ public final class AmendmentBuilder {
     private boolean withPartners;
     private boolean useDefaultPartners;
     private Optional<EndorsementPolicy> sealPolicy = Optional.empty();
-    private Optional<LedgerChain> chain;
+    private Optional<BlockchainTrustAnchor> chain;
 
     public AmendmentBuilder(Epoch before) {
         this.before = before;
@@ -131,7 +131,7 @@ public final class AmendmentBuilder {
         sealPolicy = Optional.of(policy);
     }
 
-    public void chain(LedgerChain validators) {
+    public void chain(BlockchainTrustAnchor validators) {
         requireFirstAmendment();
         chain = Optional.of(validators);
     }
@@ -237,7 +237,7 @@ public final class AmendmentBuilder {
         return DefaultSealPolicy.policyFor(members.values().stream()
                 .sorted(Comparator.comparing(
                         member -> before.document().organization(member.id()).isEmpty()))
-                .map(Founder::of)
+                .map(FoundingOrganization::of)
                 .toList());
     }
 }

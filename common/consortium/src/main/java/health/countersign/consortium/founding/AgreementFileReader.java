@@ -1,8 +1,8 @@
 package health.countersign.consortium.founding;
 
 import health.countersign.consortium.keys.DefaultSealPolicy;
-import health.countersign.consortium.keys.Founder;
 import health.countersign.consortium.keys.FoundingAgreement;
+import health.countersign.consortium.keys.FoundingOrganization;
 import health.countersign.domain.ConsortiumDocument;
 import health.countersign.domain.EndorsementPolicy;
 import health.countersign.domain.MalformedException;
@@ -44,7 +44,7 @@ public final class AgreementFileReader {
     private FoundingAgreement agreement(Object tree) {
         StrictObjectReader fields = StrictObjectReader.of(tree);
         String id = fields.string("id");
-        List<Founder> founders = fields.list("founders", AgreementFileReader::founder);
+        List<FoundingOrganization> founders = fields.list("founders", AgreementFileReader::founder);
         if (founders.isEmpty()) {
             throw new FoundingException(file + " must list at least one founder");
         }
@@ -74,10 +74,10 @@ public final class AgreementFileReader {
         }
     }
 
-    private static Founder founder(Object tree) {
+    private static FoundingOrganization founder(Object tree) {
         return StrictObjectReader.read(
                 tree,
-                fields -> new Founder(
+                fields -> new FoundingOrganization(
                         fields.value("id", OrganizationId::new), fields.string("name"), roles(fields, "roles")));
     }
 

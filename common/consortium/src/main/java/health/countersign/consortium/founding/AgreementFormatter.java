@@ -1,8 +1,8 @@
 package health.countersign.consortium.founding;
 
 import health.countersign.consortium.keys.DefaultCardPartiesAssigner;
+import health.countersign.domain.BlockchainTrustAnchor;
 import health.countersign.domain.ConsortiumDocument;
-import health.countersign.domain.LedgerChain;
 import health.countersign.domain.Organization;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Section;
@@ -21,7 +21,7 @@ public final class AgreementFormatter {
      * Returns the lines to print on a terminal. The last line has the fingerprint (hash) of the unsigned consortium
      * definition.
      */
-    public static List<String> format(FoundingFile file) {
+    public static List<String> format(FoundingDraftFile file) {
         ConsortiumDocument document = file.draft().document();
         List<String> lines = new ArrayList<>();
         lines.add("Consortium %s, with %d lanes on the ledger %s"
@@ -107,7 +107,7 @@ public final class AgreementFormatter {
      * Formats the public keys and voting power of the Tendermint validators (ledger nodes) that sign the ledger's
      * blocks.
      */
-    public static List<String> chain(LedgerChain chain) {
+    public static List<String> chain(BlockchainTrustAnchor chain) {
         List<String> lines = new ArrayList<>();
         lines.add("Blocks of the chain %s are committed by these validators (ledger nodes):".formatted(chain.chain()));
         chain.validators()

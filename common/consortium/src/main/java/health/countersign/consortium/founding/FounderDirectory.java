@@ -1,6 +1,6 @@
 package health.countersign.consortium.founding;
 
-import health.countersign.consortium.keys.Founder;
+import health.countersign.consortium.keys.FoundingOrganization;
 import health.countersign.consortium.keys.KeyDirectory;
 import health.countersign.consortium.keys.LocalConsortiumCreator;
 import health.countersign.consortium.keys.LocalConsortiumCreator.FoundingResult;
@@ -36,7 +36,8 @@ public record FounderDirectory(Path directory, Ed25519 ed25519) {
      *     service's directory has been created
      * @return the path of the member file
      */
-    public Path prepare(Founder founder, URI service, Path offline, IOSupplier<Object> tokenKeys) throws IOException {
+    public Path prepare(FoundingOrganization founder, URI service, Path offline, IOSupplier<Object> tokenKeys)
+            throws IOException {
         Optional<Organization> before = findOwnMember().map(MemberFile::organization);
         if (Files.exists(layout().file())) {
             throw new FoundingException(directory + " already contains a consortium; choose another directory");
@@ -118,7 +119,7 @@ public record FounderDirectory(Path directory, Ed25519 ed25519) {
      * Checks that the draft of the new consortium (the founding file) describes this founder correctly. The name,
      * roles, keys and address must equal those in the founder's own member file.
      */
-    public void requireNamedIn(FoundingFile file) throws IOException {
+    public void requireNamedIn(FoundingDraftFile file) throws IOException {
         MemberFile self = ownMember();
         if (!file.members().contains(self)) {
             throw new FoundingException(
@@ -133,20 +134,20 @@ public record FounderDirectory(Path directory, Ed25519 ed25519) {
      * #foundingFile}. Each founder signs in two rounds. The second round begins only when all founders have signed in
      * the first.
      */
-    public FoundingFile sign(FoundingFile file) throws IOException {
+    public FoundingDraftFile sign(FoundingDraftFile file) throws IOException {
         requireNamedIn(file);
         if (Files.exists(layout().file())) {
             throw new FoundingException(
                     directory + " already contains a founded consortium; there is nothing left to sign");
         }
         OrganizationId self = ownMember().organization().id();
-        FoundingFile all = Optional.of(foundingFile())
+        FoundingDraftFile all = Optional.of(foundingFile())
                 .filter(Files::exists)
-                .map(stored -> FoundingFile.read(List.of(stored), ed25519))
+                .map(stored -> FoundingDraftFile.read(List.of(stored), ed25519))
                 .filter(file::isCopyOf)
                 .map(file::merge)
                 .orElse(file);
-        FoundingFile signed = new FoundingFile(
+        FoundingDraftFile signed = new FoundingDraftFile(
                 all.members(), all.draft().signedBy(self, layout().keys(self).read()));
         signed.write(foundingFile(), ed25519);
         return signed;
@@ -156,12 +157,12 @@ public record FounderDirectory(Path directory, Ed25519 ed25519) {
      * Completes the founding: merges the given copies of the founding file with the local copy, and stores the
      * resulting consortium in this directory. All founders must have signed. No private key is needed.
      */
-    public FoundingFile finish(List<Path> copies) throws IOException {
+    public FoundingDraftFile finish(List<Path> copies) throws IOException {
         List<Path> all = new ArrayList<>(copies);
         if (copies.isEmpty() || Files.exists(foundingFile())) {
             all.add(foundingFile());
         }
-        FoundingFile file = FoundingFile.read(all, ed25519);
+        FoundingDraftFile file = FoundingDraftFile.read(all, ed25519);
         if (findOwnMember().isPresent()) {
             requireNamedIn(file);
         }

@@ -1,10 +1,10 @@
 package health.countersign.consortium.keys;
 
 import health.countersign.consortium.keys.LocalConsortiumCreator.FoundingResult;
+import health.countersign.domain.BlockchainTrustAnchor;
 import health.countersign.domain.Consortium;
 import health.countersign.domain.Consortium.MemberSignature;
 import health.countersign.domain.ConsortiumDocument;
-import health.countersign.domain.LedgerChain;
 import health.countersign.domain.MalformedException;
 import health.countersign.domain.Organization;
 import health.countersign.domain.OrganizationId;
@@ -30,7 +30,7 @@ public final class ConsortiumDraft {
     private static final String CHAIN = "ledger";
 
     private final ConsortiumDocument document;
-    private final Optional<LedgerChain> chain;
+    private final Optional<BlockchainTrustAnchor> chain;
     private final LaneTransactionBuilder transactions;
     private final Map<OrganizationId, FirstRound> firstRound = new TreeMap<>();
     private final Map<OrganizationId, Signature> secondRound = new TreeMap<>();
@@ -55,7 +55,7 @@ public final class ConsortiumDraft {
     }
 
     private ConsortiumDraft(
-            ConsortiumDocument document, Optional<LedgerChain> chain, LaneTransactionBuilder transactions) {
+            ConsortiumDocument document, Optional<BlockchainTrustAnchor> chain, LaneTransactionBuilder transactions) {
         this.document = document;
         this.chain = chain;
         this.transactions = transactions;
@@ -67,7 +67,7 @@ public final class ConsortiumDraft {
      * @throws IllegalArgumentException if the policy for who must seal a batch is too large to be expressed as a
      *     BigchainDB spending condition
      */
-    public static ConsortiumDraft of(ConsortiumDocument document, Optional<LedgerChain> chain) {
+    public static ConsortiumDraft of(ConsortiumDocument document, Optional<BlockchainTrustAnchor> chain) {
         return new ConsortiumDraft(document, chain, new LaneTransactionBuilder(document));
     }
 
@@ -75,7 +75,7 @@ public final class ConsortiumDraft {
         return document;
     }
 
-    public Optional<LedgerChain> chain() {
+    public Optional<BlockchainTrustAnchor> chain() {
         return chain;
     }
 
@@ -215,8 +215,9 @@ public final class ConsortiumDraft {
      */
     public static ConsortiumDraft read(Object tree, SignatureVerifier verifier) {
         StrictObjectReader fields = StrictObjectReader.of(tree);
-        ConsortiumDraft draft =
-                of(fields.object("document", ConsortiumDocument::of), fields.optionalObject(CHAIN, LedgerChain::of));
+        ConsortiumDraft draft = of(
+                fields.object("document", ConsortiumDocument::of),
+                fields.optionalObject(CHAIN, BlockchainTrustAnchor::of));
         draft.firstRound.putAll(fields.object("signatures", all -> draft.byFounder(all, FirstRound::of)));
         draft.secondRound.putAll(fields.object(
                 "annexSignatures", all -> draft.byFounder(all, text -> new Signature((String) text))));

@@ -26,10 +26,11 @@ public final class DefaultSealPolicy {
      * Returns a policy that requires a majority of the members, or a majority of a committee if there are too many
      * members.
      */
-    public static EndorsementPolicy policyFor(List<Founder> members) {
+    public static EndorsementPolicy policyFor(List<FoundingOrganization> members) {
         return members.size() > MAX_SIGNERS
                 ? committee(members)
-                : FoundingAgreement.majority(members.stream().map(Founder::id).toList());
+                : FoundingAgreement.majority(
+                        members.stream().map(FoundingOrganization::id).toList());
     }
 
     /**
@@ -37,7 +38,7 @@ public final class DefaultSealPolicy {
      * member from each role in turn, starting with the most common role. Members with the same role are taken in list
      * order.
      */
-    static EndorsementPolicy committee(List<Founder> members) {
+    static EndorsementPolicy committee(List<FoundingOrganization> members) {
         Map<Set<Role>, List<OrganizationId>> byRoles = new LinkedHashMap<>();
         members.forEach(each -> byRoles.computeIfAbsent(each.roles(), roles -> new ArrayList<>())
                 .add(each.id()));

@@ -34,7 +34,7 @@ import java.util.stream.Stream;
  */
 public record FoundingAgreement(
         String id,
-        List<Founder> founders,
+        List<FoundingOrganization> founders,
         Map<Section, SectionAccessRules> sections,
         EndorsementPolicy sealPolicy,
         int lanes,
@@ -68,7 +68,7 @@ public record FoundingAgreement(
      */
     public FoundingAgreement(
             String id,
-            List<Founder> founders,
+            List<FoundingOrganization> founders,
             Map<Section, SectionAccessRules> sections,
             EndorsementPolicy sealPolicy,
             int lanes,
@@ -81,12 +81,12 @@ public record FoundingAgreement(
      * insurer.
      */
     public static FoundingAgreement localExample() {
-        List<Founder> founders = List.of(
-                Founder.of("billing-office", "Billing Office", "billing"),
-                Founder.of("clinic", "Clinic", "medical"),
-                Founder.of("hospital-a", "Hospital A", "medical"),
-                Founder.of("hospital-b", "Hospital B", "medical"),
-                Founder.of("insurer", "Insurer", "insurance"));
+        List<FoundingOrganization> founders = List.of(
+                FoundingOrganization.of("billing-office", "Billing Office", "billing"),
+                FoundingOrganization.of("clinic", "Clinic", "medical"),
+                FoundingOrganization.of("hospital-a", "Hospital A", "medical"),
+                FoundingOrganization.of("hospital-b", "Hospital B", "medical"),
+                FoundingOrganization.of("insurer", "Insurer", "insurance"));
         return withDefaults("laptop", founders, "embedded");
     }
 
@@ -103,9 +103,9 @@ public record FoundingAgreement(
                     "a trial consortium must have %d to %d organizations".formatted(MIN_TRIAL_SIZE, MAX_TRIAL_SIZE));
         }
         int fifth = organizations / 5;
-        List<Founder> hospitals = numbered("hospital", "medical", organizations - 2 * fifth);
-        List<Founder> offices = numbered("office", "billing", fifth);
-        List<Founder> insurers = numbered("insurer", "insurance", fifth);
+        List<FoundingOrganization> hospitals = numbered("hospital", "medical", organizations - 2 * fifth);
+        List<FoundingOrganization> offices = numbered("office", "billing", fifth);
+        List<FoundingOrganization> insurers = numbered("insurer", "insurance", fifth);
         Map<OrganizationId, List<OrganizationId>> lists = new HashMap<>();
         for (int n = 0; n < hospitals.size(); n++) {
             lists.put(
@@ -115,15 +115,16 @@ public record FoundingAgreement(
                             offices.get(n % fifth).id(),
                             insurers.get(n % fifth).id()));
         }
-        List<Founder> all =
+        List<FoundingOrganization> all =
                 Stream.of(hospitals, offices, insurers).flatMap(List::stream).toList();
         return new FoundingAgreement(
                 "trial", all, defaultSections(), DefaultSealPolicy.committee(all), 1, "embedded", Optional.of(lists));
     }
 
-    private static List<Founder> numbered(String name, String role, int count) {
+    private static List<FoundingOrganization> numbered(String name, String role, int count) {
         return IntStream.rangeClosed(1, count)
-                .mapToObj(n -> Founder.of(String.format(Locale.ROOT, "%s-%03d", name, n), name + " " + n, role))
+                .mapToObj(n ->
+                        FoundingOrganization.of(String.format(Locale.ROOT, "%s-%03d", name, n), name + " " + n, role))
                 .toList();
     }
 
@@ -133,8 +134,8 @@ public record FoundingAgreement(
      *
      * @throws IllegalArgumentException if a founder has a role that the default terms do not cover
      */
-    public static FoundingAgreement withDefaults(String id, List<Founder> founders, String ledger) {
-        for (Founder founder : founders) {
+    public static FoundingAgreement withDefaults(String id, List<FoundingOrganization> founders, String ledger) {
+        for (FoundingOrganization founder : founders) {
             if (!roles(ALL_ROLES).containsAll(founder.roles())) {
                 throw new IllegalArgumentException(
                         "%s has a role that the default terms do not support; use medical, billing or insurance"

@@ -1,8 +1,8 @@
 package health.countersign.consortium.keys;
 
+import health.countersign.domain.BlockchainTrustAnchor;
 import health.countersign.domain.CanonicalJson;
 import health.countersign.domain.Consortium;
-import health.countersign.domain.LedgerChain;
 import health.countersign.domain.MalformedException;
 import health.countersign.domain.Organization;
 import health.countersign.domain.OrganizationId;
@@ -61,7 +61,7 @@ public record LocalConsortiumCreator(Path directory, Ed25519 ed25519) {
     public FoundingResult found(FoundingAgreement agreement) throws IOException {
         List<Organization> organizations = new ArrayList<>();
         Map<OrganizationId, OrganizationKeys> keys = new TreeMap<>();
-        for (Founder founder : agreement.founders()) {
+        for (FoundingOrganization founder : agreement.founders()) {
             KeyDirectory own = keys(founder.id());
             Path offline = directory.resolve("offline").resolve(founder.id().value());
             organizations.add(new Organization(founder.id(), founder.name(), founder.roles(), own.generate(offline)));
@@ -110,7 +110,7 @@ public record LocalConsortiumCreator(Path directory, Ed25519 ed25519) {
      * Binds the consortium to one specific blockchain. Signs on behalf of all members with the keys in the directory,
      * and writes the consortium file.
      */
-    public Consortium bindToChain(Consortium consortium, LedgerChain chain) throws IOException {
+    public Consortium bindToChain(Consortium consortium, BlockchainTrustAnchor chain) throws IOException {
         Consortium signed = signedByAll(
                         ConsortiumDraft.of(consortium.document(), Optional.of(chain)), readKeys(consortium))
                 .consortium();

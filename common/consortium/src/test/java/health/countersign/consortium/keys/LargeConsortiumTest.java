@@ -121,8 +121,9 @@ class LargeConsortiumTest {
                 "all",
                 defaults.founders(),
                 defaults.sections(),
-                FoundingAgreement.majority(
-                        defaults.founders().stream().map(Founder::id).toList()),
+                FoundingAgreement.majority(defaults.founders().stream()
+                        .map(FoundingOrganization::id)
+                        .toList()),
                 1,
                 "embedded");
 
@@ -132,8 +133,8 @@ class LargeConsortiumTest {
 
     @Test
     void rejectsOversizedDocumentAndReportsHowManyMembersFit() {
-        List<Founder> founders = FoundingAgreement.trial(20).founders().stream()
-                .map(each -> new Founder(each.id(), "n".repeat(8_000), each.roles()))
+        List<FoundingOrganization> founders = FoundingAgreement.trial(20).founders().stream()
+                .map(each -> new FoundingOrganization(each.id(), "n".repeat(8_000), each.roles()))
                 .toList();
 
         assertThatThrownBy(() -> document(FoundingAgreement.withDefaults("wordy", founders, "embedded")))
@@ -174,7 +175,7 @@ class LargeConsortiumTest {
         Map<String, Object> keySet = LocalTokenIssuer.loadOrCreate(
                         directory.resolve("tokens.key"), "hospice", InstantSource.system())
                 .keySet();
-        Founder founder = Founder.of("a-hospice", "Hospice", "medical");
+        FoundingOrganization founder = FoundingOrganization.of("a-hospice", "Hospice", "medical");
         Path file = new FounderDirectory(directory, ed25519)
                 .prepare(founder, URI.create("https://hospice.example"), directory.resolve("offline"), () -> keySet);
         return MemberFile.read(file, ed25519);
@@ -196,7 +197,7 @@ class LargeConsortiumTest {
                 agreement.founders().stream().map(this::member).toList());
     }
 
-    private Organization member(Founder founder) {
+    private Organization member(FoundingOrganization founder) {
         List<PublicKey> keys = new ArrayList<>();
         for (int use = 0; use < 3; use++) {
             keys.add(ed25519.signingKey(Ed25519.newSeed()).publicKey());

@@ -16,6 +16,6 @@ import java.util.Set;
  */
 public record BundlePlan(
         List<EntryDecision> decisions,
-        Map<Integer, ResourceWrite> writes,
+        Map<Integer, RequestedResourceWrite> writes,
         Map<Integer, ConditionalWriteSearch> conditions,
         Set<CardId> disclosedCards) {}

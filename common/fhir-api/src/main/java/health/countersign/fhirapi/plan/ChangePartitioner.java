@@ -30,10 +30,10 @@ public final class ChangePartitioner {
      */
     private static final int MAX_BYTES = 500_000;
 
-    private final Map<Integer, ResourceWrite> writes;
+    private final Map<Integer, RequestedResourceWrite> writes;
     private final Map<String, Integer> indexes = new HashMap<>();
 
-    private ChangePartitioner(Map<Integer, ResourceWrite> writes) {
+    private ChangePartitioner(Map<Integer, RequestedResourceWrite> writes) {
         this.writes = writes;
         writes.forEach((index, write) -> indexes.put(key(write, write.entry().name()), index));
     }
@@ -45,7 +45,7 @@ public final class ChangePartitioner {
      * Splits the entries into changes. Each inner list has the Bundle indexes of one change's entries. The changes are
      * in the order in which they must be submitted.
      */
-    public static List<List<Integer>> of(Map<Integer, ResourceWrite> writes) {
+    public static List<List<Integer>> of(Map<Integer, RequestedResourceWrite> writes) {
         ChangePartitioner groups = new ChangePartitioner(writes);
         return groups.parts().stream()
                 .flatMap(part -> groups.split(part).stream())
@@ -65,7 +65,7 @@ public final class ChangePartitioner {
     }
 
     private PartitionKey part(int index) {
-        ResourceWrite write = writes.get(index);
+        RequestedResourceWrite write = writes.get(index);
         return new PartitionKey(
                 write.card(), ResourceSectionTable.r4().sectionOf(write.entry().type()));
     }
@@ -113,7 +113,7 @@ public final class ChangePartitioner {
     }
 
     private Set<Integer> dependencies(int index) {
-        ResourceWrite write = writes.get(index);
+        RequestedResourceWrite write = writes.get(index);
         return FoundReference.in(write.entry().resource())
                 .map(FoundReference::reference)
                 .filter(FhirReference::isLocal)
@@ -122,7 +122,7 @@ public final class ChangePartitioner {
                 .collect(Collectors.toSet());
     }
 
-    private static String key(ResourceWrite write, String name) {
+    private static String key(RequestedResourceWrite write, String name) {
         return write.card().value() + " " + name;
     }
 }

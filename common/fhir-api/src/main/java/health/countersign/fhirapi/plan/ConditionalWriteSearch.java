@@ -1,11 +1,11 @@
 package health.countersign.fhirapi.plan;
 
 import health.countersign.fhirapi.plan.BundleRequest.Sender;
+import health.countersign.fhirapi.search.OrganizationReadStatus;
 import health.countersign.fhirapi.search.PageRequest;
 import health.countersign.fhirapi.search.ResourceAccessPolicy;
 import health.countersign.fhirapi.search.ResourceSearch;
 import health.countersign.fhirapi.search.SearchQuery;
-import health.countersign.fhirapi.search.SearchVisibility;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.auth.Permission;
 import health.countersign.platform.http.ProblemException;
@@ -101,7 +101,7 @@ public final class ConditionalWriteSearch {
         ResourceRepository resources = new ResourceRepository(session);
         ResourceAccessPolicy access = ResourceAccessPolicy.of(resources, caller, Permission.SEARCH);
         access.require(query.type().orElseThrow());
-        List<ResourceSearch.Match> found = new ResourceSearch(resources, access, SearchVisibility.ALL, baseUrl)
+        List<ResourceSearch.Match> found = new ResourceSearch(resources, access, OrganizationReadStatus.ALL, baseUrl)
                 .find(query)
                 .matches();
         if (found.size() > 1) {

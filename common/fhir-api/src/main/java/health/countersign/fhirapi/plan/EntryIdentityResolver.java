@@ -31,7 +31,7 @@ final class EntryIdentityResolver {
     private final BundleReferenceResolver links;
     private final BundleConditionEvaluator conditions;
     private final BundleResponseEntryBuilder responses;
-    private final PatientWriteGuard guard;
+    private final PatientTokenWriteGuard guard;
 
     EntryIdentityResolver(
             SqlSession session,
@@ -47,7 +47,7 @@ final class EntryIdentityResolver {
         this.links = new BundleReferenceResolver(bundle.entries(), resources, bundle.sender());
         this.conditions = new BundleConditionEvaluator(session, bundle, links);
         this.responses = bundle.sender().responses();
-        this.guard = new PatientWriteGuard(resources, bundle.sender());
+        this.guard = new PatientTokenWriteGuard(resources, bundle.sender());
     }
 
     /**

@@ -68,8 +68,8 @@ final class EntryWriteDecider {
     }
 
     /** Returns the resources to write, by entry index. */
-    Map<Integer, ResourceWrite> writes() {
-        Map<Integer, ResourceWrite> writes = new TreeMap<>();
+    Map<Integer, RequestedResourceWrite> writes() {
+        Map<Integer, RequestedResourceWrite> writes = new TreeMap<>();
         plans.all().stream()
                 .filter(EntryPlanState::isWritten)
                 .forEach(entryPlan -> writes.put(entryPlan.index, write(entryPlan, entryPlan.decision.orElseThrow())));
@@ -94,12 +94,12 @@ final class EntryWriteDecider {
             StoredResource stored = entryLocation.known().get();
             UpdateClassifier classifier = new UpdateClassifier(resources, stored, self);
             Optional<String> seen = classifier.seenVersion(entryPlan.item.sent().tree(), entryPlan.entry.ifMatch());
-            ResourceWrite write = write(entryPlan, decision);
+            RequestedResourceWrite write = write(entryPlan, decision);
             boolean copy = !classifier.isOurs() && !entryPlan.entry.isUpdate();
             RenderedResource current = new FhirResourceRenderer(resources).render(stored);
             if (copy
                     || !classifier.isChange(write.resource(), seen)
-                    || ResourceNormalizer.isEchoOf(current, entryPlan.tree())) {
+                    || ServerAssignedFieldRemover.isEchoOf(current, entryPlan.tree())) {
                 plans.disclosedCards().add(entryPlan.card);
                 entryPlan.respondWith(sender.responses().unchanged(current, plans.isSingle()));
                 return;
@@ -119,7 +119,7 @@ final class EntryWriteDecider {
                 .requireWrite(entryPlan.entry.type(), entryPlan.card);
     }
 
-    private ResourceWrite write(EntryPlanState entryPlan, EntryDecision decision) {
+    private RequestedResourceWrite write(EntryPlanState entryPlan, EntryDecision decision) {
         ReferenceCanonicalizer references = canonicalizers.computeIfAbsent(
                 entryPlan.card,
                 card -> new ReferenceCanonicalizer(

@@ -3,7 +3,7 @@ package health.countersign.fhirapi.plan;
 import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.domain.CardId;
 import health.countersign.fhirapi.person.SubjectPatientFinder;
-import health.countersign.rules.resource.EntryVersionMatcher;
+import health.countersign.rules.resource.SameEntryDetector;
 import health.countersign.store.entry.ResourceRepository;
 import health.countersign.store.entry.StoredResource;
 import java.util.ArrayList;
@@ -30,7 +30,7 @@ final class LegacyEntryMatcher {
             Candidate named = new Candidate(stored, tree);
             byId.put(stored.id(), named);
             byContent
-                    .computeIfAbsent(ResourceNormalizer.withoutReferences(tree), key -> new ArrayList<>())
+                    .computeIfAbsent(ServerAssignedFieldRemover.withoutReferences(tree), key -> new ArrayList<>())
                     .add(stored);
             identifiers(tree)
                     .forEach(identifier -> byIdentifier
@@ -50,13 +50,13 @@ final class LegacyEntryMatcher {
      */
     Stream<StoredResource> candidates(SourceResourceIdentity source, JsonNode entry) {
         Stream<StoredResource> same =
-                byContent.getOrDefault(ResourceNormalizer.withoutReferences(entry), List.of()).stream();
+                byContent.getOrDefault(ServerAssignedFieldRemover.withoutReferences(entry), List.of()).stream();
         Stream<StoredResource> numbered = identifiers(entry)
                 .flatMap(identifier -> byIdentifier.getOrDefault(identifier, List.of()).stream())
-                .filter(stored -> EntryVersionMatcher.sameCode(entry, stored.tree()))
+                .filter(stored -> SameEntryDetector.sameCode(entry, stored.tree()))
                 .map(Candidate::resource);
         Stream<StoredResource> named = Stream.ofNullable(byId.get(source.sent()))
-                .filter(stored -> EntryVersionMatcher.isCertainMatch(entry, stored.tree()))
+                .filter(stored -> SameEntryDetector.isCertainMatch(entry, stored.tree()))
                 .map(Candidate::resource);
         return Stream.of(same, numbered, named)
                 .flatMap(found -> found)

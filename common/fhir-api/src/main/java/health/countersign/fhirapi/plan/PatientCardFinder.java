@@ -9,7 +9,7 @@ import health.countersign.fhir.identity.PatientIdentityComparator;
 import health.countersign.fhir.identity.PatientUpdatePolicy;
 import health.countersign.fhirapi.person.SubjectPatientFinder;
 import health.countersign.fhirapi.plan.BundleRequest.Entry;
-import health.countersign.member.reviewer.ProposalFailureClassifier;
+import health.countersign.member.reviewer.ResubmittableProposalDetector;
 import health.countersign.platform.http.ProblemException;
 import health.countersign.rules.resource.FhirJson;
 import health.countersign.store.engine.SqlSession;
@@ -17,8 +17,8 @@ import health.countersign.store.entry.EntryTable;
 import health.countersign.store.entry.EntryTable.EntryVersion;
 import health.countersign.store.entry.PatientIndex;
 import health.countersign.store.entry.PatientKey;
-import health.countersign.store.entry.PendingEntryTable;
-import health.countersign.store.entry.PendingEntryTable.PendingEntry;
+import health.countersign.store.entry.PendingEntryFinder;
+import health.countersign.store.entry.PendingEntryFinder.PendingEntry;
 import health.countersign.store.entry.ResourceRepository;
 import health.countersign.store.proposal.ProposalTable;
 import java.util.List;
@@ -132,7 +132,7 @@ public final class PatientCardFinder {
         return byAddress
                 || (named && PatientUpdatePolicy.isSameExportedPatient(stored, patient))
                 || PatientIdentityComparator.compare(stored, patient).isSame()
-                || ResourceNormalizer.of(stored).equals(ResourceNormalizer.of(patient));
+                || ServerAssignedFieldRemover.of(stored).equals(ServerAssignedFieldRemover.of(patient));
     }
 
     /**
@@ -141,12 +141,12 @@ public final class PatientCardFinder {
      */
     private void requireDecided(SourceResourceIdentity source, JsonNode patient, List<PatientKey> keys) {
         boolean pending = cards(keys, key -> index.all(key, Optional.empty(), MAX_CARDS))
-                .flatMap(card -> new PendingEntryTable(session).ended(card, Section.IDENTITY).stream())
+                .flatMap(card -> new PendingEntryFinder(session).ended(card, Section.IDENTITY).stream())
                 .map(PendingEntry::change)
                 .distinct()
                 .filter(change -> new ProposalTable(session)
                         .find(change)
-                        .filter(proposal -> ProposalFailureClassifier.awaitsResubmission(session, proposal))
+                        .filter(proposal -> ResubmittableProposalDetector.awaitsResubmission(session, proposal))
                         .isPresent())
                 .flatMap(change -> patients(entries.of(change)))
                 .anyMatch(known -> isSamePerson(source, patient, known)

@@ -108,7 +108,7 @@ final class ResourceToEntryConverter {
      *
      * @param id the id on the card
      */
-    ResourceWrite write(
+    RequestedResourceWrite write(
             ReceivedResource receivedResource, EntryDecision decision, String id, ReferenceCanonicalizer references) {
         JsonEditor edits = new JsonEditor();
         if (!id.equals(receivedResource.tree().path("id").textValue())) {
@@ -120,7 +120,7 @@ final class ResourceToEntryConverter {
                 receivedResource.type(),
                 id,
                 Bytes.of(edits.apply(receivedResource.body().array())));
-        return new ResourceWrite(
+        return new RequestedResourceWrite(
                 decision.card().orElseThrow(), decision.opens(), entry, entry.resource(), decision.base());
     }
 

@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.domain.CardId;
 import health.countersign.domain.OrganizationId;
 import health.countersign.fhirapi.plan.BundleRequest.Entry;
-import health.countersign.rules.resource.EntryVersionMatcher;
 import health.countersign.rules.resource.FhirJson;
+import health.countersign.rules.resource.SameEntryDetector;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.EntryTable;
 import health.countersign.store.entry.ResourceRepository;
@@ -147,7 +147,7 @@ final class StoredResourceMatcher {
     private static boolean isSame(SourceResourceIdentity source, JsonNode one, JsonNode other) {
         return source.isGlobal()
                 || one.path(TYPE).asText().equals(PATIENT)
-                || EntryVersionMatcher.isLikelyMatch(one, other);
+                || SameEntryDetector.isLikelyMatch(one, other);
     }
 
     /**
@@ -158,7 +158,8 @@ final class StoredResourceMatcher {
     private boolean isSame(SourceResourceIdentity source, JsonNode sent, StoredResource stored) {
         JsonNode known = resources.tree(stored);
         return (isSame(source, sent, known) && (!writable.test(stored.type()) || isOurs(stored)))
-                || ResourceNormalizer.withoutReferences(sent).equals(ResourceNormalizer.withoutReferences(known));
+                || ServerAssignedFieldRemover.withoutReferences(sent)
+                        .equals(ServerAssignedFieldRemover.withoutReferences(known));
     }
 
     private boolean isOurs(StoredResource stored) {

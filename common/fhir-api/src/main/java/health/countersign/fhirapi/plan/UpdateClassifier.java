@@ -62,8 +62,8 @@ final class UpdateClassifier {
      *     resources
      */
     private JsonNode content(JsonNode entry, boolean sourced) {
-        ObjectNode content = ResourceNormalizer.onCard(card, entry);
-        return sourced ? content : ResourceNormalizer.withoutSource(content);
+        ObjectNode content = ServerAssignedFieldRemover.onCard(card, entry);
+        return sourced ? content : ServerAssignedFieldRemover.withoutSource(content);
     }
 
     /**

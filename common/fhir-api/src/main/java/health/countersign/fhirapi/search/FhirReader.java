@@ -38,12 +38,12 @@ public final class FhirReader {
     private final ResourceAccessPolicy access;
     private final FhirResourceRenderer renderer;
     private final ProvenanceRenderer provenances;
-    private final SearchVisibility searchVisibility;
+    private final OrganizationReadStatus searchVisibility;
     private final SearchWarningFinder warningFinder;
     private final String baseUrl;
 
     public FhirReader(
-            SqlSession session, ResourceAccessPolicy access, SearchVisibility searchVisibility, String baseUrl) {
+            SqlSession session, ResourceAccessPolicy access, OrganizationReadStatus searchVisibility, String baseUrl) {
         this.resources = new ResourceRepository(session);
         this.access = access;
         this.renderer = new FhirResourceRenderer(resources);

@@ -3,7 +3,7 @@ package health.countersign.fhirapi.search;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Section;
 import health.countersign.member.link.IdentityWarning;
-import health.countersign.store.entry.PendingEntryTable.PendingEntry;
+import health.countersign.store.entry.PendingEntryFinder.PendingEntry;
 import health.countersign.store.ledger.MissingContentTable.MissingContent;
 import health.countersign.store.ledger.PartialCardTable.Cause;
 import health.countersign.store.proposal.ContentState;
@@ -56,7 +56,7 @@ final class SearchWarningCollector {
         closed.add(section);
     }
 
-    List<SearchWarning> toWarnings(SearchVisibility visibility) {
+    List<SearchWarning> toWarnings(OrganizationReadStatus visibility) {
         List<SearchWarning> warnings = new ArrayList<>();
         unreadable.forEach((cause, changes) -> warnings.add(new SearchWarning(
                 "incomplete",

@@ -7,12 +7,12 @@ import health.countersign.fhir.value.FhirReference;
 import health.countersign.fhirapi.search.ResourceSearch.Match;
 import health.countersign.fhirapi.search.ResourceSearch.SearchResult;
 import health.countersign.member.link.IdentityWarningFinder;
-import health.countersign.member.reviewer.ProposalFailureClassifier;
+import health.countersign.member.reviewer.ResubmittableProposalDetector;
 import health.countersign.rules.resource.ResourceSectionTable;
 import health.countersign.store.ErasureTable;
 import health.countersign.store.engine.SqlSession;
-import health.countersign.store.entry.PendingEntryTable;
-import health.countersign.store.entry.PendingEntryTable.PendingEntry;
+import health.countersign.store.entry.PendingEntryFinder;
+import health.countersign.store.entry.PendingEntryFinder.PendingEntry;
 import health.countersign.store.entry.StoredResource;
 import health.countersign.store.ledger.HistoryGrantTable;
 import health.countersign.store.ledger.MissingContentTable;
@@ -32,7 +32,7 @@ import java.util.stream.Stream;
  * Finds the reasons why a response may be incomplete: pending changes, unreadable content, and sections that this
  * organization is not allowed to read.
  */
-record SearchWarningFinder(SqlSession session, SearchVisibility visibility) {
+record SearchWarningFinder(SqlSession session, OrganizationReadStatus visibility) {
     private static final String PATIENT = "Patient";
     /** The maximum number of changes that are examined when a search names no patient. */
     private static final int MAX_EXAMINED = 200;
@@ -194,12 +194,13 @@ record SearchWarningFinder(SqlSession session, SearchVisibility visibility) {
      */
     private Stream<PendingEntry> undecided(CardId card, Section section) {
         return Stream.concat(
-                new PendingEntryTable(session).of(card, section).stream(),
-                new PendingEntryTable(session)
+                new PendingEntryFinder(session).of(card, section).stream(),
+                new PendingEntryFinder(session)
                         .ended(card, section).stream()
                                 .filter(ended -> new ProposalTable(session)
                                         .find(ended.change())
-                                        .filter(proposal -> ProposalFailureClassifier.endedUndecided(session, proposal))
+                                        .filter(proposal ->
+                                                ResubmittableProposalDetector.endedUndecided(session, proposal))
                                         .isPresent()));
     }
 
@@ -224,9 +225,10 @@ record SearchWarningFinder(SqlSession session, SearchVisibility visibility) {
     private void collectForAllCards(SearchWarningCollector collector, String type, Predicate<StoredResource> filter) {
         Section section = ResourceSectionTable.r4().sectionOf(type);
         collector.addUnreadable(new MissingContentTable(session).of(section, MAX_EXAMINED).stream());
-        collector.addUndecided(possibleMatches(new PendingEntryTable(session).of(section, type, MAX_EXAMINED), filter));
         collector.addUndecided(
-                possibleMatches(new PendingEntryTable(session).expired(section, type, MAX_EXAMINED), filter));
+                possibleMatches(new PendingEntryFinder(session).of(section, type, MAX_EXAMINED), filter));
+        collector.addUndecided(
+                possibleMatches(new PendingEntryFinder(session).expired(section, type, MAX_EXAMINED), filter));
     }
 
     /**

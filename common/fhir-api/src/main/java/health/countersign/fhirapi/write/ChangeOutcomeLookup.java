@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.ChangeId;
 import health.countersign.fhirapi.response.OperationOutcomeIssue;
-import health.countersign.member.reviewer.ProposalFailureClassifier;
+import health.countersign.member.reviewer.ResubmittableProposalDetector;
 import health.countersign.member.view.ProposalStatusRenderer;
 import health.countersign.platform.http.Problem;
 import health.countersign.platform.http.Problems;
@@ -40,7 +40,7 @@ public record ChangeOutcomeLookup(ProposalStatusRenderer reports) {
         StoredProposal stored = proposal.orElseThrow(Problems::notFound);
         Optional<StoredProposal> cause = new ProposalGroupFinder(session)
                 .endCause(stored)
-                .filter(ended -> !ProposalFailureClassifier.awaitsResubmission(session, ended));
+                .filter(ended -> !ResubmittableProposalDetector.awaitsResubmission(session, ended));
         ObjectNode report =
                 reports.of(session, cause.orElse(stored).change()).orElseThrow().body();
         return cause.isPresent()

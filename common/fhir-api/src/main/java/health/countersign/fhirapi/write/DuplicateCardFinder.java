@@ -11,7 +11,7 @@ import health.countersign.fhir.identity.PatientIdentityComparator;
 import health.countersign.fhir.value.FhirReference;
 import health.countersign.fhirapi.person.ReferenceCanonicalizer;
 import health.countersign.fhirapi.person.SubjectPatientFinder;
-import health.countersign.fhirapi.plan.ResourceWrite;
+import health.countersign.fhirapi.plan.RequestedResourceWrite;
 import health.countersign.member.submit.Submission;
 import health.countersign.rules.resource.FhirJson;
 import health.countersign.store.content.Content;
@@ -52,7 +52,7 @@ final class DuplicateCardFinder {
     /** A Patient entry to write to {@code card}. It links that card to another card of the same patient. */
     record Link(CardId card, Content.Entry entry) {
         Submission submission() {
-            return Submission.of(card, "", entry, ResourceWrite.DEADLINE, Optional.empty());
+            return Submission.of(card, "", entry, RequestedResourceWrite.DEADLINE, Optional.empty());
         }
     }
 

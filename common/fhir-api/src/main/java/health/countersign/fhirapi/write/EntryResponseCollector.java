@@ -5,7 +5,7 @@ import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.fhirapi.plan.BundleRequest.Kind;
 import health.countersign.fhirapi.plan.BundleResponseEntryBuilder;
-import health.countersign.fhirapi.plan.ResourceWrite;
+import health.countersign.fhirapi.plan.RequestedResourceWrite;
 import health.countersign.fhirapi.response.FhirResourceRenderer;
 import health.countersign.fhirapi.response.WrittenVersion;
 import health.countersign.member.runtime.StoreExecutor;
@@ -69,7 +69,7 @@ final class EntryResponseCollector {
         undecided |= problem.retryable();
         group.forEach(index -> {
             results.put(index, BundleResponseEntryBuilder.refused(problem));
-            ResourceWrite write = bundle.write(index);
+            RequestedResourceWrite write = bundle.write(index);
             if (write.opens()) {
                 failedCards.put(
                         write.card(),

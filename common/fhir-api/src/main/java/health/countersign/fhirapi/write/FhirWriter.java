@@ -15,10 +15,10 @@ import health.countersign.member.submit.Submitter;
 import health.countersign.platform.http.Problem;
 import health.countersign.rules.resource.ResourceSectionTable;
 import health.countersign.store.engine.SqlSession;
+import health.countersign.store.proposal.AutoResubmissionTable;
 import health.countersign.store.proposal.IdempotencyKeyTable;
 import health.countersign.store.proposal.IdempotencyKeyTable.StoredResult;
 import health.countersign.store.proposal.Outbox.OutboxRecord;
-import health.countersign.store.proposal.ResubmissionTable;
 import io.vertx.core.Future;
 import java.time.InstantSource;
 import java.util.HashSet;
@@ -108,7 +108,7 @@ public final class FhirWriter {
             precondition.accept(session);
             requestKeys.forEach((requestKey, note) ->
                     requestKey.acquire(session, new StoredResult("", change, note), done, clock.millis()));
-            new ResubmissionTable(session).add(change, group.get(0).deadline());
+            new AutoResubmissionTable(session).add(change, group.get(0).deadline());
         };
         return Future.all(group.stream()
                         .map(each -> citations.complete(each, sender.purpose()))

@@ -7,7 +7,7 @@ import health.countersign.fhirapi.plan.BundleRequest.Kind;
 import health.countersign.fhirapi.plan.ConditionalWriteSearch;
 import health.countersign.fhirapi.plan.EntryDecision;
 import health.countersign.fhirapi.plan.PatientCardFinder;
-import health.countersign.fhirapi.plan.ResourceWrite;
+import health.countersign.fhirapi.plan.RequestedResourceWrite;
 import health.countersign.fhirapi.write.FhirWriter.Deadlines;
 import health.countersign.member.submit.Submission;
 import health.countersign.member.submit.Submitter;
@@ -185,7 +185,7 @@ final class IdempotentSubmitter {
     }
 
     private Submission submission(List<Integer> group) {
-        return ResourceWrite.submission(
+        return RequestedResourceWrite.submission(
                 group.stream().map(bundle::write).toList(), bundle.sender().reason());
     }
 }

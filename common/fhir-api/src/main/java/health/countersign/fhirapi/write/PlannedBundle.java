@@ -4,7 +4,7 @@ import health.countersign.fhirapi.plan.BundlePlan;
 import health.countersign.fhirapi.plan.BundleRequest;
 import health.countersign.fhirapi.plan.BundleRequest.Entry;
 import health.countersign.fhirapi.plan.BundleRequest.Sender;
-import health.countersign.fhirapi.plan.ResourceWrite;
+import health.countersign.fhirapi.plan.RequestedResourceWrite;
 import java.util.List;
 
 /**
@@ -15,7 +15,7 @@ public record PlannedBundle(BundleRequest request, BundlePlan plan) {
         return request.sender();
     }
 
-    ResourceWrite write(int index) {
+    RequestedResourceWrite write(int index) {
         return plan.writes().get(index);
     }
 

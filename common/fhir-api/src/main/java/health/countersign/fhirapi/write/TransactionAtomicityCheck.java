@@ -3,7 +3,7 @@ package health.countersign.fhirapi.write;
 import health.countersign.domain.CardId;
 import health.countersign.domain.HeaderExtensions;
 import health.countersign.fhirapi.plan.ChangePartitioner;
-import health.countersign.fhirapi.plan.ResourceWrite;
+import health.countersign.fhirapi.plan.RequestedResourceWrite;
 import health.countersign.fhirapi.response.OperationOutcomeIssue;
 import health.countersign.platform.http.Problem;
 import java.util.List;
@@ -22,7 +22,7 @@ final class TransactionAtomicityCheck {
      * @param groupsAllowed whether the consortium allows groups of changes
      */
     static Optional<Problem> of(
-            List<List<Integer>> changes, Map<Integer, ResourceWrite> writes, boolean groupsAllowed) {
+            List<List<Integer>> changes, Map<Integer, RequestedResourceWrite> writes, boolean groupsAllowed) {
         CardId card = writes.get(changes.get(0).get(0)).card();
         Optional<List<Integer>> other = changes.stream()
                 .filter(change -> !writes.get(change.get(0)).card().equals(card))

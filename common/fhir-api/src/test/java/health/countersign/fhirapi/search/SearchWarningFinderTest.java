@@ -47,7 +47,7 @@ class SearchWarningFinderTest extends InMemoryConsortiumTestBase {
     private <T> T read(String organization, boolean behind, Function<FhirReader, T> reading) {
         MemberNode node = consortium.member(organization);
         Caller caller = new Caller(new OrganizationId(organization), Set.of("cards:read"), "tester", Optional.empty());
-        SearchVisibility visibility = new SearchVisibility(node.self()::reads, behind, false, id -> id);
+        OrganizationReadStatus visibility = new OrganizationReadStatus(node.self()::reads, behind, false, id -> id);
         return node.read(
                 session -> reading.apply(FhirReadApi.reader(session, caller, Permission.SEARCH, visibility, BASE)));
     }

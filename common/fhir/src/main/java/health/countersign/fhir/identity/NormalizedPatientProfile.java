@@ -112,7 +112,7 @@ public final class NormalizedPatientProfile {
      * copy of itself.
      */
     public boolean isSufficient() {
-        return PatientMatcher.compare(this, this).grade() != MatchGrade.CERTAINLY_NOT;
+        return PatientSimilarityScorer.compare(this, this).grade() != MatchGrade.CERTAINLY_NOT;
     }
 
     /**

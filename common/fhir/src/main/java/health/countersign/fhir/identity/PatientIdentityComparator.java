@@ -25,7 +25,7 @@ public final class PatientIdentityComparator {
     /** Compares two Patients. The order of the arguments does not matter. Malformed elements cause no exception. */
     public static IdentityDecision compare(JsonNode one, JsonNode other) {
         Set<IdentityReason> findings = EnumSet.noneOf(IdentityReason.class);
-        findings.addAll(IdentifierComparison.findings(one, other));
+        findings.addAll(IdentifierAndLinkComparator.findings(one, other));
         boolean multipleBirth = isMultipleBirth(one) || isMultipleBirth(other);
         findings.addAll(new NameComparison(PersonName.of(one), PersonName.of(other), multipleBirth).findings());
         BirthDateComparison.finding(one, other).ifPresent(findings::add);
@@ -44,7 +44,7 @@ public final class PatientIdentityComparator {
      */
     public static boolean isBlank(JsonNode patient) {
         return PersonName.of(patient).isEmpty()
-                && !IdentifierComparison.hasIdentifier(patient)
+                && !IdentifierAndLinkComparator.hasIdentifier(patient)
                 && !patient.has("birthDate");
     }
 

@@ -3,7 +3,7 @@ package health.countersign.fhir.identity;
 import java.util.List;
 
 /**
- * How similar two Patients are, as computed by {@link PatientMatcher}.
+ * How similar two Patients are, as computed by {@link PatientSimilarityScorer}.
  *
  * @param score from 0 to 1, with two decimals. It ranks matches and is not a probability. Reported matches score at
  *     least 0.5, and only a {@link MatchGrade#CERTAIN certain} match scores 1.

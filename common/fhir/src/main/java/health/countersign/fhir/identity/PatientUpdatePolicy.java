@@ -38,7 +38,7 @@ public final class PatientUpdatePolicy {
         }
         IdentityDecision decision = PatientIdentityComparator.compare(earlier, later);
         boolean sharesIdentifier = decision.has(IDENTIFIER_SHARED, FAMILY_IDENTIFIER_SHARED)
-                || IdentifierComparison.shareValueWithoutSystem(earlier, later);
+                || IdentifierAndLinkComparator.shareValueWithoutSystem(earlier, later);
         boolean identifies = isIdentification(earlier, decision)
                 && (sharesIdentifier || BirthDateComparison.birthDate(earlier).isEmpty());
         boolean nameLost =

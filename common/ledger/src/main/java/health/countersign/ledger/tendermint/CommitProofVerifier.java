@@ -1,8 +1,8 @@
 package health.countersign.ledger.tendermint;
 
+import health.countersign.domain.BlockchainTrustAnchor;
+import health.countersign.domain.BlockchainTrustAnchor.Validator;
 import health.countersign.domain.Digest;
-import health.countersign.domain.LedgerChain;
-import health.countersign.domain.LedgerChain.Validator;
 import health.countersign.domain.MerkleTree;
 import health.countersign.domain.SignatureVerifier;
 import java.util.HexFormat;
@@ -17,11 +17,11 @@ public final class CommitProofVerifier {
     /** Amino's prefix for an Ed25519 public key, including the length byte. */
     private static final byte[] ED25519 = HexFormat.of().parseHex("1624de6420");
 
-    private final LedgerChain chain;
+    private final BlockchainTrustAnchor chain;
     private final SignatureVerifier signatures;
     private final String validatorsHash;
 
-    public CommitProofVerifier(LedgerChain chain, SignatureVerifier signatures) {
+    public CommitProofVerifier(BlockchainTrustAnchor chain, SignatureVerifier signatures) {
         this.chain = chain;
         this.signatures = signatures;
         this.validatorsHash = validatorsHash(chain.validators()).hex();

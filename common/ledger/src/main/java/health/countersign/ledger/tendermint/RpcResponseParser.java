@@ -1,9 +1,9 @@
 package health.countersign.ledger.tendermint;
 
+import health.countersign.domain.BlockchainTrustAnchor;
+import health.countersign.domain.BlockchainTrustAnchor.Validator;
 import health.countersign.domain.Bytes;
 import health.countersign.domain.Digest;
-import health.countersign.domain.LedgerChain;
-import health.countersign.domain.LedgerChain.Validator;
 import health.countersign.domain.PublicKey;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -129,7 +129,7 @@ final class RpcResponseParser {
     }
 
     /** Parses the chain id and validators of a genesis file. Validators are sorted by address, as in blocks. */
-    static LedgerChain chain(Map<?, ?> genesis) {
+    static BlockchainTrustAnchor chain(Map<?, ?> genesis) {
         List<Validator> validators = new ArrayList<>();
         for (Object each : (List<?>) genesis.get("validators")) {
             Map<?, ?> validator = (Map<?, ?>) each;
@@ -138,7 +138,7 @@ final class RpcResponseParser {
             validators.add(new Validator(PublicKey.of(key), number(validator, "power")));
         }
         validators.sort(Comparator.comparing(RpcResponseParser::address, Arrays::compareUnsigned));
-        return new LedgerChain((String) genesis.get("chain_id"), validators);
+        return new BlockchainTrustAnchor((String) genesis.get("chain_id"), validators);
     }
 
     /** Returns a Tendermint validator's address: the first 20 bytes of the SHA-256 of its public key. */

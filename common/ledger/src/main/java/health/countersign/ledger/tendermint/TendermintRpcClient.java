@@ -1,6 +1,6 @@
 package health.countersign.ledger.tendermint;
 
-import health.countersign.domain.LedgerChain;
+import health.countersign.domain.BlockchainTrustAnchor;
 import health.countersign.domain.MalformedException;
 import health.countersign.json.JsonLimits;
 import health.countersign.json.MalformedJsonException;
@@ -83,7 +83,7 @@ public final class TendermintRpcClient {
     /**
      * Parses the chain id and the initial Tendermint validators from the bytes of Tendermint's {@code genesis.json}.
      */
-    public static LedgerChain chain(byte[] genesis) {
+    public static BlockchainTrustAnchor chain(byte[] genesis) {
         return RpcResponseParser.chain((Map<?, ?>) StrictJson.read(genesis, RESPONSE_LIMITS));
     }
 

@@ -2,8 +2,8 @@ package health.countersign.ledger.tendermint;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import health.countersign.domain.BlockchainTrustAnchor;
 import health.countersign.domain.Bytes;
-import health.countersign.domain.LedgerChain;
 import health.countersign.ledger.SigningKey;
 import health.countersign.ledger.Transaction;
 import java.util.HashMap;
@@ -18,8 +18,8 @@ public record SingleValidatorChain(SigningKey key) {
     private static final List<Long> TIME = List.of(1_767_225_600L, 0L);
     private static final TransactionProof.Result ACCEPTED = new TransactionProof.Result(0, Bytes.of(new byte[0]));
 
-    public LedgerChain chain() {
-        return new LedgerChain(CHAIN, List.of(new LedgerChain.Validator(key.publicKey(), 10)));
+    public BlockchainTrustAnchor chain() {
+        return new BlockchainTrustAnchor(CHAIN, List.of(new BlockchainTrustAnchor.Validator(key.publicKey(), 10)));
     }
 
     /** Returns the proof that the block at the given height contains the transaction. */

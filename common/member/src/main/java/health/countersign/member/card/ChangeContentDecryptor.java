@@ -33,7 +33,7 @@ public record ChangeContentDecryptor(LocalMember self, SqlSession session) {
         }
         return ContentCipher.decrypt(keys.get().section().array(), header, ciphertext.get())
                 .map(plain -> verifyCommitment(plain, header, keys.get()))
-                .orElseGet(() -> new ContentDecryptionResult.Damaged(RefusalReason.CONTENT_UNREADABLE));
+                .orElseGet(() -> new ContentDecryptionResult.Damaged(MandatoryRefusalReason.CONTENT_UNREADABLE));
     }
 
     private static ContentDecryptionResult verifyCommitment(byte[] plain, Header header, SectionKeys keys) {
@@ -43,11 +43,11 @@ public record ChangeContentDecryptor(LocalMember self, SqlSession session) {
                     content.entries().stream().map(Content.Entry::resource).toList();
             return ContentMerkleTree.of(content, resources).commitment().equals(header.commitment())
                     ? new ContentDecryptionResult.Opened(content, resources, keys)
-                    : new ContentDecryptionResult.Damaged(RefusalReason.COMMITMENT_DIFFERS);
+                    : new ContentDecryptionResult.Damaged(MandatoryRefusalReason.COMMITMENT_DIFFERS);
         } catch (UnsupportedTypeException e) {
-            return new ContentDecryptionResult.Damaged(RefusalReason.TYPE_UNSUPPORTED);
+            return new ContentDecryptionResult.Damaged(MandatoryRefusalReason.TYPE_UNSUPPORTED);
         } catch (MalformedException e) {
-            return new ContentDecryptionResult.Damaged(RefusalReason.CONTENT_UNREADABLE);
+            return new ContentDecryptionResult.Damaged(MandatoryRefusalReason.CONTENT_UNREADABLE);
         }
     }
 }

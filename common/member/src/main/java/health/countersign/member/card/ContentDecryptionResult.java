@@ -27,5 +27,5 @@ public sealed interface ContentDecryptionResult {
     /**
      * The key and the ciphertext are available, but do not yield content that matches the hash in the change's header.
      */
-    record Damaged(RefusalReason reason) implements ContentDecryptionResult {}
+    record Damaged(MandatoryRefusalReason reason) implements ContentDecryptionResult {}
 }

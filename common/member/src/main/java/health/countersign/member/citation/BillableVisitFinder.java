@@ -65,7 +65,7 @@ public record BillableVisitFinder(LocalMember self, SqlSession session) {
      * this order: visits with the query's identifier, visits with the most specific provider, and visits that span the
      * whole range.
      */
-    public List<BillableVisit> find(CardId card, OrganizationId requester, VisitQuery query) {
+    public List<BillableVisit> find(CardId card, OrganizationId requester, BillableVisitQuery query) {
         List<Predicate<PastVisit>> providers = Stream.concat(
                         query.providers().stream().map(this::namesProvider),
                         query.author().stream().map(this::isWrittenBy))

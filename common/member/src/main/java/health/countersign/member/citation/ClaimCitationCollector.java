@@ -102,7 +102,7 @@ public final class ClaimCitationCollector {
      * Returns the patient's visits that match a billing query. They come from the first responding organization that
      * can read Encounters.
      */
-    public Future<List<BillableVisit>> visits(CardId card, VisitQuery query, Optional<String> purpose) {
+    public Future<List<BillableVisit>> visits(CardId card, BillableVisitQuery query, Optional<String> purpose) {
         return store.read(session -> authors(session, card)).compose(authors -> {
             Future<List<BillableVisit>> found =
                     Future.failedFuture("'auth.outbound.services' lists no organization that can read the visits");

@@ -80,7 +80,8 @@ final class RemoteCitationClient {
      * Requests the billable visits. The future fails with the cause if the organization is unavailable, has not been
      * upgraded, or refuses the request.
      */
-    Future<List<BillableVisit>> visits(OrganizationId owner, CardId card, VisitQuery query, Optional<String> purpose) {
+    Future<List<BillableVisit>> visits(
+            OrganizationId owner, CardId card, BillableVisitQuery query, Optional<String> purpose) {
         return client.get(
                         owner,
                         "/v1/cards/%s/visits?%s".formatted(card.value(), query.toQueryString()),

@@ -57,7 +57,7 @@ public record ErasureApplier(LocalMember self, SqlSession session) {
             return;
         }
         if (header.erasure().orElseThrow().wholeCard()) {
-            ErasureScope.of(session, header.card(), Section.IDENTITY).store(session);
+            ErasureCardSet.of(session, header.card(), Section.IDENTITY).store(session);
         }
         boolean held = new ChangeContentEraser(session).erase(erasure);
         if (held || self.epoch().holders(header).contains(self.id())) {

@@ -21,7 +21,7 @@ import health.countersign.domain.ReviewScope;
 import health.countersign.domain.Section;
 import health.countersign.domain.Touch;
 import health.countersign.domain.TouchKey;
-import health.countersign.member.card.RefusalReason;
+import health.countersign.member.card.MandatoryRefusalReason;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.submit.ProposalSigner;
 import health.countersign.member.submit.SubmissionAuthorizer;
@@ -212,7 +212,8 @@ public record ErasureSigner(LocalMember self, SqlSession session) {
         ConsortiumVersion version = stored.header().consortium();
         ChangeId change = stored.change();
         if (keepUntil.isPresent()) {
-            return self.refuse(own, version, change, List.of(RefusalReason.MUST_KEEP.at("/" + keepUntil.get())));
+            return self.refuse(
+                    own, version, change, List.of(MandatoryRefusalReason.MUST_KEEP.at("/" + keepUntil.get())));
         }
         ReviewScope basis = self.reads(stored.header().section()) ? ReviewScope.CONTENT : ReviewScope.HEADER;
         return self.approve(own, version, change, basis, List.of());

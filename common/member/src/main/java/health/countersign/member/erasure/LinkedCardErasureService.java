@@ -48,7 +48,7 @@ public record LinkedCardErasureService(LocalMember self, SqlSession session) {
      * @throws ProblemException if the requested card cannot be erased, or no card has anything to erase
      */
     public ErasureProposals propose(CardId card, Section section, Instant now) {
-        ErasureScope scope = ErasureScope.of(session, card, section);
+        ErasureCardSet scope = ErasureCardSet.of(session, card, section);
         List<CardId> cards = Stream.concat(Stream.of(card), scope.cards().stream())
                 .distinct()
                 .toList();
@@ -85,7 +85,7 @@ public record LinkedCardErasureService(LocalMember self, SqlSession session) {
     }
 
     private ObjectNode report(Header erasure, Map<CardId, ProblemException> failures) {
-        ErasureScope scope = ErasureScope.of(session, erasure.card(), erasure.section());
+        ErasureCardSet scope = ErasureCardSet.of(session, erasure.card(), erasure.section());
         ObjectNode report = JsonNodeFactory.instance.objectNode();
         for (CardId card : scope.cards()) {
             if (!card.equals(erasure.card())) {

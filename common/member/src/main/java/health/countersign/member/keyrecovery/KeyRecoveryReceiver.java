@@ -17,7 +17,7 @@ import health.countersign.member.card.CommittedContentApplier;
 import health.countersign.member.card.HistoryAccessPolicy;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.reviewer.Reviewer;
-import health.countersign.platform.log.LoggedEvents;
+import health.countersign.platform.log.KafkaRecordEvents;
 import health.countersign.store.content.Content;
 import health.countersign.store.content.ContentCipher;
 import health.countersign.store.engine.SqlSession;
@@ -88,7 +88,7 @@ record KeyRecoveryReceiver(LocalMember self, SqlSession session) {
      * Imports the keys and change contents in a Kafka record. Contents are imported first, because keys are verified
      * against the content of the change that introduced them.
      */
-    ImportResult importData(LoggedEvents record, Reviewer reviewer) {
+    ImportResult importData(KafkaRecordEvents record, Reviewer reviewer) {
         ImportResult importResult = new ImportResult(new HashSet<>(), new ArrayList<>());
         for (Event event : record.events()) {
             if (event instanceof ContentGiven received) {

@@ -6,7 +6,7 @@ import health.countersign.domain.CardId;
 import health.countersign.domain.OrganizationId;
 import health.countersign.fhir.identity.PatientIdentityComparator;
 import health.countersign.fhir.identity.PatientMatch;
-import health.countersign.fhir.identity.PatientMatcher;
+import health.countersign.fhir.identity.PatientSimilarityScorer;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.CardLink;
 import health.countersign.store.entry.CardPatientReader;
@@ -55,8 +55,8 @@ public record PatientComparisonRenderer(SqlSession session) {
         List<StoredResource> others = described(item.other());
         return described(item.card()).stream()
                 .flatMap(first -> others.stream()
-                        .map(second ->
-                                new Comparison(first, second, PatientMatcher.compare(patient(first), patient(second)))))
+                        .map(second -> new Comparison(
+                                first, second, PatientSimilarityScorer.compare(patient(first), patient(second)))))
                 .max(item.link().isPresent() ? byScore.reversed() : byScore)
                 .orElseThrow();
     }

@@ -5,7 +5,7 @@ import health.countersign.domain.Citation;
 import health.countersign.domain.DisclosableField;
 import health.countersign.domain.Header;
 import health.countersign.domain.ReviewFinding;
-import health.countersign.member.card.RefusalReason;
+import health.countersign.member.card.MandatoryRefusalReason;
 import health.countersign.rules.resource.CitedEntry;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.ledger.CommittedChangeTable;
@@ -32,7 +32,7 @@ record CitationVerifier(SqlSession session) {
         List<ReviewFinding> findings = new ArrayList<>();
         for (int i = 0; i < citations.size(); i++) {
             Citation citation = citations.get(i);
-            Optional<RefusalReason> reason = reason(header, citation);
+            Optional<MandatoryRefusalReason> reason = reason(header, citation);
             String pointer = "/citations/" + i;
             reason.ifPresentOrElse(
                     found -> findings.add(found.at(pointer)), () -> entries.addAll(citedEntries(citation)));
@@ -40,7 +40,7 @@ record CitationVerifier(SqlSession session) {
         return new VerificationResult(entries, findings);
     }
 
-    private Optional<RefusalReason> reason(Header header, Citation citation) {
+    private Optional<MandatoryRefusalReason> reason(Header header, Citation citation) {
         ChangeId cited = citation.change();
         Optional<Header> committed = new CommittedChangeTable(session)
                 .find(cited)
@@ -49,11 +49,11 @@ record CitationVerifier(SqlSession session) {
                 ? new ProposalTable(session).find(cited).map(proposal -> proposal.header())
                 : Optional.empty());
         if (source.isEmpty()) {
-            return Optional.of(RefusalReason.CITATION_UNCONFIRMED);
+            return Optional.of(MandatoryRefusalReason.CITATION_UNCONFIRMED);
         }
         boolean valid = source.get().card().equals(header.card())
                 && citation.matches(source.get().commitment());
-        return valid ? Optional.empty() : Optional.of(RefusalReason.CITATION_FALSE);
+        return valid ? Optional.empty() : Optional.of(MandatoryRefusalReason.CITATION_FALSE);
     }
 
     /**

@@ -6,8 +6,8 @@ import health.countersign.domain.ReviewFinding;
 import health.countersign.domain.Touch;
 import health.countersign.domain.TouchKey;
 import health.countersign.member.card.ContentDecryptionResult.Opened;
+import health.countersign.member.card.MandatoryRefusalReason;
 import health.countersign.member.card.ParsedEntryCache;
-import health.countersign.member.card.RefusalReason;
 import health.countersign.member.card.StoredCardView;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.rules.CardEntry;
@@ -34,7 +34,7 @@ record ContentReview(LocalMember self, RuleSet rules, SqlSession session, Parsed
         List<ReviewFinding> findings = new ArrayList<>(checkSections(header, opened));
         Optional<Map<String, Optional<ChangeId>>> names = touchedNames(header, opened);
         if (names.isEmpty()) {
-            findings.add(RefusalReason.TOUCHES_DIFFER.finding());
+            findings.add(MandatoryRefusalReason.TOUCHES_DIFFER.finding());
         }
         CitationVerifier.VerificationResult citations =
                 new CitationVerifier(session).check(header, opened.content().citations());
@@ -60,7 +60,7 @@ record ContentReview(LocalMember self, RuleSet rules, SqlSession session, Parsed
         ResourceSectionTable table = ResourceSectionTable.r4();
         return IntStream.range(0, opened.content().entries().size())
                 .filter(i -> table.sectionOf(opened.content().entries().get(i).type()) != header.section())
-                .mapToObj(i -> RefusalReason.SECTION_OTHER.at("/entries/" + i))
+                .mapToObj(i -> MandatoryRefusalReason.SECTION_OTHER.at("/entries/" + i))
                 .toList();
     }
 

@@ -14,7 +14,7 @@ import health.countersign.domain.TouchKey;
 import health.countersign.domain.UnsatisfiablePolicyException;
 import health.countersign.ledger.EpochTransactionRules;
 import health.countersign.member.card.CardHandoverApplier;
-import health.countersign.member.card.RefusalReason;
+import health.countersign.member.card.MandatoryRefusalReason;
 import health.countersign.store.ErasureTable;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.ledger.CardTable;
@@ -57,62 +57,62 @@ record HeaderReview(EpochTransactionRules context, SqlSession session) {
         return findings;
     }
 
-    private Optional<RefusalReason> checkTerms(Header header) {
+    private Optional<MandatoryRefusalReason> checkTerms(Header header) {
         if (context.epoch().at(header.consortium()).isEmpty()) {
-            return Optional.of(RefusalReason.CONSORTIUM_CHANGED);
+            return Optional.of(MandatoryRefusalReason.CONSORTIUM_CHANGED);
         }
         if (!context.validator().policies().matchesPolicy(header)) {
-            return Optional.of(RefusalReason.POLICY_OTHER);
+            return Optional.of(MandatoryRefusalReason.POLICY_OTHER);
         }
         if (!context.validator().usesEnabledFeatures(header)) {
-            return Optional.of(RefusalReason.FORM_NOT_AGREED);
+            return Optional.of(MandatoryRefusalReason.FORM_NOT_AGREED);
         }
         if (context.epoch().allows(ProtocolFeature.ERASURE) && new ErasureTable(session).cover(header)) {
-            return Optional.of(RefusalReason.SECTION_ERASED);
+            return Optional.of(MandatoryRefusalReason.SECTION_ERASED);
         }
         boolean entitled = context.document().writes(header.author(), header.section())
                 && context.epoch().isParty(header.parties(), header.author());
         if (!entitled) {
-            return Optional.of(RefusalReason.AUTHOR_NOT_ENTITLED);
+            return Optional.of(MandatoryRefusalReason.AUTHOR_NOT_ENTITLED);
         }
         try {
             context.validator().policies().resolve(header);
             return Optional.empty();
         } catch (UnsatisfiablePolicyException e) {
-            return Optional.of(RefusalReason.POLICY_UNSATISFIABLE);
+            return Optional.of(MandatoryRefusalReason.POLICY_UNSATISFIABLE);
         }
     }
 
-    private static Optional<RefusalReason> checkDeadline(Instant deadline, Instant appended, Instant now) {
+    private static Optional<MandatoryRefusalReason> checkDeadline(Instant deadline, Instant appended, Instant now) {
         Instant farthest = deadline.minus(Header.MAX_DEADLINE).minus(CLOCK_SKEW);
         if (farthest.isAfter(appended) && farthest.isAfter(now)) {
-            return Optional.of(RefusalReason.DEADLINE_TOO_FAR);
+            return Optional.of(MandatoryRefusalReason.DEADLINE_TOO_FAR);
         }
         return deadline.isBefore(appended) && deadline.isBefore(now)
-                ? Optional.of(RefusalReason.DEADLINE_PASSED)
+                ? Optional.of(MandatoryRefusalReason.DEADLINE_PASSED)
                 : Optional.empty();
     }
 
-    private Optional<RefusalReason> checkCard(Header header) {
+    private Optional<MandatoryRefusalReason> checkCard(Header header) {
         if (header.handover().isPresent()
                 && !mayHandOver(header, header.handover().get())) {
-            return Optional.of(RefusalReason.HANDOVER_UNFIT);
+            return Optional.of(MandatoryRefusalReason.HANDOVER_UNFIT);
         }
         if (header.opensCard()) {
             boolean first = header.section() == Section.IDENTITY && header.startsSection();
-            return first ? Optional.empty() : Optional.of(RefusalReason.CARD_NOT_OPEN);
+            return first ? Optional.empty() : Optional.of(MandatoryRefusalReason.CARD_NOT_OPEN);
         }
         if (header.handover().isEmpty() && header.structuralTouch(TouchKey.CARD).isPresent()) {
-            return Optional.of(RefusalReason.CARD_ALREADY_OPEN);
+            return Optional.of(MandatoryRefusalReason.CARD_ALREADY_OPEN);
         }
         Optional<Parties> parties = new CardTable(session).expectedParties(header.card());
         if (parties.isEmpty()) {
-            return Optional.of(RefusalReason.CARD_NOT_OPEN);
+            return Optional.of(MandatoryRefusalReason.CARD_NOT_OPEN);
         }
         if (!parties.get().equals(header.parties()) && !followsHandover(header)) {
-            return Optional.of(RefusalReason.PARTIES_DIFFER);
+            return Optional.of(MandatoryRefusalReason.PARTIES_DIFFER);
         }
-        return sectionHasKeys(header) ? Optional.empty() : Optional.of(RefusalReason.SECTION_WITHOUT_KEYS);
+        return sectionHasKeys(header) ? Optional.empty() : Optional.of(MandatoryRefusalReason.SECTION_WITHOUT_KEYS);
     }
 
     /**
@@ -158,11 +158,12 @@ record HeaderReview(EpochTransactionRules context, SqlSession session) {
                 || header.dependencies().stream().anyMatch(need -> touches.isPending(header.card(), keys, need));
     }
 
-    private Optional<RefusalReason> checkRequirements(Header header) {
-        Optional<RefusalReason> worst = Optional.empty();
+    private Optional<MandatoryRefusalReason> checkRequirements(Header header) {
+        Optional<MandatoryRefusalReason> worst = Optional.empty();
         for (ChangeId need : header.dependencies()) {
-            Optional<RefusalReason> reason = checkRequirement(need, header.card());
-            if (reason.filter(RefusalReason.UNKNOWN_REQUIREMENT::equals).isPresent()) {
+            Optional<MandatoryRefusalReason> reason = checkRequirement(need, header.card());
+            if (reason.filter(MandatoryRefusalReason.UNKNOWN_REQUIREMENT::equals)
+                    .isPresent()) {
                 return reason;
             }
             worst = worst.or(() -> reason);
@@ -170,7 +171,7 @@ record HeaderReview(EpochTransactionRules context, SqlSession session) {
         return worst;
     }
 
-    private Optional<RefusalReason> checkRequirement(ChangeId need, CardId card) {
+    private Optional<MandatoryRefusalReason> checkRequirement(ChangeId need, CardId card) {
         if (new CommittedChangeTable(session).isCommitted(need, card)) {
             return Optional.empty();
         }
@@ -178,23 +179,26 @@ record HeaderReview(EpochTransactionRules context, SqlSession session) {
                 .summary(need)
                 .filter(summary -> summary.card().equals(card));
         if (found.isEmpty()) {
-            return Optional.of(RefusalReason.UNKNOWN_REQUIREMENT);
+            return Optional.of(MandatoryRefusalReason.UNKNOWN_REQUIREMENT);
         }
         ProposalState state = found.get().state();
         if (state.isKnown()) {
             return Optional.empty();
         }
-        return Optional.of(state.isFinal() ? RefusalReason.REQUIREMENT_REJECTED : RefusalReason.UNKNOWN_REQUIREMENT);
+        return Optional.of(
+                state.isFinal()
+                        ? MandatoryRefusalReason.REQUIREMENT_REJECTED
+                        : MandatoryRefusalReason.UNKNOWN_REQUIREMENT);
     }
 
-    private Optional<RefusalReason> checkBase(CardId card, Touch touch) {
+    private Optional<MandatoryRefusalReason> checkBase(CardId card, Touch touch) {
         TouchVersionTable touches = new TouchVersionTable(session);
         Optional<ChangeId> current = touches.current(card, touch.key());
         if (current.equals(touch.base())) {
             return Optional.empty();
         }
         if (touch.base().isEmpty()) {
-            return Optional.of(RefusalReason.STALE_BASE);
+            return Optional.of(MandatoryRefusalReason.STALE_BASE);
         }
         ChangeId base = touch.base().get();
         if (touches.isPending(card, touch.key(), base)) {
@@ -202,7 +206,7 @@ record HeaderReview(EpochTransactionRules context, SqlSession session) {
         }
         return Optional.of(
                 new CommittedChangeTable(session).isCommitted(base)
-                        ? RefusalReason.STALE_BASE
-                        : RefusalReason.UNKNOWN_BASE);
+                        ? MandatoryRefusalReason.STALE_BASE
+                        : MandatoryRefusalReason.UNKNOWN_BASE);
     }
 }

@@ -15,8 +15,8 @@ import health.countersign.member.card.ChangeContentDecryptor;
 import health.countersign.member.card.CommittedContentApplier;
 import health.countersign.member.card.ConsentAccessEvaluator;
 import health.countersign.member.card.ContentDecryptionResult;
+import health.countersign.member.card.MandatoryRefusalReason;
 import health.countersign.member.card.ParsedEntryCache;
-import health.countersign.member.card.RefusalReason;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.rules.ReviewVerdict;
 import health.countersign.rules.RuleFailedException;
@@ -282,8 +282,8 @@ public final class Reviewer {
     private Optional<ReviewVerdict> withFiles(SqlSession session, Proposal proposal, ReviewVerdict approval) {
         return switch (new AttachmentTable(session).worstState(proposal.id())) {
             case HELD -> Optional.of(approval);
-            case UNREADABLE -> Optional.of(refusal(RefusalReason.ATTACHMENT_UNREADABLE));
-            case UNKEPT -> Optional.of(refusal(RefusalReason.ATTACHMENT_NOT_KEPT));
+            case UNREADABLE -> Optional.of(refusal(MandatoryRefusalReason.ATTACHMENT_UNREADABLE));
+            case UNKEPT -> Optional.of(refusal(MandatoryRefusalReason.ATTACHMENT_NOT_KEPT));
             case WANTED -> {
                 filesNeeded.set(true);
                 yield Optional.empty();
@@ -338,12 +338,12 @@ public final class Reviewer {
     private ReviewVerdict applyRules(SqlSession session, Proposal proposal, ContentDecryptionResult.Opened opened) {
         if (opened.content().hasAttachments()
                 && !epochContext(session, proposal.header()).epoch().allows(ProtocolFeature.ATTACHMENTS)) {
-            return refusal(RefusalReason.FORM_NOT_AGREED);
+            return refusal(MandatoryRefusalReason.FORM_NOT_AGREED);
         }
         try {
             return isConsented(session, proposal, opened)
                     ? new ContentReview(self, ruleSet, session, resources).review(proposal.header(), opened)
-                    : refusal(RefusalReason.CONSENT_MISSING);
+                    : refusal(MandatoryRefusalReason.CONSENT_MISSING);
         } catch (RuleFailedException e) {
             return refuseAfterFailure(proposal, e.rule(), e.getCause());
         } catch (RuntimeException e) {
@@ -368,7 +368,7 @@ public final class Reviewer {
                         "at",
                         Stream.of(failure.getStackTrace()).limit(LOGGED_FRAMES).toList())
                 .log("a review failed with an internal error; the change is refused");
-        return refusal(RefusalReason.REVIEW_FAILED);
+        return refusal(MandatoryRefusalReason.REVIEW_FAILED);
     }
 
     private boolean isConsented(SqlSession session, Proposal proposal, ContentDecryptionResult.Opened opened) {
@@ -384,7 +384,7 @@ public final class Reviewer {
                 .permitsReaders(proposal, opened.resources(), appended, now);
     }
 
-    private static ReviewVerdict refusal(RefusalReason reason) {
+    private static ReviewVerdict refusal(MandatoryRefusalReason reason) {
         return new ReviewVerdict(List.of(reason.finding()), List.of());
     }
 

@@ -9,7 +9,7 @@ import health.countersign.domain.ReviewFinding;
 import health.countersign.domain.Touch;
 import health.countersign.domain.TouchKey;
 import health.countersign.domain.Wrap;
-import health.countersign.member.card.RefusalReason;
+import health.countersign.member.card.MandatoryRefusalReason;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.store.ErasureTable;
 import health.countersign.store.engine.SqlSession;
@@ -36,12 +36,12 @@ record SectionKeyImporter(LocalMember self, SqlSession session) {
                 .filter(wrap -> wrap.section() == header.section())
                 .forEach(wrap -> self.unwrap(wrap).ifPresent(key -> keys.put(wrap.purpose(), key)));
         if (keys.size() < Wrap.Purpose.values().length) {
-            return List.of(RefusalReason.KEY_UNUSABLE.finding());
+            return List.of(MandatoryRefusalReason.KEY_UNUSABLE.finding());
         }
         SectionKeys received =
                 new SectionKeys(Bytes.of(keys.get(Wrap.Purpose.INDEX)), Bytes.of(keys.get(Wrap.Purpose.SECTION)));
         if (!keepsIndex(header, received)) {
-            return List.of(RefusalReason.KEY_UNUSABLE.finding());
+            return List.of(MandatoryRefusalReason.KEY_UNUSABLE.finding());
         }
         new SectionKeyTable(session)
                 .add(

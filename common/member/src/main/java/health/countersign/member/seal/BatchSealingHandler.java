@@ -3,6 +3,8 @@ package health.countersign.member.seal;
 import health.countersign.consortium.keys.OrganizationKeys;
 import health.countersign.domain.Amendment;
 import health.countersign.domain.BatchDraftId;
+import health.countersign.domain.BatchSealRefusal;
+import health.countersign.domain.BatchSealRefusal.Violation;
 import health.countersign.domain.BatchValidityRule;
 import health.countersign.domain.Event;
 import health.countersign.domain.Event.BatchDrafted;
@@ -10,8 +12,6 @@ import health.countersign.domain.Event.BatchObjected;
 import health.countersign.domain.Event.BatchSealed;
 import health.countersign.domain.LaneState;
 import health.countersign.domain.MalformedException;
-import health.countersign.domain.Objection;
-import health.countersign.domain.Objection.Violation;
 import health.countersign.domain.ProtocolFeature;
 import health.countersign.domain.Seal;
 import health.countersign.ledger.EpochTransactionRules;
@@ -25,7 +25,7 @@ import health.countersign.platform.log.Topic;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.ledger.LaneHeadTable;
 import health.countersign.store.proposal.DeferredBatchDraftTable;
-import health.countersign.store.proposal.UncommittedMessageRepository;
+import health.countersign.store.proposal.UncommittedSignedMessageRepository;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Map;
@@ -193,8 +193,8 @@ public final class BatchSealingHandler {
                 .addKeyValue("seq", position.seq())
                 .addKeyValue("condition", violations.get(0).condition().wire())
                 .log("did not seal an invalid batch; publishing a signed objection instead");
-        byte[] bytes = Objection.signedBytes(position, self.id(), violations);
-        return new BatchObjected(new Objection(position, self.id(), violations, self.sign(keys, bytes)));
+        byte[] bytes = BatchSealRefusal.signedBytes(position, self.id(), violations);
+        return new BatchObjected(new BatchSealRefusal(position, self.id(), violations, self.sign(keys, bytes)));
     }
 
     private Future<Void> send(Event response) {
@@ -205,8 +205,8 @@ public final class BatchSealingHandler {
         } else {
             lane = ((BatchObjected) response).objection().batch().lane();
         }
-        Future<Void> stored =
-                store.updateDeferred(session -> new UncommittedMessageRepository(session).putBatchEvent(response));
+        Future<Void> stored = store.updateDeferred(
+                session -> new UncommittedSignedMessageRepository(session).putBatchEvent(response));
         return log.append(Topic.SEALS, lane, self.id().value(), List.of(response))
                 .compose(appended -> stored);
     }

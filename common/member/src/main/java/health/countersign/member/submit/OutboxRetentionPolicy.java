@@ -1,6 +1,6 @@
 package health.countersign.member.submit;
 
-import health.countersign.store.proposal.UncommittedMessageRepository.SignedMessage;
+import health.countersign.store.proposal.UncommittedSignedMessageRepository.SignedMessage;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -9,9 +9,9 @@ import health.countersign.member.identity.LocalMember;
 import health.countersign.platform.http.ProblemException;
 import health.countersign.platform.http.Problems;
 import health.countersign.store.engine.SqlSession;
+import health.countersign.store.proposal.AutoResubmissionTable;
 import health.countersign.store.proposal.ProposalState;
 import health.countersign.store.proposal.ProposalTable;
-import health.countersign.store.proposal.ResubmissionTable;
 import health.countersign.store.proposal.ReviewResponseTable;
 import health.countersign.store.proposal.StoredProposal;
 import java.util.List;
@@ -54,7 +54,7 @@ public record ProposalWithdrawalSigner(LocalMember self, SqlSession session) {
         }
         ReviewResponse refusal = refusal(last);
         new ReviewResponseTable(session).addOwn(refusal);
-        new ResubmissionTable(session).remove(last.change());
+        new AutoResubmissionTable(session).remove(last.change());
         return new WithdrawalResult(last, refusal);
     }
 

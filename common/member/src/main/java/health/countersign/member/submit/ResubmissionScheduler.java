@@ -4,8 +4,8 @@ import health.countersign.domain.Backoff;
 import health.countersign.domain.ChangeId;
 import health.countersign.member.runtime.PeriodicTaskScheduler;
 import health.countersign.member.runtime.StoreExecutor;
-import health.countersign.store.proposal.ResubmissionTable;
-import health.countersign.store.proposal.ResubmissionTable.FailedProposal;
+import health.countersign.store.proposal.AutoResubmissionTable;
+import health.countersign.store.proposal.AutoResubmissionTable.FailedProposal;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.Map;
@@ -42,16 +42,16 @@ public final class ResubmissionScheduler {
     }
 
     private Future<?> poll() {
-        return store.read(session -> new ResubmissionTable(session).anyCommitted())
+        return store.read(session -> new AutoResubmissionTable(session).anyCommitted())
                 .compose(any -> any
-                        ? store.update(session -> new ResubmissionTable(session).removeCommitted())
+                        ? store.update(session -> new AutoResubmissionTable(session).removeCommitted())
                         : Future.succeededFuture())
                 .compose(v -> resubmit());
     }
 
     /** Resubmits the failed proposals that an earlier poll has already seen and whose backoff has elapsed. */
     private Future<?> resubmit() {
-        return store.read(session -> new ResubmissionTable(session).ended()).compose(all -> {
+        return store.read(session -> new AutoResubmissionTable(session).ended()).compose(all -> {
             long now = System.nanoTime();
             Map<ChangeId, Long> before = firstSeen;
             firstSeen = all.stream()

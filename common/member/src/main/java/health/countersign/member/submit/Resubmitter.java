@@ -12,15 +12,15 @@ import health.countersign.member.card.ChangeContentDecryptor;
 import health.countersign.member.card.ConsentAccessEvaluator;
 import health.countersign.member.card.ContentDecryptionResult;
 import health.countersign.member.identity.LocalMember;
-import health.countersign.member.reviewer.ProposalFailureClassifier;
+import health.countersign.member.reviewer.ResubmittableProposalDetector;
 import health.countersign.platform.http.ProblemException;
 import health.countersign.store.ProposalGroupFinder;
 import health.countersign.store.content.Content;
 import health.countersign.store.engine.SqlSession;
+import health.countersign.store.proposal.AutoResubmissionTable;
 import health.countersign.store.proposal.Outbox.OutboxRecord;
 import health.countersign.store.proposal.ProposalState;
 import health.countersign.store.proposal.ProposalTable;
-import health.countersign.store.proposal.ResubmissionTable;
 import health.countersign.store.proposal.ReviewResponseTable;
 import health.countersign.store.proposal.StoredProposal;
 import health.countersign.store.proposal.TouchVersionTable;
@@ -48,7 +48,7 @@ public record Resubmitter(LocalMember self, ProposalSigner signer, InstantSource
         return findFailed(session, change)
                 .filter(failed -> cameTooLate(session, failed.cause())
                         || (failed.cause().state() == ProposalState.EXPIRED
-                                && new ResubmissionTable(session).isFirstAttempt(failed.last())))
+                                && new AutoResubmissionTable(session).isFirstAttempt(failed.last())))
                 .map(failed -> replace(session, failed))
                 .orElse(List.of());
     }
@@ -59,8 +59,8 @@ public record Resubmitter(LocalMember self, ProposalSigner signer, InstantSource
      */
     public List<OutboxRecord> resubmitLater(SqlSession session, ChangeId change) {
         Optional<FailedProposals> failed = findFailed(session, change)
-                .filter(all -> new ResubmissionTable(session).find(change).isPresent())
-                .filter(all -> ProposalFailureClassifier.endedUndecided(session, all.cause())
+                .filter(all -> new AutoResubmissionTable(session).find(change).isPresent())
+                .filter(all -> ResubmittableProposalDetector.endedUndecided(session, all.cause())
                         || cameTooLate(session, all.cause()));
         boolean partlyOpen = new ProposalTable(session)
                 .find(change)
@@ -68,7 +68,7 @@ public record Resubmitter(LocalMember self, ProposalSigner signer, InstantSource
                         new ProposalGroupFinder(session).endCause(stored).isEmpty())
                 .isPresent();
         if (failed.isEmpty() && !partlyOpen) {
-            new ResubmissionTable(session).remove(change);
+            new AutoResubmissionTable(session).remove(change);
         }
         return failed.map(all -> replace(session, all)).orElse(List.of());
     }
@@ -111,7 +111,8 @@ public record Resubmitter(LocalMember self, ProposalSigner signer, InstantSource
         List<OutboxRecord> records = group.size() == failed.all().size() ? sign(session, failed, group) : List.of();
         for (int index = 0; index < records.size(); index++) {
             ChangeId before = failed.all().get(index).change();
-            new ResubmissionTable(session).replace(before, records.get(index).change());
+            new AutoResubmissionTable(session)
+                    .replace(before, records.get(index).change());
             new ProposalTable(session).markReplaced(before, records.get(index).change());
         }
         return records;
@@ -175,7 +176,7 @@ public record Resubmitter(LocalMember self, ProposalSigner signer, InstantSource
 
     private Optional<Submission> submission(SqlSession session, StoredProposal stored, ChangeId last) {
         Header header = stored.header();
-        Optional<Duration> repeated = new ResubmissionTable(session).find(last);
+        Optional<Duration> repeated = new AutoResubmissionTable(session).find(last);
         Duration reviewTime = repeated.orElseGet(() -> timeLeft(header));
         ContentDecryptionResult result = new ChangeContentDecryptor(self, session).read(header, stored.ciphertext());
         if (reviewTime.isNegative()
@@ -188,7 +189,7 @@ public record Resubmitter(LocalMember self, ProposalSigner signer, InstantSource
         // card's parties if another change has already replaced them.
         if (bases.isEmpty()
                 || (header.handover().isPresent() && CardHandoverApplier.hasOutdatedParties(session, header))) {
-            new ResubmissionTable(session).remove(last);
+            new AutoResubmissionTable(session).remove(last);
             return Optional.empty();
         }
         Content content = opened.content();
@@ -252,7 +253,7 @@ public record Resubmitter(LocalMember self, ProposalSigner signer, InstantSource
                             == failed.all().get(0).header().requires().size();
             return neverExisted ? signer.sign(session, group, false) : List.of();
         } catch (ProblemException refused) {
-            new ResubmissionTable(session).remove(failed.last());
+            new AutoResubmissionTable(session).remove(failed.last());
             return List.of();
         }
     }

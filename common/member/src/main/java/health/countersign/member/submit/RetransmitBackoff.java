@@ -1,7 +1,7 @@
 package health.countersign.member.submit;
 
 import health.countersign.domain.Backoff;
-import health.countersign.store.proposal.UncommittedMessageRepository.SignedMessage;
+import health.countersign.store.proposal.UncommittedSignedMessageRepository.SignedMessage;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;

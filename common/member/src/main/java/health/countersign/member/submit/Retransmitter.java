@@ -11,8 +11,8 @@ import health.countersign.platform.log.Topic;
 import health.countersign.platform.log.TopicLane;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.proposal.Outbox;
-import health.countersign.store.proposal.UncommittedMessageRepository;
-import health.countersign.store.proposal.UncommittedMessageRepository.SignedMessage;
+import health.countersign.store.proposal.UncommittedSignedMessageRepository;
+import health.countersign.store.proposal.UncommittedSignedMessageRepository.SignedMessage;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.time.Instant;
@@ -120,7 +120,7 @@ public final class Retransmitter {
     }
 
     private List<SignedMessage> loadMessages(SqlSession session, Set<Integer> resendLanes) {
-        UncommittedMessageRepository uncommittedMessages = new UncommittedMessageRepository(session);
+        UncommittedSignedMessageRepository uncommittedMessages = new UncommittedSignedMessageRepository(session);
         List<SignedMessage> messages = uncommittedMessages.all(self::lane);
         if (!resendLanes.isEmpty()) {
             messages.addAll(
@@ -147,7 +147,7 @@ public final class Retransmitter {
             return Future.succeededFuture();
         }
         SignedMessage message = due.remove();
-        return store.read(session -> new UncommittedMessageRepository(session).record(message))
+        return store.read(session -> new UncommittedSignedMessageRepository(session).record(message))
                 .compose(record -> record.isEmpty()
                         ? Future.succeededFuture()
                         : log.append(

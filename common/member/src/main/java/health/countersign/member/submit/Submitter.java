@@ -12,9 +12,9 @@ import health.countersign.platform.http.Problems;
 import health.countersign.platform.log.EventLog;
 import health.countersign.platform.log.Topic;
 import health.countersign.store.engine.SqlSession;
+import health.countersign.store.proposal.AutoResubmissionTable;
 import health.countersign.store.proposal.Outbox;
 import health.countersign.store.proposal.Outbox.OutboxRecord;
-import health.countersign.store.proposal.ResubmissionTable;
 import health.countersign.store.proposal.StoredProposal;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -137,7 +137,7 @@ public final class Submitter {
                 List.of(submission),
                 ErasedDataCheckMode.NEW,
                 (session, outboxRecord) ->
-                        new ResubmissionTable(session).add(outboxRecord.change(), submission.deadline()),
+                        new AutoResubmissionTable(session).add(outboxRecord.change(), submission.deadline()),
                 TIMEOUT_MILLIS,
                 TIMEOUT_MILLIS);
     }

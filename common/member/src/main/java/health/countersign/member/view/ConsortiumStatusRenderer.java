@@ -12,8 +12,8 @@ import health.countersign.domain.Role;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.ledger.EpochTable;
-import health.countersign.store.proposal.LastSeenTable;
-import health.countersign.store.proposal.LastSeenTable.LastSeen;
+import health.countersign.store.proposal.OrganizationLastActivityTable;
+import health.countersign.store.proposal.OrganizationLastActivityTable.LastSeen;
 import health.countersign.store.proposal.ProposalState;
 import health.countersign.store.proposal.ProposalTable;
 import health.countersign.store.proposal.StoredProposal;
@@ -60,7 +60,7 @@ public record ConsortiumStatusRenderer(
         long version = new ConsortiumHistory(self.consortium(), epoch).keysSince(member);
         node.put("keysVersion", version);
         effectiveSince(version).ifPresent(time -> node.put("keysSince", time.toEpochMilli()));
-        Optional<LastSeen> lastSeen = new LastSeenTable(session).last(member.id());
+        Optional<LastSeen> lastSeen = new OrganizationLastActivityTable(session).last(member.id());
         lastSeen.ifPresent(last -> node.put("lastHeard", last.at().toEpochMilli()));
         silentSince(member.id(), lastSeen, now).ifPresent(time -> node.put("silentSince", time.toEpochMilli()));
     }
@@ -71,7 +71,7 @@ public record ConsortiumStatusRenderer(
      */
     private Optional<Instant> effectiveSince(long version) {
         return version == 1
-                ? new LastSeenTable(session).firstAppendTime()
+                ? new OrganizationLastActivityTable(session).firstAppendTime()
                 : new EpochTable(session)
                         .entered(0).stream()
                                 .filter(epochEntry -> epochEntry.version() == version)
@@ -92,7 +92,7 @@ public record ConsortiumStatusRenderer(
         Instant from = lastSeen.map(LastSeen::at)
                 .or(() -> joined == 1 ? Optional.empty() : effectiveSince(joined))
                 .orElse(Instant.EPOCH);
-        return new LastSeenTable(session)
+        return new OrganizationLastActivityTable(session)
                 .after(lastSeen.map(LastSeen::ord).orElse(0L), from, now.minus(TIMEOUT), MAX_UNANSWERED).stream()
                         .flatMap(change -> new ProposalTable(session).find(change).stream())
                         .filter(proposal -> expectsResponse(proposal.header(), member))

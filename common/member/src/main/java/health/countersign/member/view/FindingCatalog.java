@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import health.countersign.domain.BatchValidityRule;
 import health.countersign.domain.Rejection;
 import health.countersign.domain.ReviewFinding;
-import health.countersign.member.card.RefusalReason;
+import health.countersign.member.card.MandatoryRefusalReason;
 import health.countersign.member.reviewer.Reviewer;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,7 +23,7 @@ public final class FindingCatalog {
      * review rules.
      */
     public FindingCatalog(Map<String, String> rules) {
-        descriptions.putAll(RefusalReason.catalog());
+        descriptions.putAll(MandatoryRefusalReason.catalog());
         for (BatchValidityRule condition : BatchValidityRule.values()) {
             descriptions.put(condition.wire(), condition.description());
         }

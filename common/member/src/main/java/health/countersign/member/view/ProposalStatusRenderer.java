@@ -13,7 +13,7 @@ import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Rejection;
 import health.countersign.domain.ReviewResponse;
 import health.countersign.domain.UnsatisfiablePolicyException;
-import health.countersign.member.card.RefusalReason;
+import health.countersign.member.card.MandatoryRefusalReason;
 import health.countersign.member.erasure.LinkedCardErasureService;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.store.ErasureTable;
@@ -76,7 +76,9 @@ public record ProposalStatusRenderer(LocalMember self, FindingCatalog catalog) {
                             .valueStream()
                             .filter(reason -> reason.path("code")
                                     .asText()
-                                    .equals(RefusalReason.MUST_KEEP.finding().code()))
+                                    .equals(MandatoryRefusalReason.MUST_KEEP
+                                            .finding()
+                                            .code()))
                             .forEach(reason -> keepUntil.put(
                                     refusal.path("organization").asText(),
                                     reason.path("pointer").asText().replace("/", ""))));

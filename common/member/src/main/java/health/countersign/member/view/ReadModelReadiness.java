@@ -3,7 +3,7 @@ package health.countersign.member.view;
 import health.countersign.domain.OrganizationId;
 import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.store.InitialSyncTracker;
-import health.countersign.store.audit.AuditLogContinuityCheck;
+import health.countersign.store.audit.MissingAuditLogCheck;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -121,7 +121,7 @@ public final class ReadModelReadiness {
      * activity is not mistaken for earlier activity.
      */
     private Future<Boolean> checkAuditLog() {
-        return store.write(session -> new AuditLogContinuityCheck(session).confirm(self))
+        return store.write(session -> new MissingAuditLogCheck(session).confirm(self))
                 .map(missing -> {
                     missing.ifPresent(ready::tryFail);
                     stopped |= missing.isPresent();

@@ -3,7 +3,7 @@ package health.countersign.member.view;
 import health.countersign.domain.ChangeId;
 import health.countersign.ledger.Transaction;
 import health.countersign.member.identity.LocalMember;
-import health.countersign.member.reviewer.ClockTickResponder;
+import health.countersign.member.reviewer.BrokerTimeRequestResponder;
 import health.countersign.member.reviewer.StaleProposalExpiryPolicy;
 import health.countersign.member.runtime.MemberServiceDependencies;
 import health.countersign.platform.log.Topic;
@@ -61,14 +61,14 @@ public final class StaleProposalExpirer {
 
     private final LocalMember self;
     private final MemberServiceDependencies memberContext;
-    private final ClockTickResponder time;
+    private final BrokerTimeRequestResponder time;
     private final StaleProposalExpiryPolicy retention;
     private long timer;
 
     public StaleProposalExpirer(
             LocalMember self,
             MemberServiceDependencies memberContext,
-            ClockTickResponder time,
+            BrokerTimeRequestResponder time,
             StaleProposalExpiryPolicy retention) {
         this.self = self;
         this.memberContext = memberContext;

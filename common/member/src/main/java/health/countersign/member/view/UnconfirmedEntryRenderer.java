@@ -8,7 +8,7 @@ import health.countersign.domain.Header;
 import health.countersign.domain.Parties;
 import health.countersign.domain.Section;
 import health.countersign.member.identity.LocalMember;
-import health.countersign.member.reviewer.ProposalFailureClassifier;
+import health.countersign.member.reviewer.ResubmittableProposalDetector;
 import health.countersign.store.content.Content;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.EntryTable;
@@ -80,7 +80,7 @@ final class UnconfirmedEntryRenderer {
     private boolean isUndecided(StoredProposal proposal) {
         boolean ended = proposal.state().isFinal();
         boolean known = proposal.outcome().isPresent() && proposal.replacedBy().isEmpty();
-        return (!ended || (known && ProposalFailureClassifier.endedUndecided(session, proposal)))
+        return (!ended || (known && ResubmittableProposalDetector.endedUndecided(session, proposal)))
                 && !reports.isWithdrawn(session, proposal);
     }
 

@@ -11,11 +11,11 @@ import health.countersign.member.InMemoryConsortium;
 import health.countersign.platform.operations.WallClock;
 import health.countersign.store.Database;
 import health.countersign.store.TestStoreFactory;
-import health.countersign.store.audit.AuditLogContinuityCheck;
+import health.countersign.store.audit.MissingAuditLogCheck;
 import health.countersign.store.engine.Durability;
+import health.countersign.store.engine.ReadModelDatabaseSettings;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.engine.StoreException;
-import health.countersign.store.engine.StoreSettings;
 import health.countersign.store.ledger.CommittedChange;
 import health.countersign.store.ledger.CommittedChangeTable;
 import java.nio.file.Files;
@@ -33,11 +33,11 @@ class AuditLogContinuityCheckTest {
     @TempDir
     Path directory;
 
-    private StoreSettings settings;
+    private ReadModelDatabaseSettings settings;
 
     @BeforeEach
     void createSettings() {
-        settings = StoreSettings.sqlite(directory.resolve("old/view.db"), Durability.PROCESS);
+        settings = ReadModelDatabaseSettings.sqlite(directory.resolve("old/view.db"), Durability.PROCESS);
     }
 
     @Test
@@ -59,21 +59,22 @@ class AuditLogContinuityCheckTest {
     /** Simulates a pod on an empty volume, or a service whose path or database was changed. */
     @Test
     void ledgerRevealsLostAuditLogWhenReadModelIsLostToo() throws Exception {
-        StoreSettings empty = StoreSettings.sqlite(directory.resolve("new/view.db"), Durability.PROCESS);
+        ReadModelDatabaseSettings empty =
+                ReadModelDatabaseSettings.sqlite(directory.resolve("new/view.db"), Durability.PROCESS);
 
         for (int start = 0; start < 2; start++) {
             try (Database database = Database.open(empty)) {
                 Optional<StoreException> missing = database.write(session -> {
                             seal(session);
-                            return new AuditLogContinuityCheck(session).confirm(CLINIC);
+                            return new MissingAuditLogCheck(session).confirm(CLINIC);
                         })
                         .join();
                 assertThat(missing).get(THROWABLE).hasMessageContaining("is missing");
             }
         }
 
-        StoreSettings acknowledged =
-                new StoreSettings(empty.sqlite(), Optional.empty(), Optional.of(today()), Optional.empty());
+        ReadModelDatabaseSettings acknowledged =
+                new ReadModelDatabaseSettings(empty.sqlite(), Optional.empty(), Optional.of(today()), Optional.empty());
         open(acknowledged, AuditLogContinuityCheckTest::sealAndConfirm);
     }
 
@@ -89,7 +90,7 @@ class AuditLogContinuityCheckTest {
         }
         open(settings, session -> {
             new CommittedChangeTable(session).add(change);
-            assertThat(new AuditLogContinuityCheck(session)
+            assertThat(new MissingAuditLogCheck(session)
                             .confirm(change.evidence().header().author()))
                     .isPresent();
             confirm(session);
@@ -111,22 +112,22 @@ class AuditLogContinuityCheckTest {
     }
 
     private static void confirm(SqlSession session) {
-        assertThat(new AuditLogContinuityCheck(session).confirm(CLINIC)).isEmpty();
+        assertThat(new MissingAuditLogCheck(session).confirm(CLINIC)).isEmpty();
     }
 
     private static void seal(SqlSession session) {
         new CommittedChangeTable(session).addTransaction(new LedgerPosition(0, 1, "a".repeat(64), 7), Set.of(CLINIC));
     }
 
-    private StoreSettings acknowledgedOn(String day) {
-        return new StoreSettings(settings.sqlite(), Optional.empty(), Optional.of(day), Optional.empty());
+    private ReadModelDatabaseSettings acknowledgedOn(String day) {
+        return new ReadModelDatabaseSettings(settings.sqlite(), Optional.empty(), Optional.of(day), Optional.empty());
     }
 
     private static String today() {
         return WallClock.system().instant().toString().substring(0, "2031-05-04".length());
     }
 
-    private static void open(StoreSettings settings, Consumer<SqlSession> work) throws Exception {
+    private static void open(ReadModelDatabaseSettings settings, Consumer<SqlSession> work) throws Exception {
         try (Database database = Database.open(settings)) {
             TestStoreFactory.run(database, session -> work.accept(session));
         }

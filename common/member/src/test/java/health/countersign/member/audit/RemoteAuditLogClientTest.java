@@ -7,8 +7,8 @@ import health.countersign.domain.CardId;
 import health.countersign.domain.OrganizationId;
 import health.countersign.platform.auth.MemberEndpointRegistry;
 import health.countersign.platform.auth.OutboundClientDependencies;
-import health.countersign.platform.auth.OutboundSettings;
-import health.countersign.platform.auth.OutboundSettings.Oauth;
+import health.countersign.platform.auth.PeerServiceCallSettings;
+import health.countersign.platform.auth.PeerServiceCallSettings.Oauth;
 import health.countersign.platform.auth.SampleEpochs;
 import health.countersign.platform.settings.Secret;
 import io.vertx.core.Vertx;
@@ -61,7 +61,7 @@ class RemoteAuditLogClientTest {
 
     private RedactedAccessLogPage ask(OrganizationId service) {
         URI baseUri = URI.create("http://127.0.0.1:" + server.actualPort());
-        OutboundSettings settings = new OutboundSettings(
+        PeerServiceCallSettings settings = new PeerServiceCallSettings(
                 Map.of("clinic", baseUri),
                 Optional.empty(),
                 Optional.of(new Oauth(baseUri.resolve("/token"), "client", new Secret("secret"), "{scope}")),

@@ -76,8 +76,8 @@ class CardAccessTest extends InMemoryConsortiumTestBase {
         assertThat(consortium.deliver(ofEarlierVersion).get(PARTY))
                 .isInstanceOfSatisfying(
                         ReviewResponse.Refusal.class,
-                        refusal ->
-                                assertThat(refusal.reasons()).containsExactly(RefusalReason.CONSENT_MISSING.finding()));
+                        refusal -> assertThat(refusal.reasons())
+                                .containsExactly(MandatoryRefusalReason.CONSENT_MISSING.finding()));
         ProposalSubmitted next = consortium.member(PARTY).sign(change(card, observation("later", "final")));
 
         assertThat(next.proposal().header().readers()).isEmpty();

@@ -13,7 +13,7 @@ import health.countersign.store.audit.AuditLogTable;
 import health.countersign.store.audit.AuditLogTable.AccessEvent;
 import health.countersign.store.audit.AuditLogVerifier;
 import health.countersign.store.engine.Durability;
-import health.countersign.store.engine.StoreSettings;
+import health.countersign.store.engine.ReadModelDatabaseSettings;
 import health.countersign.store.erased.ErasedDataRegistry;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -40,8 +40,8 @@ class AuditRedactionTest extends InMemoryConsortiumTestBase {
         return new InMemoryConsortium(directory, this::settings);
     }
 
-    private StoreSettings settings(OrganizationId organization) {
-        return StoreSettings.sqlite(directory.resolve(organization + "/view/view.db"), Durability.PROCESS);
+    private ReadModelDatabaseSettings settings(OrganizationId organization) {
+        return ReadModelDatabaseSettings.sqlite(directory.resolve(organization + "/view/view.db"), Durability.PROCESS);
     }
 
     @BeforeEach

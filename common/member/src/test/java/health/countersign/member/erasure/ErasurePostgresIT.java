@@ -12,7 +12,7 @@ import health.countersign.member.InMemoryConsortium;
 import health.countersign.member.InMemoryConsortium.MemberNode;
 import health.countersign.store.ErasureTable;
 import health.countersign.store.PostgresTestServer;
-import health.countersign.store.engine.StoreSettings;
+import health.countersign.store.engine.ReadModelDatabaseSettings;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -29,7 +29,7 @@ class ErasurePostgresIT {
     void erasesCardThatWasReadByConsent(@TempDir Path directory) throws Exception {
         try (PostgresTestServer postgres = PostgresTestServer.start();
                 InMemoryConsortium consortium =
-                        new InMemoryConsortium(directory, id -> StoreSettings.postgres(postgres.fresh()))) {
+                        new InMemoryConsortium(directory, id -> ReadModelDatabaseSettings.postgres(postgres.fresh()))) {
             consortium.amend(members -> members);
             CardId card = consortium.openCard();
             Organization lab = consortium.newcomer("lab");

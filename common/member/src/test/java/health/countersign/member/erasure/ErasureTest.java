@@ -16,7 +16,7 @@ import health.countersign.domain.Section;
 import health.countersign.member.InMemoryConsortium;
 import health.countersign.member.InMemoryConsortium.MemberNode;
 import health.countersign.member.InMemoryConsortiumTestBase;
-import health.countersign.member.card.RefusalReason;
+import health.countersign.member.card.MandatoryRefusalReason;
 import health.countersign.platform.http.ProblemException;
 import health.countersign.store.ErasureTable;
 import health.countersign.store.ledger.SectionKeyTable;
@@ -88,7 +88,7 @@ class ErasureTest extends InMemoryConsortiumTestBase {
 
         assertThat(secrets).allSatisfy(secret -> assertThat(filesWith(secret)).isEmpty());
         assertThat(((ReviewResponse.Refusal) late.get("clinic")).reasons())
-                .contains(RefusalReason.SECTION_ERASED.finding());
+                .contains(MandatoryRefusalReason.SECTION_ERASED.finding());
         assertThat(names("clinic")).containsExactly("Patient/p1");
     }
 

@@ -20,7 +20,7 @@ import health.countersign.member.reviewer.Reviewer;
 import health.countersign.member.reviewer.StaleProposalExpiryPolicy;
 import health.countersign.member.submit.CardHandoverRequestParser;
 import health.countersign.member.submit.Submission;
-import health.countersign.platform.log.LoggedEvents;
+import health.countersign.platform.log.KafkaRecordEvents;
 import health.countersign.platform.log.Position;
 import health.countersign.platform.log.Topic;
 import health.countersign.rules.RuleSet;
@@ -187,14 +187,15 @@ class DeferredReviewTest extends InMemoryConsortiumTestBase {
     }
 
     private void receiveMissingContent() {
-        KeyRequestScheduler keyRequests = new KeyRequestScheduler(node.self());
+        MissingContentRequestScheduler keyRequests = new MissingContentRequestScheduler(node.self());
         node.write(keyRequests::dueRequests);
         for (KeyRequest request : node.write(keyRequests::dueRequests)) {
-            KeyRecoveryResponder.RecoveryPayload recoveryPayload = hospital.write(
-                            session -> new KeyRecoveryResponder(hospital.self(), session).respond(request))
+            MissingKeyAndContentProvider.RecoveryPayload recoveryPayload = hospital.write(
+                            session -> new MissingKeyAndContentProvider(hospital.self(), session).respond(request))
                     .orElseThrow();
             Stream.concat(recoveryPayload.keys().stream(), Stream.of(recoveryPayload.contents()))
-                    .map(events -> new LoggedEvents(new Position(Topic.KEYS, 0, 0), InMemoryConsortium.NOW, events))
+                    .map(events ->
+                            new KafkaRecordEvents(new Position(Topic.KEYS, 0, 0), InMemoryConsortium.NOW, events))
                     .forEach(given -> node.write(
                             session -> new KeyRecoveryReceiver(node.self(), session).importData(given, reviewer)));
         }

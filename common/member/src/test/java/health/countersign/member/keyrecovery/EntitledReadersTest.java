@@ -34,14 +34,14 @@ import health.countersign.domain.TouchKey;
 import health.countersign.member.InMemoryConsortium;
 import health.countersign.member.InMemoryConsortium.MemberNode;
 import health.countersign.member.InMemoryConsortiumTestBase;
-import health.countersign.member.card.RefusalReason;
+import health.countersign.member.card.MandatoryRefusalReason;
 import health.countersign.member.submit.CardHandoverRequestParser;
 import health.countersign.member.submit.Submission;
 import health.countersign.member.view.CardJsonRenderer;
 import health.countersign.member.view.FindingCatalog;
 import health.countersign.member.view.ProposalStatusRenderer;
 import health.countersign.platform.http.ProblemException;
-import health.countersign.platform.log.LoggedEvents;
+import health.countersign.platform.log.KafkaRecordEvents;
 import health.countersign.platform.log.Position;
 import health.countersign.platform.log.Topic;
 import health.countersign.store.engine.SqlSession;
@@ -248,8 +248,8 @@ class EntitledReadersTest extends InMemoryConsortiumTestBase {
         assertThat(consortium.deliver(late).get("hospital-b"))
                 .isInstanceOfSatisfying(
                         ReviewResponse.Refusal.class,
-                        refusal ->
-                                assertThat(refusal.reasons()).containsExactly(RefusalReason.CONSENT_MISSING.finding()));
+                        refusal -> assertThat(refusal.reasons())
+                                .containsExactly(MandatoryRefusalReason.CONSENT_MISSING.finding()));
 
         Event refused = new Event.ProposalRejected(
                 ChangeRef.of(late.proposal()), new Rejection.Refused(List.of(new OrganizationId(AUTHOR))));
@@ -377,13 +377,14 @@ class EntitledReadersTest extends InMemoryConsortiumTestBase {
 
     private void recoverKeys() {
         MemberNode lab = consortium.member(LAB);
-        KeyRequestScheduler keyRequests = new KeyRequestScheduler(lab.self());
+        MissingContentRequestScheduler keyRequests = new MissingContentRequestScheduler(lab.self());
         lab.write(keyRequests::dueRequests);
         for (KeyRequest request : lab.write(keyRequests::dueRequests)) {
-            KeyRecoveryResponder.RecoveryPayload recoveryPayload =
+            MissingKeyAndContentProvider.RecoveryPayload recoveryPayload =
                     respondTo(request).orElseThrow();
             Stream.concat(recoveryPayload.keys().stream(), Stream.of(recoveryPayload.contents()))
-                    .map(events -> new LoggedEvents(new Position(Topic.KEYS, 0, 0), InMemoryConsortium.NOW, events))
+                    .map(events ->
+                            new KafkaRecordEvents(new Position(Topic.KEYS, 0, 0), InMemoryConsortium.NOW, events))
                     .forEach(record -> lab.write(session ->
                             new KeyRecoveryReceiver(lab.self(), session).importData(record, lab.reviewer())));
         }
@@ -399,9 +400,9 @@ class EntitledReadersTest extends InMemoryConsortiumTestBase {
                 .sign(request.apply(Signature.of(new byte[64])).signedBytes()));
     }
 
-    private Optional<KeyRecoveryResponder.RecoveryPayload> respondTo(KeyRequest request) {
+    private Optional<MissingKeyAndContentProvider.RecoveryPayload> respondTo(KeyRequest request) {
         MemberNode responder = consortium.member(AUTHOR);
-        return responder.write(session -> new KeyRecoveryResponder(responder.self(), session).respond(request));
+        return responder.write(session -> new MissingKeyAndContentProvider(responder.self(), session).respond(request));
     }
 
     private boolean sees(String organization, CardId cardId) {

@@ -3,8 +3,8 @@ package health.countersign.member.keyrecovery;
 import health.countersign.domain.KeyRequest;
 import health.countersign.member.InMemoryConsortium;
 import health.countersign.member.InMemoryConsortium.MemberNode;
-import health.countersign.member.keyrecovery.KeyRecoveryResponder.RecoveryPayload;
-import health.countersign.platform.log.LoggedEvents;
+import health.countersign.member.keyrecovery.MissingKeyAndContentProvider.RecoveryPayload;
+import health.countersign.platform.log.KafkaRecordEvents;
 import health.countersign.platform.log.Position;
 import health.countersign.platform.log.Topic;
 import java.util.List;
@@ -22,16 +22,15 @@ public final class KeyExchangeFixture {
      */
     public static void exchange(List<MemberNode> organizations) {
         for (MemberNode requester : organizations) {
-            KeyRequestScheduler keyRequests = new KeyRequestScheduler(requester.self());
+            MissingContentRequestScheduler keyRequests = new MissingContentRequestScheduler(requester.self());
             // The first call only records which keys are missing. The second call returns the requests for them.
             requester.read(keyRequests::dueRequests);
             for (KeyRequest request : requester.read(keyRequests::dueRequests)) {
                 organizations.stream()
-                        .flatMap(responder ->
-                                responder
-                                        .read(session ->
-                                                new KeyRecoveryResponder(responder.self(), session).respond(request))
-                                        .stream())
+                        .flatMap(responder -> responder
+                                .read(session ->
+                                        new MissingKeyAndContentProvider(responder.self(), session).respond(request))
+                                .stream())
                         .forEach(recoveryPayload -> deliver(requester, recoveryPayload));
             }
         }
@@ -40,8 +39,8 @@ public final class KeyExchangeFixture {
     private static void deliver(MemberNode requester, RecoveryPayload recoveryPayload) {
         Stream.concat(recoveryPayload.keys().stream(), Stream.of(recoveryPayload.contents()))
                 .forEach(events -> {
-                    LoggedEvents record =
-                            new LoggedEvents(new Position(Topic.KEYS, 0, 0), InMemoryConsortium.NOW, events);
+                    KafkaRecordEvents record =
+                            new KafkaRecordEvents(new Position(Topic.KEYS, 0, 0), InMemoryConsortium.NOW, events);
                     requester.write(session -> new KeyRecoveryReceiver(requester.self(), session)
                             .importData(record, requester.reviewer()));
                 });

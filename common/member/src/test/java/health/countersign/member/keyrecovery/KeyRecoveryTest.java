@@ -24,8 +24,8 @@ import health.countersign.member.InMemoryConsortium;
 import health.countersign.member.InMemoryConsortium.MemberNode;
 import health.countersign.member.InMemoryConsortiumTestBase;
 import health.countersign.member.keyrecovery.KeyRecoveryReceiver.ImportResult;
-import health.countersign.member.keyrecovery.KeyRecoveryResponder.RecoveryPayload;
-import health.countersign.platform.log.LoggedEvents;
+import health.countersign.member.keyrecovery.MissingKeyAndContentProvider.RecoveryPayload;
+import health.countersign.platform.log.KafkaRecordEvents;
 import health.countersign.platform.log.Position;
 import health.countersign.platform.log.Topic;
 import health.countersign.store.ledger.MissingContentTable;
@@ -229,7 +229,7 @@ class KeyRecoveryTest extends InMemoryConsortiumTestBase {
      * Polls twice for missing keys and returns the resulting key requests. The first poll only records what is missing.
      */
     private List<KeyRequest> dueRequests() {
-        KeyRequestScheduler keyRequests = new KeyRequestScheduler(requester.self());
+        MissingContentRequestScheduler keyRequests = new MissingContentRequestScheduler(requester.self());
         assertThat(requester.write(keyRequests::dueRequests)).isEmpty();
         return requester.write(keyRequests::dueRequests);
     }
@@ -258,7 +258,8 @@ class KeyRecoveryTest extends InMemoryConsortiumTestBase {
         return OTHERS.stream()
                 .filter(other -> rank(other, request).equals(OptionalInt.of(0)))
                 .map(consortium::member)
-                .map(node -> node.write(session -> new KeyRecoveryResponder(node.self(), session).respond(request)))
+                .map(node ->
+                        node.write(session -> new MissingKeyAndContentProvider(node.self(), session).respond(request)))
                 .flatMap(Optional::stream)
                 .findFirst()
                 .orElseThrow();
@@ -273,11 +274,12 @@ class KeyRecoveryTest extends InMemoryConsortiumTestBase {
 
     private OptionalInt rank(String organization, KeyRequest request) {
         MemberNode node = consortium.member(organization);
-        return node.write(session -> new KeyRecoveryResponder(node.self(), session).responderRank(request));
+        return node.write(session -> new MissingKeyAndContentProvider(node.self(), session).responderRank(request));
     }
 
     private static ImportResult receive(MemberNode node, List<Event> events) {
-        LoggedEvents record = new LoggedEvents(new Position(Topic.KEYS, 0, 0), InMemoryConsortium.NOW, events);
+        KafkaRecordEvents record =
+                new KafkaRecordEvents(new Position(Topic.KEYS, 0, 0), InMemoryConsortium.NOW, events);
         return node.write(session -> new KeyRecoveryReceiver(node.self(), session).importData(record, node.reviewer()));
     }
 

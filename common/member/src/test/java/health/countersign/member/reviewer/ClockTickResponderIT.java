@@ -10,9 +10,9 @@ import health.countersign.domain.OrganizationId;
 import health.countersign.embedded.broker.BrokerSettings;
 import health.countersign.embedded.broker.EmbeddedBroker;
 import health.countersign.platform.log.EventLog;
+import health.countersign.platform.log.KafkaRecordEvents;
 import health.countersign.platform.log.KafkaSettings;
 import health.countersign.platform.log.LogContents;
-import health.countersign.platform.log.LoggedEvents;
 import health.countersign.platform.log.RecordBatch;
 import health.countersign.platform.log.Topic;
 import health.countersign.platform.log.TopicLane;
@@ -39,7 +39,7 @@ class ClockTickResponderIT {
             KafkaSettings kafka = KafkaSettings.at(broker.bootstrapServers());
             await(Topics.create(vertx, kafka, LANES));
             EventLog log = EventLog.open(vertx, kafka, new SimpleMeterRegistry());
-            ClockTickResponder responder = new ClockTickResponder(new OrganizationId("clinic"), log);
+            BrokerTimeRequestResponder responder = new BrokerTimeRequestResponder(new OrganizationId("clinic"), log);
 
             await(responder.onOutcomes(poll(new TimeAsked(1), new TimeAsked(1))));
             await(responder.onOutcomes(poll()));
@@ -52,8 +52,9 @@ class ClockTickResponderIT {
     }
 
     private static RecordBatch poll(Event... events) {
-        List<LoggedEvents> records = Stream.of(events)
-                .map(event -> new LoggedEvents(new TopicLane(Topic.OUTCOMES, 1).at(0), Instant.EPOCH, List.of(event)))
+        List<KafkaRecordEvents> records = Stream.of(events)
+                .map(event ->
+                        new KafkaRecordEvents(new TopicLane(Topic.OUTCOMES, 1).at(0), Instant.EPOCH, List.of(event)))
                 .toList();
         return new RecordBatch(Topic.OUTCOMES, 1, records);
     }

@@ -15,8 +15,8 @@ import health.countersign.domain.Rejection;
 import health.countersign.domain.ReviewResponse;
 import health.countersign.member.InMemoryConsortium;
 import health.countersign.member.InMemoryConsortiumTestBase;
+import health.countersign.store.proposal.AutoResubmissionTable;
 import health.countersign.store.proposal.ProposalTable;
-import health.countersign.store.proposal.ResubmissionTable;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
@@ -55,7 +55,7 @@ class ChangeGroupTest extends InMemoryConsortiumTestBase {
     void groupIsResubmittedWholeOnceAllChangesHaveEnded() {
         group.forEach(consortium::deliver);
         Proposal last = group.get(1).proposal();
-        hospital.run(session -> new ResubmissionTable(session).add(last.id(), Duration.ofHours(1)));
+        hospital.run(session -> new AutoResubmissionTable(session).add(last.id(), Duration.ofHours(1)));
 
         assertThat(end(new Event.ProposalExpired(ChangeRef.of(last), InMemoryConsortium.NOW)))
                 .isEmpty();

@@ -13,7 +13,7 @@ import health.countersign.member.InMemoryConsortiumTestBase;
 import health.countersign.platform.log.Topic;
 import health.countersign.store.proposal.Outbox;
 import health.countersign.store.proposal.ProposalTable;
-import health.countersign.store.proposal.UncommittedMessageRepository;
+import health.countersign.store.proposal.UncommittedSignedMessageRepository;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -87,9 +87,9 @@ class LostRejectionTest extends InMemoryConsortiumTestBase {
         assertThat(messages(hospital, change)).isEmpty();
     }
 
-    private static List<UncommittedMessageRepository.SignedMessage> messages(
+    private static List<UncommittedSignedMessageRepository.SignedMessage> messages(
             MemberNode node, ProposalSubmitted change) {
-        return node.write(session -> new UncommittedMessageRepository(session).all(card -> 0)).stream()
+        return node.write(session -> new UncommittedSignedMessageRepository(session).all(card -> 0)).stream()
                 .filter(signedMessage ->
                         signedMessage.id().equals(change.proposal().id().hex()))
                 .toList();

@@ -15,7 +15,7 @@ import health.countersign.member.InMemoryConsortium.MemberNode;
 import health.countersign.member.InMemoryConsortiumTestBase;
 import health.countersign.platform.log.EventCodec;
 import health.countersign.store.proposal.ProposalTable;
-import health.countersign.store.proposal.UncommittedMessageRepository;
+import health.countersign.store.proposal.UncommittedSignedMessageRepository;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -53,7 +53,7 @@ class LostWithdrawalTest extends InMemoryConsortiumTestBase {
 
     private static List<Event> withdrawals(MemberNode node, Instant since) {
         return node.write(session -> {
-            UncommittedMessageRepository uncommittedMessages = new UncommittedMessageRepository(session);
+            UncommittedSignedMessageRepository uncommittedMessages = new UncommittedSignedMessageRepository(session);
             return uncommittedMessages.withdrawn(node.self().id(), since, card -> 0).stream()
                     .map(signedMessage ->
                             uncommittedMessages.record(signedMessage).orElseThrow())

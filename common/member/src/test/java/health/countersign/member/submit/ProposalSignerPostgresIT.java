@@ -3,7 +3,7 @@ package health.countersign.member.submit;
 import health.countersign.member.InMemoryConsortium;
 import health.countersign.processes.LongRunning;
 import health.countersign.store.PostgresTestServer;
-import health.countersign.store.engine.StoreSettings;
+import health.countersign.store.engine.ReadModelDatabaseSettings;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 
@@ -20,6 +20,6 @@ class ProposalSignerPostgresIT extends ProposalSignerTest {
 
     @Override
     protected InMemoryConsortium newConsortium() throws Exception {
-        return new InMemoryConsortium(directory, id -> StoreSettings.postgres(postgres.fresh()));
+        return new InMemoryConsortium(directory, id -> ReadModelDatabaseSettings.postgres(postgres.fresh()));
     }
 }

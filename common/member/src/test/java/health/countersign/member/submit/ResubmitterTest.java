@@ -20,10 +20,10 @@ import health.countersign.store.Database;
 import health.countersign.store.TestStoreFactory;
 import health.countersign.store.entry.EntryTable;
 import health.countersign.store.entry.EntryTable.EntryVersion;
+import health.countersign.store.proposal.AutoResubmissionTable;
+import health.countersign.store.proposal.AutoResubmissionTable.FailedProposal;
 import health.countersign.store.proposal.Outbox.OutboxRecord;
 import health.countersign.store.proposal.ProposalTable;
-import health.countersign.store.proposal.ResubmissionTable;
-import health.countersign.store.proposal.ResubmissionTable.FailedProposal;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -242,7 +242,7 @@ class ResubmitterTest extends InMemoryConsortiumTestBase {
 
     private Proposal proposeRepeating(Submission submission) {
         Proposal proposal = propose(submission);
-        hospital.run(session -> new ResubmissionTable(session).add(proposal.id(), REVIEW_TIME));
+        hospital.run(session -> new AutoResubmissionTable(session).add(proposal.id(), REVIEW_TIME));
         return proposal;
     }
 
@@ -264,7 +264,7 @@ class ResubmitterTest extends InMemoryConsortiumTestBase {
 
     /** Returns the backoff of each proposal that awaits resubmission. */
     private List<Duration> backoffs() {
-        return hospital.<List<FailedProposal>>write(session -> new ResubmissionTable(session).ended()).stream()
+        return hospital.<List<FailedProposal>>write(session -> new AutoResubmissionTable(session).ended()).stream()
                 .map(ResubmissionScheduler::backoff)
                 .toList();
     }

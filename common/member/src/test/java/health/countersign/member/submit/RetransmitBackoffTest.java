@@ -3,7 +3,7 @@ package health.countersign.member.submit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.platform.log.Topic;
-import health.countersign.store.proposal.UncommittedMessageRepository.SignedMessage;
+import health.countersign.store.proposal.UncommittedSignedMessageRepository.SignedMessage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

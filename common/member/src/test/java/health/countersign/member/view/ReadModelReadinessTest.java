@@ -10,7 +10,7 @@ import health.countersign.member.view.ReadModelReadiness.State;
 import health.countersign.store.Database;
 import health.countersign.store.InitialSyncTracker;
 import health.countersign.store.TestStoreFactory;
-import health.countersign.store.audit.AuditLogContinuityCheck;
+import health.countersign.store.audit.MissingAuditLogCheck;
 import health.countersign.store.ledger.CommittedChangeTable;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -89,7 +89,7 @@ class ReadModelReadinessTest {
     @Test
     void sealingDuringInitialSyncIsNotMistakenForLostAuditLog() {
         Future<Void> ready = start();
-        until(() -> !database.<Boolean>read(session -> new AuditLogContinuityCheck(session).isUnconfirmed()));
+        until(() -> !database.<Boolean>read(session -> new MissingAuditLogCheck(session).isUnconfirmed()));
 
         seal();
         log = Future.succeededFuture(true);

@@ -47,10 +47,10 @@ public final class AccessRights {
         static Difference of(AccessPlan plan, Collection<AclBinding> current, Set<String> restored) {
             Set<AclBinding> missing = new HashSet<>(plan.bindings());
             current.forEach(missing::remove);
-            AclHistoryAnalyzer existing = new AclHistoryAnalyzer(current);
+            RevokedAclDetector existing = new RevokedAclDetector(current);
             Set<AclBinding> revoked = missing.stream()
                     .filter(existing::wasRevoked)
-                    .filter(binding -> !restored.contains(AclHistoryAnalyzer.organization(binding)))
+                    .filter(binding -> !restored.contains(RevokedAclDetector.organization(binding)))
                     .collect(Collectors.toSet());
             missing.removeAll(revoked);
             Set<AclBinding> surplus = current.stream()
@@ -97,8 +97,8 @@ public final class AccessRights {
     }
 
     /** Returns the ACLs that the brokers currently have. */
-    public static Future<AclHistoryAnalyzer> given(Vertx vertx, KafkaSettings operator) {
-        return KafkaAdmin.with(vertx, operator, AccessRights::known).map(AclHistoryAnalyzer::new);
+    public static Future<RevokedAclDetector> given(Vertx vertx, KafkaSettings operator) {
+        return KafkaAdmin.with(vertx, operator, AccessRights::known).map(RevokedAclDetector::new);
     }
 
     private static Future<Collection<AclBinding>> known(KafkaAdmin admin) {

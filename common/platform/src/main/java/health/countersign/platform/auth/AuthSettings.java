@@ -16,7 +16,7 @@ import java.util.Set;
  * @param issuers the trusted issuers, keyed by a name that the operator chooses
  * @param outbound how this service obtains its own tokens to call the services of other organizations
  */
-public record AuthSettings(String audience, Map<String, Issuer> issuers, Optional<OutboundSettings> outbound) {
+public record AuthSettings(String audience, Map<String, Issuer> issuers, Optional<PeerServiceCallSettings> outbound) {
     public AuthSettings {
         issuers = Map.copyOf(issuers);
         if (issuers.isEmpty()) {

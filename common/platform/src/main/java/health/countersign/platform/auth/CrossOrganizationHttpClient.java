@@ -19,7 +19,7 @@ public final class CrossOrganizationHttpClient {
     private static final int MAX_CAUSE_LENGTH = 300;
     private static final int UNAUTHENTICATED = 401;
 
-    private final OutboundSettings settings;
+    private final PeerServiceCallSettings settings;
     private final MemberEndpointRegistry endpoints;
     private final OutboundTokenProvider tokens;
     private final BoundedHttpClient client;

@@ -7,4 +7,4 @@ import java.time.InstantSource;
  * and a clock.
  */
 public record OutboundClientDependencies(
-        OutboundSettings settings, MemberEndpointRegistry endpoints, InstantSource clock) {}
+        PeerServiceCallSettings settings, MemberEndpointRegistry endpoints, InstantSource clock) {}

@@ -4,7 +4,7 @@ import health.countersign.domain.OrganizationId;
 import health.countersign.json.JsonLimits;
 import health.countersign.json.MalformedJsonException;
 import health.countersign.json.StrictJson;
-import health.countersign.platform.auth.OutboundSettings.Oauth;
+import health.countersign.platform.auth.PeerServiceCallSettings.Oauth;
 import health.countersign.platform.client.BoundedHttpClient;
 import health.countersign.platform.client.BoundedHttpClient.Reply;
 import io.vertx.core.Future;
@@ -36,7 +36,7 @@ public final class OutboundTokenProvider {
     private final Vertx vertx;
     private final Optional<MemberEndpointRegistry> endpoints;
     private final OrganizationId self;
-    private final OutboundSettings settings;
+    private final PeerServiceCallSettings settings;
     private final InstantSource clock;
     private final String scope;
     private final BoundedHttpClient client;
@@ -69,13 +69,13 @@ public final class OutboundTokenProvider {
      * configured credentials, and ignores key rotations in consortium amendments.
      */
     public OutboundTokenProvider(
-            Vertx vertx, OutboundSettings settings, OrganizationId self, InstantSource clock, String scope) {
+            Vertx vertx, PeerServiceCallSettings settings, OrganizationId self, InstantSource clock, String scope) {
         this(vertx, settings, Optional.empty(), self, clock, scope);
     }
 
     private OutboundTokenProvider(
             Vertx vertx,
-            OutboundSettings settings,
+            PeerServiceCallSettings settings,
             Optional<MemberEndpointRegistry> endpoints,
             OrganizationId self,
             InstantSource clock,
@@ -125,7 +125,7 @@ public final class OutboundTokenProvider {
     }
 
     private String issue(String audience) throws IOException {
-        OutboundSettings.Local local = settings.local().orElseThrow();
+        PeerServiceCallSettings.Local local = settings.local().orElseThrow();
         if (!Files.exists(local.key())) {
             throw new IOException("the issuer key file " + local.key() + " does not exist");
         }
@@ -138,7 +138,7 @@ public final class OutboundTokenProvider {
      * is used. The files of rotated keys are in the same directory as that key file, and their names start with its
      * name.
      */
-    private LocalTokenIssuer issuer(OutboundSettings.Local local) throws IOException {
+    private LocalTokenIssuer issuer(PeerServiceCallSettings.Local local) throws IOException {
         Set<String> keyIds = endpoints
                 .flatMap(members -> members.tokenKeys(self))
                 .map(Map::keySet)

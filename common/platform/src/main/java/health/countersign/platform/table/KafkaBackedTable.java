@@ -40,8 +40,8 @@ public final class KafkaBackedTable {
 
     private final Context context;
     private final TableTopic topic;
-    private final TableWriter plainWriter;
-    private final TableWriter leaderWriter;
+    private final KafkaTableProducer plainWriter;
+    private final KafkaTableProducer leaderWriter;
     private final NavigableMap<String, byte[]> rows = new TreeMap<>();
     private final NavigableMap<Long, Promise<Void>> waiters = new TreeMap<>();
     private final Promise<Void> elected = Promise.promise();
@@ -56,8 +56,8 @@ public final class KafkaBackedTable {
         Map<String, Object> transactional = settings.producer();
         transactional.put("transactional.id", topic.name());
         transactional.put("transaction.timeout.ms", TX_TIMEOUT_MILLIS);
-        this.plainWriter = new TableWriter(context, settings.producer(), topic.name());
-        this.leaderWriter = new TableWriter(context, transactional, topic.name());
+        this.plainWriter = new KafkaTableProducer(context, settings.producer(), topic.name());
+        this.leaderWriter = new KafkaTableProducer(context, transactional, topic.name());
     }
 
     /** Creates the topic if it is missing, and reads it to its end. */

@@ -181,7 +181,7 @@ class AccessPlanTest {
         existing.removeAll(use);
 
         assertThat(Difference.of(PLAN, existing, Set.of()).missing()).hasSize(6).containsAll(use);
-        assertThat(new AclHistoryAnalyzer(existing).members()).isEmpty();
+        assertThat(new RevokedAclDetector(existing).members()).isEmpty();
 
         existing.addAll(use.subList(1, use.size()));
 

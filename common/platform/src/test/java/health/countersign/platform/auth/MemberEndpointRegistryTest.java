@@ -177,8 +177,9 @@ class MemberEndpointRegistryTest {
     }
 
     private CrossOrganizationHttpClient client(OrganizationId self, Map<String, URI> services) {
-        OutboundSettings.Local local = new OutboundSettings.Local(self + "-service", directory.resolve(self + ".key"));
-        OutboundSettings settings = new OutboundSettings(
+        PeerServiceCallSettings.Local local =
+                new PeerServiceCallSettings.Local(self + "-service", directory.resolve(self + ".key"));
+        PeerServiceCallSettings settings = new PeerServiceCallSettings(
                 services, Optional.empty(), Optional.empty(), Optional.of(local), Duration.ofSeconds(30));
         return new CrossOrganizationHttpClient(
                 vertx,

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import health.countersign.domain.OrganizationId;
-import health.countersign.platform.auth.OutboundSettings.Oauth;
+import health.countersign.platform.auth.PeerServiceCallSettings.Oauth;
 import health.countersign.platform.settings.Settings;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
@@ -50,7 +50,7 @@ class OutboundTokenProviderTest {
         URI uri = URI.create("http://127.0.0.1:%d/token".formatted(provider.actualPort()));
         Map<String, String> oauth = new HashMap<>(moreSettings);
         oauth.putAll(Map.of("token-uri", uri.toString(), "client-id", "billing", "client-secret", "a:b c"));
-        OutboundSettings settings = new OutboundSettings(
+        PeerServiceCallSettings settings = new PeerServiceCallSettings(
                 Map.of("hospital-a", URI.create("https://hospital-a.example")),
                 Optional.empty(),
                 Optional.of(Settings.of(Oauth.class, oauth)),

@@ -2,6 +2,7 @@ package health.countersign.platform.log;
 
 import health.countersign.domain.Amendment;
 import health.countersign.domain.BatchDraftId;
+import health.countersign.domain.BatchSealRefusal;
 import health.countersign.domain.BatchValidityRule;
 import health.countersign.domain.Bytes;
 import health.countersign.domain.CardId;
@@ -21,7 +22,6 @@ import health.countersign.domain.KeyId;
 import health.countersign.domain.KeyRequest;
 import health.countersign.domain.LedgerPosition;
 import health.countersign.domain.Nonce;
-import health.countersign.domain.Objection;
 import health.countersign.domain.Organization;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Parties;
@@ -87,7 +87,7 @@ final class SampleEvents {
                 signature(3)));
     }
 
-    static long number(LoggedEvents loggedEvents) {
+    static long number(KafkaRecordEvents loggedEvents) {
         return expired(loggedEvents).deadline().toEpochMilli();
     }
 
@@ -182,9 +182,10 @@ final class SampleEvents {
                 CONSORTIUM, card(7), Section.MEDICAL, Wrap.Purpose.INDEX, KEY, CLINIC, bytes(9), AUTHOR, signature(5));
     }
 
-    private static Objection objection() {
-        Objection.Violation violation = new Objection.Violation(Optional.of(CHANGE), BatchValidityRule.QUORUM);
-        return new Objection(batch(), CLINIC, List.of(violation), signature(6));
+    private static BatchSealRefusal objection() {
+        BatchSealRefusal.Violation violation =
+                new BatchSealRefusal.Violation(Optional.of(CHANGE), BatchValidityRule.QUORUM);
+        return new BatchSealRefusal(batch(), CLINIC, List.of(violation), signature(6));
     }
 
     private static Signature signature(int value) {
@@ -201,7 +202,7 @@ final class SampleEvents {
         return Bytes.of(bytes);
     }
 
-    private static Event.ProposalExpired expired(LoggedEvents loggedEvents) {
+    private static Event.ProposalExpired expired(KafkaRecordEvents loggedEvents) {
         return (Event.ProposalExpired) loggedEvents.events().get(0);
     }
 }

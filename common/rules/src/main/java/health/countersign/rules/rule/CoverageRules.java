@@ -12,7 +12,7 @@ import health.countersign.rules.CardEntry;
 import health.countersign.rules.ProposedChange;
 import health.countersign.rules.ReviewRule;
 import health.countersign.rules.ReviewerCardView;
-import health.countersign.rules.rule.CardPatientMatcher.Referent;
+import health.countersign.rules.rule.PatientReferenceChecker.Referent;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -99,7 +99,7 @@ public final class CoverageRules {
                 .path("reference")
                 .equals(entry.resource().path("patient").path("reference"));
         return !asInEntry
-                && CardPatientMatcher.of(change, card)
+                && PatientReferenceChecker.of(change, card)
                         .filter(person -> person.classify(beneficiary) == Referent.ANOTHER)
                         .isPresent();
     }

@@ -14,7 +14,7 @@ import health.countersign.rules.ReviewRule;
 import health.countersign.rules.ReviewerCardView;
 import health.countersign.rules.resource.CitedEntry;
 import health.countersign.rules.resource.ResourceSectionTable;
-import health.countersign.rules.rule.CardPatientMatcher.Referent;
+import health.countersign.rules.rule.PatientReferenceChecker.Referent;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -38,7 +38,7 @@ final class PatientRules {
         return perEntry(
                 "patient-foreign",
                 "The entry, or the care that it cites, is about someone other than the card's patient.",
-                (entry, change, card) -> CardPatientMatcher.of(change, card).stream()
+                (entry, change, card) -> PatientReferenceChecker.of(change, card).stream()
                         .flatMap(person -> Stream.concat(
                                 subjects(entry, change, card, person, Referent.ANOTHER),
                                 foreignCitations(entry, change, person))));
@@ -52,7 +52,7 @@ final class PatientRules {
         return perEntry(
                 "patient-uncertain",
                 "The entry's subject cannot be confirmed to be the card's patient.",
-                (entry, change, card) -> CardPatientMatcher.of(change, card).stream()
+                (entry, change, card) -> PatientReferenceChecker.of(change, card).stream()
                         .flatMap(person -> Stream.of(Referent.UNKNOWN, Referent.PROBABLY)
                                 .flatMap(referent -> subjects(entry, change, card, person, referent))));
     }
@@ -113,7 +113,7 @@ final class PatientRules {
             CardEntry entry,
             ProposedChange change,
             ReviewerCardView card,
-            CardPatientMatcher person,
+            PatientReferenceChecker person,
             Referent referent) {
         return ResourceSectionTable.r4()
                 .row(entry.type())
@@ -134,7 +134,7 @@ final class PatientRules {
             CardEntry entry,
             ProposedChange change,
             ReviewerCardView card,
-            CardPatientMatcher person) {
+            PatientReferenceChecker person) {
         FhirReference reference = FhirReference.of(subject.path("reference").asText(""));
         if (reference.kind() == FhirReference.Kind.FRAGMENT) {
             return FieldPath.contained(entry.resource(), reference.id()).flatMap(target -> classify(target, person));
@@ -149,13 +149,14 @@ final class PatientRules {
                 : Optional.of(person.classify(subject));
     }
 
-    private static Optional<Referent> classify(JsonNode contained, CardPatientMatcher person) {
+    private static Optional<Referent> classify(JsonNode contained, PatientReferenceChecker person) {
         return contained.path("resourceType").asText("").equals(PATIENT)
                 ? Optional.of(person.classifyContained(contained))
                 : Optional.empty();
     }
 
-    private static Stream<String> foreignCitations(CardEntry entry, ProposedChange change, CardPatientMatcher person) {
+    private static Stream<String> foreignCitations(
+            CardEntry entry, ProposedChange change, PatientReferenceChecker person) {
         if (change.citations().isEmpty()) {
             return Stream.empty();
         }

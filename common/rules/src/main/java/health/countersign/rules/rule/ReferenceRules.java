@@ -94,7 +94,7 @@ public final class ReferenceRules {
     }
 
     private static boolean isPerson(JsonNode reference, ProposedChange change, ReviewerCardView card) {
-        return CardPatientMatcher.of(change, card)
+        return PatientReferenceChecker.of(change, card)
                 .filter(person -> person.isReferencedBy(reference))
                 .isPresent();
     }

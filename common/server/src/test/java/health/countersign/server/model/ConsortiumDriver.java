@@ -15,10 +15,10 @@ import health.countersign.fhirapi.plan.BundlePlanner;
 import health.countersign.fhirapi.plan.BundleRequest;
 import health.countersign.fhirapi.plan.BundleRequest.Sender;
 import health.countersign.fhirapi.plan.ChangePartitioner;
-import health.countersign.fhirapi.plan.ResourceWrite;
+import health.countersign.fhirapi.plan.RequestedResourceWrite;
 import health.countersign.fhirapi.search.FhirReader;
+import health.countersign.fhirapi.search.OrganizationReadStatus;
 import health.countersign.fhirapi.search.SearchQuery;
-import health.countersign.fhirapi.search.SearchVisibility;
 import health.countersign.fhirapi.search.SearchWarning;
 import health.countersign.member.InMemoryConsortium;
 import health.countersign.member.InMemoryConsortium.MemberNode;
@@ -84,8 +84,8 @@ record ConsortiumDriver(InMemoryConsortium consortium) {
         for (int index : ChangePartitioner.of(plan.writes()).stream()
                 .flatMap(List::stream)
                 .toList()) {
-            ResourceWrite write = plan.writes().get(index);
-            Submission submission = ResourceWrite.submission(List.of(write), "");
+            RequestedResourceWrite write = plan.writes().get(index);
+            Submission submission = RequestedResourceWrite.submission(List.of(write), "");
             if (!notOpened.contains(write.card()) && passesErasureCheck(node, submission)) {
                 commit(organization, submission);
                 committed++;
@@ -159,7 +159,7 @@ record ConsortiumDriver(InMemoryConsortium consortium) {
         all.put("_count", "200");
         SearchQuery query = new SearchQuery.Parser(type, false).read(all.entrySet());
         FhirReader.Page page = node.read(session -> FhirReadApi.reader(
-                        session, caller, Permission.SEARCH, SearchVisibility.of(node.self(), false), BASE_URL)
+                        session, caller, Permission.SEARCH, OrganizationReadStatus.of(node.self(), false), BASE_URL)
                 .search(query));
         Set<String> ids = FhirJson.read(FhirJson.bytes(page.bundle()))
                 .path("entry")

@@ -4,9 +4,9 @@ import health.countersign.domain.HashChainVerifier;
 import health.countersign.domain.HashChainVerifier.AuditVerdict;
 import health.countersign.store.audit.AuditLogTable.LoggedAccess;
 import health.countersign.store.engine.PostgresConnections;
+import health.countersign.store.engine.ReadModelDatabaseSettings;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.engine.StoreException;
-import health.countersign.store.engine.StoreSettings;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
@@ -27,7 +27,7 @@ public final class AuditLogVerifier {
      *
      * @param expectedHash the hash of a row that must be present; see {@link HashChainVerifier}
      */
-    public static AuditVerdict of(StoreSettings settings, Optional<String> expectedHash) {
+    public static AuditVerdict of(ReadModelDatabaseSettings settings, Optional<String> expectedHash) {
         return settings.sqlite().isPresent()
                 ? of(settings.sqlite().get().auditLogFile(), expectedHash)
                 : of(PostgresConnections.auditLogSource(settings.postgres().orElseThrow()), expectedHash);

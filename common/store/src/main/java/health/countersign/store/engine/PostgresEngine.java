@@ -48,7 +48,7 @@ public final class PostgresEngine implements DatabaseDialect {
     private final PGSimpleDataSource migrator;
     private final HikariDataSource writer;
     private final HikariDataSource readers;
-    private final CommitOutcomeMarker mark = new CommitOutcomeMarker();
+    private final SqlCommitMarkerRow mark = new SqlCommitMarkerRow();
     private volatile boolean aborted;
 
     private PostgresEngine(PostgresSettings settings, PostgresConnections connections) {

@@ -52,7 +52,7 @@ public final class SqliteEngine implements DatabaseDialect {
         this.idle.addAll(readers);
     }
 
-    public static SqliteEngine open(StoreSettings.File settings, Duration lockTimeout)
+    public static SqliteEngine open(ReadModelDatabaseSettings.File settings, Duration lockTimeout)
             throws IOException, SQLException {
         Path file = settings.file();
         OwnerOnlyFileWriter.createDirectory(file.toAbsolutePath().getParent());
@@ -211,7 +211,8 @@ public final class SqliteEngine implements DatabaseDialect {
      * SQLite commits the audit log first. If the read model's commit then fails, the write is reported as failed and
      * the read model is unchanged. At worst, the audit log records a read that did not happen.
      */
-    private static Connection writer(SQLiteDataSource auditLog, StoreSettings.File settings) throws SQLException {
+    private static Connection writer(SQLiteDataSource auditLog, ReadModelDatabaseSettings.File settings)
+            throws SQLException {
         return connection(
                 auditLog,
                 settings.file(),

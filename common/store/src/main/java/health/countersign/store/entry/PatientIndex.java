@@ -30,7 +30,7 @@ public record PatientIndex(SqlSession session) {
                 key,
                 after,
                 limit,
-                "(" + OPEN + " OR (p.state = 'expired' AND" + PendingEntryTable.NOT_SUPERSEDED + "))");
+                "(" + OPEN + " OR (p.state = 'expired' AND" + PendingEntryFinder.NOT_SUPERSEDED + "))");
     }
 
     private List<CardId> cards(PatientKey key, Optional<CardId> after, int limit, String states) {

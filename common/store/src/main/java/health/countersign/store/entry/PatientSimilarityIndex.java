@@ -6,7 +6,7 @@ import health.countersign.fhir.identity.MatchGrade;
 import health.countersign.fhir.identity.NormalizedPatientProfile;
 import health.countersign.fhir.identity.PatientBlockingKeyBuilder;
 import health.countersign.fhir.identity.PatientMatch;
-import health.countersign.fhir.identity.PatientMatcher;
+import health.countersign.fhir.identity.PatientSimilarityScorer;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.StoredResource.Version;
 import java.nio.charset.StandardCharsets;
@@ -76,7 +76,7 @@ public record PatientSimilarityIndex(SqlSession session) {
                         + " JOIN entries e ON e.ord = r.ord AND e.place = r.place WHERE r.ord = ? AND r.place = ?",
                 row -> new Hit(
                         StoredResource.row(row),
-                        PatientMatcher.compare(wanted, profile(Bytes.of(row.getBytes("body"))))),
+                        PatientSimilarityScorer.compare(wanted, profile(Bytes.of(row.getBytes("body"))))),
                 version.ord(),
                 version.place());
     }

@@ -30,9 +30,9 @@ public final class ErasedDataRegistry {
             "Substance",
             "Questionnaire");
 
-    private final TombstoneTable table;
+    private final ErasedDataFingerprintTable table;
 
-    private ErasedDataRegistry(TombstoneTable table) {
+    private ErasedDataRegistry(ErasedDataFingerprintTable table) {
         this.table = table;
     }
 
@@ -40,12 +40,12 @@ public final class ErasedDataRegistry {
      * Opens the stored hashes of erased data for reading. Returns empty if this organization has never erased anything.
      */
     public static Optional<ErasedDataRegistry> open(SqlSession session) {
-        return TombstoneTable.open(session).map(ErasedDataRegistry::new);
+        return ErasedDataFingerprintTable.open(session).map(ErasedDataRegistry::new);
     }
 
     /** Opens the stored hashes of erased data for writing. Must be called inside a write transaction of the store. */
     public static ErasedDataRegistry openOrCreate(SqlSession session) {
-        return new ErasedDataRegistry(TombstoneTable.openOrCreate(session));
+        return new ErasedDataRegistry(ErasedDataFingerprintTable.openOrCreate(session));
     }
 
     /**

@@ -43,10 +43,10 @@ class CommitMarkIT {
     static void open() throws Exception {
         postgres = PostgresTestServer.start();
         direct = postgres.fresh();
-        Database.open(StoreSettings.postgres(direct)).close();
+        Database.open(ReadModelDatabaseSettings.postgres(direct)).close();
         execute(SLOW_COMMIT);
         proxy = SeverableProxy.to(postgres.server().port());
-        database = Database.open(StoreSettings.postgres(new PostgresSettings(
+        database = Database.open(ReadModelDatabaseSettings.postgres(new PostgresSettings(
                 "jdbc:postgresql://127.0.0.1:%d/%s".formatted(proxy.port(), PostgresTestServer.DATABASE),
                 direct.user(),
                 direct.password(),

@@ -75,6 +75,6 @@ class ErasableTablesTest {
     }
 
     private Database open() throws Exception {
-        return Database.open(StoreSettings.sqlite(directory.resolve("view/view.db"), Durability.PROCESS));
+        return Database.open(ReadModelDatabaseSettings.sqlite(directory.resolve("view/view.db"), Durability.PROCESS));
     }
 }

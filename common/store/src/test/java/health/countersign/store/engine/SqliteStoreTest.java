@@ -14,8 +14,8 @@ import health.countersign.store.TestStoreFactory;
 import health.countersign.store.audit.AuditLogTable;
 import health.countersign.store.audit.AuditLogTable.AccessEvent;
 import health.countersign.store.audit.AuditLogVerifier;
-import health.countersign.store.proposal.ResubmissionTable;
-import health.countersign.store.proposal.ResubmissionTable.FailedProposal;
+import health.countersign.store.proposal.AutoResubmissionTable;
+import health.countersign.store.proposal.AutoResubmissionTable.FailedProposal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -42,8 +42,8 @@ class SqliteStoreTest extends StoreContract {
     Path directory;
 
     @Override
-    protected StoreSettings settings() {
-        return StoreSettings.sqlite(file(), Durability.PROCESS);
+    protected ReadModelDatabaseSettings settings() {
+        return ReadModelDatabaseSettings.sqlite(file(), Durability.PROCESS);
     }
 
     /** Empties the read model's directory, which the README allows operators to delete. */
@@ -159,10 +159,10 @@ class SqliteStoreTest extends StoreContract {
                     + " VALUES (7, '" + change.hex() + "', '', 'medical', 'clinic', 'expired', 'open', 1)");
         }
 
-        try (Database opened = Database.open(StoreSettings.sqlite(released, Durability.PROCESS))) {
-            TestStoreFactory.run(opened, session -> new ResubmissionTable(session).add(change, Duration.ofDays(1)));
+        try (Database opened = Database.open(ReadModelDatabaseSettings.sqlite(released, Durability.PROCESS))) {
+            TestStoreFactory.run(opened, session -> new AutoResubmissionTable(session).add(change, Duration.ofDays(1)));
 
-            assertThat(opened.<List<FailedProposal>>read(session -> new ResubmissionTable(session).ended()))
+            assertThat(opened.<List<FailedProposal>>read(session -> new AutoResubmissionTable(session).ended()))
                     .extracting(FailedProposal::change)
                     .containsExactly(change);
         }
@@ -170,7 +170,7 @@ class SqliteStoreTest extends StoreContract {
 
     @Test
     void concurrentlyStartingReplicasCreateTablesOnce() throws Exception {
-        StoreSettings empty = TestStoreFactory.in(directory.resolve("new"));
+        ReadModelDatabaseSettings empty = TestStoreFactory.in(directory.resolve("new"));
         ExecutorService executor = Executors.newFixedThreadPool(REPLICAS);
 
         List<Future<Database>> opening = executor.invokeAll(Collections.nCopies(REPLICAS, () -> Database.open(empty)));
@@ -198,7 +198,7 @@ class SqliteStoreTest extends StoreContract {
                     + " VALUES (7, 'clinic', 'dr who', '%s', 'card')".formatted(CARD));
         }
 
-        try (Database opened = Database.open(StoreSettings.sqlite(file, Durability.PROCESS))) {
+        try (Database opened = Database.open(ReadModelDatabaseSettings.sqlite(file, Durability.PROCESS))) {
             assertThat(opened.<List<AccessEvent>>read(session -> new AuditLogTable(session).of(CARD)))
                     .containsExactly(new AccessEvent(7, new OrganizationId("clinic"), "dr who", CARD, "card"));
         }

@@ -9,7 +9,7 @@ import health.countersign.processes.LongRunning;
 import health.countersign.store.Database;
 import health.countersign.store.TestStoreFactory;
 import health.countersign.store.engine.Durability;
-import health.countersign.store.engine.StoreSettings;
+import health.countersign.store.engine.ReadModelDatabaseSettings;
 import health.countersign.store.entry.StoredResource.Version;
 import java.nio.file.Path;
 import java.time.LocalDate;
@@ -35,7 +35,7 @@ class MatchIndexScaleTest {
         List<JsonNode> patients = Stream.generate(this::patient).limit(PATIENTS).toList();
         IntSummaryStatistics compared = new IntSummaryStatistics();
         try (Database database =
-                Database.open(StoreSettings.sqlite(directory.resolve("view.db"), Durability.PROCESS))) {
+                Database.open(ReadModelDatabaseSettings.sqlite(directory.resolve("view.db"), Durability.PROCESS))) {
             TestStoreFactory.run(database, session -> addKeys(new PatientSimilarityIndex(session), patients));
 
             for (int number = 0; number < PATIENTS; number += 100) {

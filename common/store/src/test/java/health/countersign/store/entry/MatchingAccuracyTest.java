@@ -10,7 +10,7 @@ import health.countersign.processes.SampleDataLocator;
 import health.countersign.store.Database;
 import health.countersign.store.TestStoreFactory;
 import health.countersign.store.engine.Durability;
-import health.countersign.store.engine.StoreSettings;
+import health.countersign.store.engine.ReadModelDatabaseSettings;
 import health.countersign.store.entry.PatientSimilarityIndex.Hit;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -44,7 +44,7 @@ class MatchingAccuracyTest {
 
     @BeforeEach
     void open() throws Exception {
-        database = Database.open(StoreSettings.sqlite(directory.resolve("view.db"), Durability.PROCESS));
+        database = Database.open(ReadModelDatabaseSettings.sqlite(directory.resolve("view.db"), Durability.PROCESS));
     }
 
     @AfterEach

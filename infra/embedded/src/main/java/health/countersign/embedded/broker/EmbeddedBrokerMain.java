@@ -1,6 +1,6 @@
 package health.countersign.embedded.broker;
 
-import health.countersign.embedded.CommandLineLauncher;
+import health.countersign.embedded.EmbeddedProgramRunner;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -36,17 +36,17 @@ public final class EmbeddedBrokerMain implements Callable<Integer> {
     private CommandSpec spec;
 
     public static void main(String... arguments) {
-        System.exit(CommandLineLauncher.run(new EmbeddedBrokerMain(), arguments));
+        System.exit(EmbeddedProgramRunner.run(new EmbeddedBrokerMain(), arguments));
     }
 
     @Override
     public Integer call() throws InterruptedException {
         EmbeddedBroker broker = EmbeddedBroker.start(
-                CommandLineLauncher.settings(spec, () -> new BrokerSettings(directory, port, 0, durability)));
+                EmbeddedProgramRunner.settings(spec, () -> new BrokerSettings(directory, port, 0, durability)));
         var out = spec.commandLine().getOut();
         out.printf("kafka %s, cluster %s, data in %s%n", broker.bootstrapServers(), broker.clusterId(), directory);
         out.flush();
-        CommandLineLauncher.awaitShutdown(broker);
+        EmbeddedProgramRunner.awaitShutdown(broker);
         return 0;
     }
 }

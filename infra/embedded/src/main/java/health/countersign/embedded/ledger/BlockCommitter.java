@@ -48,7 +48,7 @@ final class BlockCommitter implements AutoCloseable {
 
     private void run() {
         try {
-            for (List<MempoolEntry> work = mempool.take(); !work.isEmpty(); work = mempool.take()) {
+            for (List<QueuedTransactionGroup> work = mempool.take(); !work.isEmpty(); work = mempool.take()) {
                 commit(work);
             }
         } catch (InterruptedException e) {
@@ -62,12 +62,12 @@ final class BlockCommitter implements AutoCloseable {
         }
     }
 
-    private void commit(List<MempoolEntry> work) {
+    private void commit(List<QueuedTransactionGroup> work) {
         Map<PendingTransaction, CommitOutcome> outcomes = new LinkedHashMap<>();
         List<Transaction> transactions = new ArrayList<>();
         long height = store.height() + 1;
         try {
-            for (MempoolEntry candidate : work) {
+            for (QueuedTransactionGroup candidate : work) {
                 BigchainDbTransactionValidator validation = candidate.verified() ? revalidation : fullValidation;
                 candidate
                         .parts()
@@ -100,7 +100,7 @@ final class BlockCommitter implements AutoCloseable {
         return new CommitOutcome.Committed(height);
     }
 
-    private static void fail(List<MempoolEntry> work, Exception reason) {
+    private static void fail(List<QueuedTransactionGroup> work, Exception reason) {
         work.forEach(
                 candidate -> candidate.parts().forEach(part -> part.outcome().completeExceptionally(reason)));
     }

@@ -1,6 +1,6 @@
 package health.countersign.embedded.ledger;
 
-import health.countersign.embedded.CommandLineLauncher;
+import health.countersign.embedded.EmbeddedProgramRunner;
 import health.countersign.ledger.Ed25519;
 import io.vertx.core.Vertx;
 import java.nio.file.Path;
@@ -45,13 +45,13 @@ public final class EmbeddedLedgerMain implements Callable<Integer> {
     private CommandSpec spec;
 
     public static void main(String... arguments) {
-        System.exit(CommandLineLauncher.run(new EmbeddedLedgerMain(), arguments));
+        System.exit(EmbeddedProgramRunner.run(new EmbeddedLedgerMain(), arguments));
     }
 
     @Override
     public Integer call() throws Exception {
         LedgerSettings settings =
-                CommandLineLauncher.settings(spec, () -> new LedgerSettings(directory, port, eventsPort));
+                EmbeddedProgramRunner.settings(spec, () -> new LedgerSettings(directory, port, eventsPort));
         Vertx vertx = Vertx.vertx();
         try {
             EmbeddedLedgerNode node = EmbeddedLedgerNode.start(vertx, settings, Ed25519.preferred())
@@ -61,7 +61,7 @@ public final class EmbeddedLedgerMain implements Callable<Integer> {
                     "ledger %s, events %s, height %d, data in %s%n",
                     node.uri(), node.streamUri(), node.height(), directory);
             out.flush();
-            CommandLineLauncher.awaitShutdown(() -> node.close().await(STOP_SECONDS, TimeUnit.SECONDS));
+            EmbeddedProgramRunner.awaitShutdown(() -> node.close().await(STOP_SECONDS, TimeUnit.SECONDS));
             return 0;
         } finally {
             vertx.close().await(STOP_SECONDS, TimeUnit.SECONDS);

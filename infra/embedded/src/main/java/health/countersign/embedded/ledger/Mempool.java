@@ -27,12 +27,12 @@ final class Mempool {
     private static final int BLOCK_SUBMISSIONS = 1_000;
     private static final int BLOCK_BYTES = 8 << 20;
 
-    private final Deque<MempoolEntry> waiting = new ArrayDeque<>();
+    private final Deque<QueuedTransactionGroup> waiting = new ArrayDeque<>();
     private final Set<String> ids = new HashSet<>();
     private long bytes;
     private boolean closed;
 
-    synchronized Admission offer(MempoolEntry candidate) {
+    synchronized Admission offer(QueuedTransactionGroup candidate) {
         if (closed) {
             return Admission.CLOSED;
         }
@@ -53,14 +53,14 @@ final class Mempool {
      * Blocks until transactions are queued, and removes as many as fit in one ledger block. Returns an empty list once
      * the queue is closed and empty.
      */
-    synchronized List<MempoolEntry> take() throws InterruptedException {
+    synchronized List<QueuedTransactionGroup> take() throws InterruptedException {
         while (waiting.isEmpty() && !closed) {
             wait();
         }
-        List<MempoolEntry> taken = new ArrayList<>();
+        List<QueuedTransactionGroup> taken = new ArrayList<>();
         int size = 0;
         while (!waiting.isEmpty() && taken.size() < BLOCK_SUBMISSIONS && size < BLOCK_BYTES) {
-            MempoolEntry next = waiting.remove();
+            QueuedTransactionGroup next = waiting.remove();
             size += next.bytes();
             taken.add(next);
         }
@@ -69,8 +69,8 @@ final class Mempool {
     }
 
     /** Removes and returns all queued transactions without blocking. */
-    synchronized List<MempoolEntry> takeAll() {
-        List<MempoolEntry> taken = List.copyOf(waiting);
+    synchronized List<QueuedTransactionGroup> takeAll() {
+        List<QueuedTransactionGroup> taken = List.copyOf(waiting);
         waiting.clear();
         bytes = 0;
         return taken;
@@ -80,7 +80,7 @@ final class Mempool {
      * Forgets the ids of transactions that were committed or refused, so that the queue no longer treats them as
      * duplicates. If a committed transaction is submitted again, the ledger store rejects it.
      */
-    synchronized void release(List<MempoolEntry> decided) {
+    synchronized void release(List<QueuedTransactionGroup> decided) {
         decided.forEach(candidate -> candidate.parts().forEach(part -> ids.remove(id(part))));
     }
 

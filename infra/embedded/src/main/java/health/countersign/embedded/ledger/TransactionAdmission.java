@@ -26,19 +26,19 @@ final class TransactionAdmission {
     PendingTransaction accept(byte[] json) {
         Transaction tx = Transaction.of(json);
         validation.check(tx, List.of());
-        MempoolEntry candidate = MempoolEntry.ofVerified(tx);
+        QueuedTransactionGroup candidate = QueuedTransactionGroup.ofVerified(tx);
         offer(candidate);
         return candidate.parts().get(0);
     }
 
     /** Queues a whole block, as if it came from another node. Its valid transactions are committed together. */
     List<PendingTransaction> acceptBlock(List<Transaction> block) {
-        MempoolEntry candidate = MempoolEntry.ofBlock(block);
+        QueuedTransactionGroup candidate = QueuedTransactionGroup.ofBlock(block);
         offer(candidate);
         return candidate.parts();
     }
 
-    private void offer(MempoolEntry candidate) {
+    private void offer(QueuedTransactionGroup candidate) {
         switch (mempool.offer(candidate)) {
             case TAKEN -> {}
             case ALREADY_THERE -> throw new NotAdmittedException(400, "Internal error - Tx already exists in cache");

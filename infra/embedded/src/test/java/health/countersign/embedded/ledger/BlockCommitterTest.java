@@ -101,7 +101,8 @@ class BlockCommitterTest {
                 .isInstanceOf(ExecutionException.class)
                 .hasMessageContaining("closed");
         committer.close();
-        assertThat(mempool.offer(MempoolEntry.ofVerified(alice.create("late")))).isEqualTo(Mempool.Admission.CLOSED);
+        assertThat(mempool.offer(QueuedTransactionGroup.ofVerified(alice.create("late"))))
+                .isEqualTo(Mempool.Admission.CLOSED);
         assertThat(published).isEmpty();
     }
 
@@ -110,10 +111,11 @@ class BlockCommitterTest {
         for (int i = 0; i < 5_000; i++) {
             // Fill the queue with entries that have no transactions. Only their number matters, and real transactions
             // would each need a signature.
-            assertThat(mempool.offer(new MempoolEntry(List.of(), true))).isEqualTo(Mempool.Admission.TAKEN);
+            assertThat(mempool.offer(new QueuedTransactionGroup(List.of(), true)))
+                    .isEqualTo(Mempool.Admission.TAKEN);
         }
 
-        assertThat(mempool.offer(MempoolEntry.ofVerified(alice.create("too many"))))
+        assertThat(mempool.offer(QueuedTransactionGroup.ofVerified(alice.create("too many"))))
                 .isEqualTo(Mempool.Admission.FULL);
     }
 
@@ -128,7 +130,7 @@ class BlockCommitterTest {
     }
 
     private PendingTransaction offer(Transaction tx) {
-        MempoolEntry candidate = MempoolEntry.ofVerified(tx);
+        QueuedTransactionGroup candidate = QueuedTransactionGroup.ofVerified(tx);
         assertThat(mempool.offer(candidate)).isEqualTo(Mempool.Admission.TAKEN);
         return candidate.parts().get(0);
     }

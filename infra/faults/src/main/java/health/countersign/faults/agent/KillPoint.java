@@ -35,7 +35,7 @@ public enum KillPoint {
     /**
      * The crash point at which the ledger has committed a transaction, but the commit has not been published to Kafka.
      */
-    AFTER_COMMIT(Moment.BEFORE, "health.countersign.validator.writer.CommitReporter", "committed"),
+    AFTER_COMMIT(Moment.BEFORE, "health.countersign.validator.writer.LaneCommitTracker", "committed"),
     BEFORE_JOURNAL(Moment.BEFORE, "health.countersign.store.engine.WriteJournal", "append"),
     /**
      * The crash point at which a service's write is durable in its write-ahead journal, but not yet visible in its

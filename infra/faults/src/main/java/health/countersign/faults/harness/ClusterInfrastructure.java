@@ -35,7 +35,7 @@ final class ClusterInfrastructure {
     /**
      * Starts the cluster, provisions everything that the programs need, and writes the settings of all organizations.
      */
-    static Infrastructure start(
+    static InfrastructureFaultTargets start(
             Vertx vertx, Path directory, ConsortiumDirectoryLayout files, ProgramPorts ports, Consumer<String> progress)
             throws IOException {
         LocalCluster cluster = LocalCluster.up(directory, new ClusterSize(4, 3, true), progress);
@@ -52,7 +52,7 @@ final class ClusterInfrastructure {
         }
     }
 
-    private static Infrastructure proxied(
+    private static InfrastructureFaultTargets proxied(
             Vertx vertx, LocalCluster cluster, ClusterConsortiumProvisioner consortium, ProgramPorts ports)
             throws IOException {
         List<BigchainDbNode> nodes = cluster.ledger().nodes();
@@ -71,7 +71,7 @@ final class ClusterInfrastructure {
         }
         consortium.folder().write(consortium.endpoints().withLedger(proxied), ports);
         KafkaCluster kafka = cluster.kafka();
-        return new Infrastructure(
+        return new InfrastructureFaultTargets(
                 consortium.folder(),
                 new KafkaAdminClient(kafka.properties(KafkaCluster.OPERATOR)),
                 nodes.stream().map(BigchainDbNode::api).toList(),

@@ -70,7 +70,7 @@ final class EmbeddedInfrastructure {
      *
      * @param environment returns the environment variables for a process name
      */
-    static Infrastructure start(
+    static InfrastructureFaultTargets start(
             Vertx vertx,
             ConsortiumDirectoryLayout files,
             ProgramPorts programPorts,
@@ -85,7 +85,7 @@ final class EmbeddedInfrastructure {
         }
     }
 
-    private Infrastructure start() throws IOException {
+    private InfrastructureFaultTargets start() throws IOException {
         // Write all settings files with the direct addresses of the broker and the ledger. Then overwrite the
         // organizations' files with the addresses of the fault-injecting proxies.
         InfrastructureEndpoints direct = endpoints(ports.get(0), ports.get(1), ports.get(2));
@@ -99,7 +99,7 @@ final class EmbeddedInfrastructure {
         TcpProxy stream = TcpProxy.start(vertx, ports.get(5), ports.get(2)).await();
         processes.start(folder, programPorts);
         GenesisWriter.open(direct.ledger(), LocalConsortiumCreator.readGenesis(files.genesis()), TIMEOUT);
-        return new Infrastructure(
+        return new InfrastructureFaultTargets(
                 folder,
                 new KafkaAdminClient(
                         Map.of("bootstrap.servers", proxied.brokers().get(0))),

@@ -52,7 +52,7 @@ public final class SystemUnderTest implements AutoCloseable {
     private final ProgramClassPathBuilder classes;
     private final List<FillableTmpfs> disks = new ArrayList<>();
     private final Set<DataLossKind> lost = EnumSet.noneOf(DataLossKind.class);
-    private Infrastructure shared;
+    private InfrastructureFaultTargets shared;
 
     /** A shutdown hook that stops the child processes if this JVM is terminated, because nothing else would. */
     private final Thread atExit = new Thread(this::stopAll, "end the consortium");
@@ -144,7 +144,7 @@ public final class SystemUnderTest implements AutoCloseable {
     }
 
     /** Returns the infrastructure that all organizations share. */
-    public Infrastructure shared() {
+    public InfrastructureFaultTargets shared() {
         return shared;
     }
 

@@ -35,7 +35,7 @@ public final class PrivacyWorkload implements AutoCloseable {
     private final Consumer<String> progress;
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final List<CompletableFuture<Void>> scenarios = new ArrayList<>();
-    private final List<CommittedMarker> markers = new CopyOnWriteArrayList<>();
+    private final List<ReadAccessMarker> markers = new CopyOnWriteArrayList<>();
     private final List<String> erasures = new CopyOnWriteArrayList<>();
 
     private record Card(String id, String patient) {
@@ -126,7 +126,7 @@ public final class PrivacyWorkload implements AutoCloseable {
             String location =
                     responses.getJsonObject(n).getJsonObject("response").getString("location");
             JsonObject report = party.awaitOutcome(location.substring(location.lastIndexOf('/') + 1));
-            markers.add(new CommittedMarker(report.getString("card"), report.getString("change"), texts.get(n)));
+            markers.add(new ReadAccessMarker(report.getString("card"), report.getString("change"), texts.get(n)));
         }
         progress.accept("committed a FHIR transaction that spans two sections");
     }
@@ -182,7 +182,7 @@ public final class PrivacyWorkload implements AutoCloseable {
         String text = newMarker();
         Change note =
                 Change.of("noted").entry(FhirSamples.note(UUID.randomUUID().toString(), card.patient(), text));
-        markers.add(new CommittedMarker(card.id(), write(card, note, text), text));
+        markers.add(new ReadAccessMarker(card.id(), write(card, note, text), text));
         return text;
     }
 
@@ -234,7 +234,7 @@ public final class PrivacyWorkload implements AutoCloseable {
                 .orElse(0);
     }
 
-    public List<CommittedMarker> markers() {
+    public List<ReadAccessMarker> markers() {
         return List.copyOf(markers);
     }
 

@@ -1,6 +1,6 @@
 package health.countersign.faults.load;
 
-import health.countersign.app.consortium.DirectoryTokenIssuer;
+import health.countersign.app.consortium.LocalKeyTokenIssuer;
 import health.countersign.app.consortium.LocalTokenScopes;
 import health.countersign.app.consortium.ProgramKind;
 import health.countersign.client.Change;
@@ -33,7 +33,7 @@ public final class ReplicaFailoverClient implements AutoCloseable {
 
     public ReplicaFailoverClient(SystemUnderTest system) {
         this.vertx = system.vertx();
-        DirectoryTokenIssuer issuer = DirectoryTokenIssuer.of(system.files());
+        LocalKeyTokenIssuer issuer = LocalKeyTokenIssuer.of(system.files());
         this.tokens = new AccessTokenCache(
                 (organization, service) -> issuer.token(organization, "faults", LocalTokenScopes.ALL));
         for (RunningProcess service : system.programs().of(ProgramKind.SERVICE)) {

@@ -1,9 +1,9 @@
 package health.countersign.lab.attack;
 
 import health.countersign.domain.BatchDraftId;
+import health.countersign.domain.BatchSealRefusal;
 import health.countersign.domain.BatchValidityRule;
 import health.countersign.domain.Event;
-import health.countersign.domain.Objection;
 import health.countersign.domain.OrganizationId;
 import health.countersign.platform.log.EventLog;
 import health.countersign.platform.log.EventReader;
@@ -98,7 +98,7 @@ public final class TopicObserver {
                         : Future.failedFuture("a member signed the invalid batch instead of rejecting it"));
     }
 
-    private static boolean matches(Objection objection, BatchDraftId batch, BatchValidityRule condition) {
+    private static boolean matches(BatchSealRefusal objection, BatchDraftId batch, BatchValidityRule condition) {
         return objection.batch().equals(batch)
                 && objection.violations().stream().anyMatch(violation -> violation.condition() == condition);
     }

@@ -12,7 +12,7 @@ import health.countersign.app.consortium.ProgramPorts;
 import health.countersign.app.consortium.RandomSecretFile;
 import health.countersign.consortium.keys.FoundingAgreement;
 import health.countersign.consortium.keys.LocalConsortiumCreator;
-import health.countersign.domain.LedgerChain;
+import health.countersign.domain.BlockchainTrustAnchor;
 import health.countersign.domain.OrganizationId;
 import health.countersign.kafka.KafkaCluster;
 import health.countersign.ledger.tendermint.TendermintRpcClient;
@@ -65,7 +65,7 @@ public final class ClusterConsortiumProvisioner {
             ProgramPorts ports,
             Consumer<String> progress)
             throws IOException, TimeoutException {
-        LedgerChain chain = TendermintRpcClient.chain(cluster.ledger().genesis());
+        BlockchainTrustAnchor chain = TendermintRpcClient.chain(cluster.ledger().genesis());
         ConsortiumSettingsWriter folder = ConsortiumSettingsWriter.openOrCreate(files, agreement, Optional.of(chain));
         ClusterConsortiumProvisioner consortium = new ClusterConsortiumProvisioner(cluster, folder);
         progress.accept("folders");

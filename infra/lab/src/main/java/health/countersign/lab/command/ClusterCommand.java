@@ -5,7 +5,7 @@ import health.countersign.app.command.option.ConsoleCommand;
 import health.countersign.app.console.CommandFailure;
 import health.countersign.app.console.Console;
 import health.countersign.app.console.ExitCode;
-import health.countersign.app.console.ShellCommand;
+import health.countersign.app.console.SuggestedCommandLine;
 import health.countersign.lab.cluster.LocalCluster;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
@@ -59,7 +59,7 @@ public final class ClusterCommand extends CommandGroup {
         return LocalCluster.find(directory)
                 .orElseThrow(() -> CommandFailure.unreachable(
                         "no cluster found in %s; choose another directory, or start a cluster there: %s"
-                                .formatted(directory, ShellCommand.of("cluster", "up", "--dir", directory)),
+                                .formatted(directory, SuggestedCommandLine.of("cluster", "up", "--dir", directory)),
                         null));
     }
 

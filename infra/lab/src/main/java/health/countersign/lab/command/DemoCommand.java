@@ -156,7 +156,7 @@ public final class DemoCommand extends ConsoleCommand {
                 files, LocalPorts.free(), FoundingAgreement.localExample().withLanes(2));
         console.line("running one broker and one ledger node in this JVM;"
                 + " use 'demo --cluster' for real BigchainDB, a Kafka cluster and PostgreSQL");
-        try (LocalConsortium local = StartupReporter.start(console, settings)) {
+        try (LocalConsortium local = LocalConsortiumStarter.start(console, settings)) {
             boolean passed = run.run(local.running(), () -> {});
             keepRunning(console, StartupBanner.lines(local), stop);
             return passed ? ExitCode.OK : ExitCode.NO;

@@ -39,7 +39,7 @@ import picocli.CommandLine.Command;
             UpCommand.class,
             ConsortiumCommand.class,
             TopicsCommand.class,
-            RunAnyCommand.class,
+            RunLabProgramCommand.class,
             ClusterCommand.class,
             DemoCommand.class,
             SubmitCommand.class,

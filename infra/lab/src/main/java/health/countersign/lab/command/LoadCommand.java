@@ -179,7 +179,7 @@ public final class LoadCommand extends ConsoleCommand {
             Console console, LoadSettings settings, ConsortiumDirectoryLayout files, FoundingAgreement founders)
             throws Exception {
         LocalConsortiumSettings local = new LocalConsortiumSettings(files, LocalPorts.free(), founders);
-        try (LocalConsortium running = StartupReporter.start(console, local)) {
+        try (LocalConsortium running = LocalConsortiumStarter.start(console, local)) {
             return measure(console, settings, running.files(), Optional.empty());
         }
     }
@@ -195,14 +195,14 @@ public final class LoadCommand extends ConsoleCommand {
             processes.addAll(ledger.processes());
             LoadResult single;
             try (LocalConsortium running =
-                            StartupReporter.start(console, localSettings(ledger, files, founders, ONE_BY_ONE));
+                            LocalConsortiumStarter.start(console, localSettings(ledger, files, founders, ONE_BY_ONE));
                     DemoSession demoSession = new DemoSession(running.files())) {
                 console.note("measuring the baseline: one change per ledger transaction, without batching");
                 single =
                         warmedUpRun(console, settings.scaledDown(), demoSession).measure();
             }
             try (LocalConsortium running =
-                    StartupReporter.start(console, localSettings(ledger, files, founders, BATCHES))) {
+                    LocalConsortiumStarter.start(console, localSettings(ledger, files, founders, BATCHES))) {
                 console.note("batches");
                 return measure(console, settings, running.files(), Optional.of(single));
             }

@@ -1,8 +1,8 @@
 package health.countersign.lab.command;
 
-import health.countersign.app.console.ShellCommand;
+import health.countersign.app.console.SuggestedCommandLine;
 import health.countersign.app.consortium.ConsortiumDirectoryLayout;
-import health.countersign.app.consortium.DirectoryTokenIssuer;
+import health.countersign.app.consortium.LocalKeyTokenIssuer;
 import health.countersign.app.consortium.LocalTokenScopes;
 import health.countersign.app.consortium.ProgramAddresses;
 import health.countersign.domain.OrganizationId;
@@ -23,7 +23,7 @@ final class StartupBanner {
      * minutes.
      */
     static List<String> lines(ConsortiumDirectoryLayout files, ProgramAddresses addresses) {
-        DirectoryTokenIssuer tokens = DirectoryTokenIssuer.of(files);
+        LocalKeyTokenIssuer tokens = LocalKeyTokenIssuer.of(files);
         return lines(
                 files,
                 addresses,
@@ -59,7 +59,7 @@ final class StartupBanner {
         lines.add("");
         lines.add("curl -H \"Authorization: Bearer $(%s)\" %s/fhir/Patient"
                 .formatted(
-                        ShellCommand.of("token", first, "--dir", files.directory()),
+                        SuggestedCommandLine.of("token", first, "--dir", files.directory()),
                         addresses.services().get(first)));
         lines.add("");
         lines.add("View patient records in a browser:");

@@ -6,7 +6,7 @@ import health.countersign.app.console.CommandFailure;
 import health.countersign.app.console.Console;
 import health.countersign.app.console.ExitCode;
 import health.countersign.app.console.LogConfigurator;
-import health.countersign.app.console.ShellCommand;
+import health.countersign.app.console.SuggestedCommandLine;
 import health.countersign.app.consortium.ConsortiumDirectoryLayout;
 import health.countersign.app.consortium.GatewaySettingsWriter;
 import health.countersign.app.consortium.ProgramAddresses;
@@ -157,7 +157,7 @@ public final class UpCommand extends ConsoleCommand {
             amend.run();
             gateways.start(withGateway);
         };
-        try (LocalConsortium local = StartupReporter.start(
+        try (LocalConsortium local = LocalConsortiumStarter.start(
                         console, new LocalConsortiumSettings(files, ports(), founders), afterStart);
                 gateways) {
             StartupBanner.lines(local).forEach(console::line);
@@ -215,7 +215,7 @@ public final class UpCommand extends ConsoleCommand {
         if (!ClusterCommand.find(cluster).isRunning()) {
             throw CommandFailure.unreachable(
                     "some cluster processes are not running; start them with: "
-                            + ShellCommand.of("cluster", "up", "--dir", cluster),
+                            + SuggestedCommandLine.of("cluster", "up", "--dir", cluster),
                     null);
         }
         return new ConsortiumDirectoryLayout(cluster.resolve("consortium"));

@@ -1,7 +1,7 @@
 package health.countersign.lab.demo;
 
 import health.countersign.app.consortium.ConsortiumDirectoryLayout;
-import health.countersign.app.consortium.DirectoryTokenIssuer;
+import health.countersign.app.consortium.LocalKeyTokenIssuer;
 import health.countersign.app.consortium.LocalTokenScopes;
 import health.countersign.app.consortium.ProgramAddresses;
 import health.countersign.client.EventStream;
@@ -41,14 +41,14 @@ public final class DemoSession implements AutoCloseable {
     private final Vertx vertx = Vertx.vertx();
     private final BigchainDbLedger ledger;
     private final MemberClients members;
-    private final DirectoryTokenIssuer issuer;
+    private final LocalKeyTokenIssuer issuer;
     private final Map<OrganizationId, EventStream> streams = new HashMap<>();
     private final ConsortiumClients clients;
 
     /** Connects to the consortium that runs in the given directory, and subscribes to its event stream. */
     public DemoSession(ConsortiumDirectoryLayout files) throws IOException {
         ProgramAddresses addresses = ProgramAddresses.read(files.addresses());
-        issuer = DirectoryTokenIssuer.of(files);
+        issuer = LocalKeyTokenIssuer.of(files);
         Consortium consortium = ConsortiumFile.read(files.consortium(), Ed25519.preferred());
         AccessTokenCache tokens = new AccessTokenCache(
                 (caller, service) -> issuer.tokenAt(service, caller, "demo", LocalTokenScopes.ALL));

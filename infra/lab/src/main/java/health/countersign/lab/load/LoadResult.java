@@ -17,7 +17,7 @@ public record LoadResult(
         LoadStatisticsCollector measured,
         Map<String, Double> cpuSeconds,
         SignatureCost signatures,
-        ResourceCounters.Counts activity,
+        WakeupAndKafkaCounters.Counts activity,
         LedgerUsageMeter.LedgerUsage ledger,
         int organizations) {
     /** Returns whether all changes were confirmed and the backlog did not grow. */

@@ -92,7 +92,7 @@ public final class LoadRun {
         LedgerUsageMeter ledger = await(
                 LedgerUsageMeter.start(clients.ledger(), clients.consortium().lanes()), TIMEOUT_SECONDS);
         CpuTimeMeter processorTime = new CpuTimeMeter(processes);
-        ResourceCounters resourceCounters = new ResourceCounters();
+        WakeupAndKafkaCounters resourceCounters = new WakeupAndKafkaCounters();
         LoadStatisticsCollector measured = send("load", settings.changes(), rate);
         int organizations = document.organizations().size();
         return new LoadResult(

@@ -2,7 +2,7 @@ package health.countersign.lab.local;
 
 import health.countersign.app.console.CommandFailure;
 import health.countersign.app.consortium.ConsortiumDirectoryLayout;
-import health.countersign.app.consortium.DirectoryTokenIssuer;
+import health.countersign.app.consortium.LocalKeyTokenIssuer;
 import health.countersign.app.consortium.LocalTokenScopes;
 import health.countersign.app.consortium.ProgramAddresses;
 import health.countersign.client.Response;
@@ -59,7 +59,7 @@ public final class FirstAmendmentSubmitter {
      *     minutes
      */
     public static void apply(ConsortiumDirectoryLayout files) {
-        DirectoryTokenIssuer issuer = DirectoryTokenIssuer.of(files);
+        LocalKeyTokenIssuer issuer = LocalKeyTokenIssuer.of(files);
         AccessTokenCache tokens = new AccessTokenCache(
                 (caller, service) -> issuer.tokenAt(service, caller, "first-amendment", LocalTokenScopes.ALL));
         Vertx vertx = Vertx.vertx();

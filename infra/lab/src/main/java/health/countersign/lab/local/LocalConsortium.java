@@ -3,9 +3,9 @@ package health.countersign.lab.local;
 import health.countersign.app.console.CommandFailure;
 import health.countersign.app.consortium.ConsortiumDirectoryLayout;
 import health.countersign.app.consortium.ConsortiumSettingsWriter;
-import health.countersign.app.consortium.DirectoryTokenIssuer;
 import health.countersign.app.consortium.GenesisWriter;
 import health.countersign.app.consortium.InfrastructureEndpoints;
+import health.countersign.app.consortium.LocalKeyTokenIssuer;
 import health.countersign.app.consortium.OrganizationSettingsWriter;
 import health.countersign.app.consortium.ProgramAddresses;
 import health.countersign.app.consortium.ProgramPorts;
@@ -116,7 +116,7 @@ public final class LocalConsortium implements AutoCloseable {
         return lifecycleStack.start(
                 "sign-in",
                 () -> LocalIdentityProvider.start(
-                                vertx, DirectoryTokenIssuer.of(files), RandomSecretFile.loadOrCreate(files.signInKey()))
+                                vertx, LocalKeyTokenIssuer.of(files), RandomSecretFile.loadOrCreate(files.signInKey()))
                         .await(),
                 running -> running.stop().await());
     }

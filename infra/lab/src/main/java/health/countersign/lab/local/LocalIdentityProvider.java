@@ -1,6 +1,6 @@
 package health.countersign.lab.local;
 
-import health.countersign.app.consortium.DirectoryTokenIssuer;
+import health.countersign.app.consortium.LocalKeyTokenIssuer;
 import health.countersign.app.consortium.LocalTokenScopes;
 import health.countersign.domain.Base64Url;
 import health.countersign.domain.Digest;
@@ -42,7 +42,7 @@ public final class LocalIdentityProvider {
     private static final long YEAR_SECONDS = 31_536_000;
 
     private final Vertx vertx;
-    private final DirectoryTokenIssuer tokens;
+    private final LocalKeyTokenIssuer tokens;
     private final Secret secret;
     private final String cookie;
     private final Map<String, Grant> grants = new HashMap<>();
@@ -57,7 +57,7 @@ public final class LocalIdentityProvider {
      */
     private record Grant(OrganizationId organization, String page, String challenge) {}
 
-    private LocalIdentityProvider(Vertx vertx, DirectoryTokenIssuer tokens, Secret secret) {
+    private LocalIdentityProvider(Vertx vertx, LocalKeyTokenIssuer tokens, Secret secret) {
         this.vertx = vertx;
         this.tokens = tokens;
         this.secret = secret;
@@ -69,7 +69,7 @@ public final class LocalIdentityProvider {
      *
      * @param secret the secret from which the sign-in link is derived; it stays the same across restarts
      */
-    static Future<LocalIdentityProvider> start(Vertx vertx, DirectoryTokenIssuer tokens, Secret secret) {
+    static Future<LocalIdentityProvider> start(Vertx vertx, LocalKeyTokenIssuer tokens, Secret secret) {
         LocalIdentityProvider identityProvider = new LocalIdentityProvider(vertx, tokens, secret);
         HttpSettings settings = Settings.of(HttpSettings.class, Map.of("port", 0));
         Router router = HttpServerFactory.router(vertx, settings);

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import health.countersign.app.console.CommandFailure;
-import health.countersign.consortium.keys.Founder;
 import health.countersign.consortium.keys.FoundingAgreement;
+import health.countersign.consortium.keys.FoundingOrganization;
 import health.countersign.consortium.keys.LocalConsortiumCreator;
 import health.countersign.domain.PolicyParser;
 import health.countersign.domain.Section;
@@ -23,7 +23,9 @@ class ScenarioRoleSelectorTest {
         FoundingAgreement defaults = FoundingAgreement.localExample();
         FoundingAgreement clinical = new FoundingAgreement(
                 "valley",
-                List.of(Founder.of("lab", "Laboratory", "medical"), Founder.of("ward", "Ward", "medical")),
+                List.of(
+                        FoundingOrganization.of("lab", "Laboratory", "medical"),
+                        FoundingOrganization.of("ward", "Ward", "medical")),
                 Map.of(Section.MEDICAL, defaults.sections().get(Section.MEDICAL)),
                 PolicyParser.parse("2 of (lab, ward)"),
                 1,

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.app.console.LogConfigurator;
 import health.countersign.app.consortium.ConsortiumDirectoryLayout;
-import health.countersign.app.consortium.DirectoryTokenIssuer;
+import health.countersign.app.consortium.LocalKeyTokenIssuer;
 import health.countersign.app.consortium.LocalTokenScopes;
 import health.countersign.domain.CardId;
 import health.countersign.domain.OrganizationId;
@@ -167,7 +167,7 @@ class HostileInputIT {
     }
 
     private static String token() {
-        return DirectoryTokenIssuer.of(files).token(HOSPITAL, "test", LocalTokenScopes.ALL);
+        return LocalKeyTokenIssuer.of(files).token(HOSPITAL, "test", LocalTokenScopes.ALL);
     }
 
     private static AcceptedChange open() {

@@ -4,7 +4,7 @@ import static health.countersign.processes.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.app.consortium.ConsortiumDirectoryLayout;
-import health.countersign.app.consortium.DirectoryTokenIssuer;
+import health.countersign.app.consortium.LocalKeyTokenIssuer;
 import health.countersign.app.consortium.LocalTokenScopes;
 import health.countersign.app.consortium.ProgramKind;
 import health.countersign.domain.ConsortiumDocument;
@@ -58,7 +58,7 @@ public final class LeakCheck {
         String card = cards.open(Parties.ALL);
         cards.open(RESTRICTED_PARTIES);
         cards.proposeInvalid(card);
-        DirectoryTokenIssuer issuer = DirectoryTokenIssuer.of(files);
+        LocalKeyTokenIssuer issuer = LocalKeyTokenIssuer.of(files);
         clients.addresses()
                 .services()
                 .forEach((organization, address) -> new InvalidRequestSender(
@@ -70,7 +70,7 @@ public final class LeakCheck {
     public void checkResponses(ConsortiumClients clients, ConsortiumProcessRunner programs) throws Exception {
         eventually(() -> new SectionVisibilityCheck(document, bundle).assertResponses(clients));
         CommittedChanges committedChanges = CommittedChanges.of(clients);
-        DirectoryTokenIssuer issuer = DirectoryTokenIssuer.of(files);
+        LocalKeyTokenIssuer issuer = LocalKeyTokenIssuer.of(files);
         List<TestCaller> watchers = TestCaller.forNotification(issuer, document);
         try (AccessMatrixRunner matrixRunner = new AccessMatrixRunner(clients.vertx(), canaries)) {
             for (RunningProcess program : programs.of(ProgramKind.SERVICE)) {

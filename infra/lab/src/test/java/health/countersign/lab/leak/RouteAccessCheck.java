@@ -3,7 +3,7 @@ package health.countersign.lab.leak;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.app.consortium.ConsortiumDirectoryLayout;
-import health.countersign.app.consortium.DirectoryTokenIssuer;
+import health.countersign.app.consortium.LocalKeyTokenIssuer;
 import health.countersign.app.consortium.LocalTokenScopes;
 import health.countersign.app.consortium.ProgramAddresses;
 import health.countersign.domain.OrganizationId;
@@ -32,7 +32,7 @@ public final class RouteAccessCheck {
     private final HttpClient client =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final String patient = UUID.randomUUID().toString();
-    private final DirectoryTokenIssuer issuer;
+    private final LocalKeyTokenIssuer issuer;
     private final OrganizationId own;
     private final OrganizationId peer;
     private final Map<Service, URI> addresses;
@@ -46,7 +46,7 @@ public final class RouteAccessCheck {
     public RouteAccessCheck(ConsortiumDirectoryLayout files, OrganizationId own, OrganizationId peer, URI gateway)
             throws IOException {
         ProgramAddresses running = ProgramAddresses.read(files.addresses());
-        this.issuer = DirectoryTokenIssuer.of(files);
+        this.issuer = LocalKeyTokenIssuer.of(files);
         this.own = own;
         this.peer = peer;
         this.addresses = Map.of(

@@ -1,6 +1,6 @@
 package health.countersign.lab.leak;
 
-import health.countersign.app.consortium.DirectoryTokenIssuer;
+import health.countersign.app.consortium.LocalKeyTokenIssuer;
 import health.countersign.app.consortium.LocalTokenScopes;
 import health.countersign.domain.ConsortiumDocument;
 import health.countersign.domain.Organization;
@@ -44,7 +44,7 @@ public record TestCaller(Kind kind, OrganizationId organization, Optional<String
 
     /** Returns callers of every kind, including each member, for an organization's service. */
     public static List<TestCaller> forService(
-            OrganizationId service, DirectoryTokenIssuer issuer, ConsortiumDocument document) {
+            OrganizationId service, LocalKeyTokenIssuer issuer, ConsortiumDocument document) {
         return all(
                 (organization, scopes) -> issuer.tokenAt(service, organization, SUBJECT, scopes),
                 issuer.tokenAt(other(service, document), service, SUBJECT, LocalTokenScopes.ALL),
@@ -52,7 +52,7 @@ public record TestCaller(Kind kind, OrganizationId organization, Optional<String
     }
 
     /** Returns callers of every kind, including each member, for the shared notification service. */
-    public static List<TestCaller> forNotification(DirectoryTokenIssuer issuer, ConsortiumDocument document) {
+    public static List<TestCaller> forNotification(LocalKeyTokenIssuer issuer, ConsortiumDocument document) {
         OrganizationId firstMember = document.organizations().get(0).id();
         return all(
                 (organization, scopes) -> issuer.notificationToken(organization, SUBJECT, scopes),

@@ -8,14 +8,15 @@ import org.junit.jupiter.api.Test;
 class LoadResultTest {
     @Test
     void reportsSignatureShareOnlyForEmbeddedConsortium() {
-        assertThat(lines(new ResourceCounters.Counts(10, 10, 9_000)))
+        assertThat(lines(new WakeupAndKafkaCounters.Counts(10, 10, 9_000)))
                 .anyMatch(line -> line.startsWith("signatures alone"));
-        assertThat(lines(new ResourceCounters.Counts(10, 0, 0))).noneMatch(line -> line.startsWith("signatures alone"));
+        assertThat(lines(new WakeupAndKafkaCounters.Counts(10, 0, 0)))
+                .noneMatch(line -> line.startsWith("signatures alone"));
     }
 
     @Test
     void eachOrganizationHasItsShareOfTheProcessorTime() {
-        assertThat(lines(new ResourceCounters.Counts(10, 10, 900)))
+        assertThat(lines(new WakeupAndKafkaCounters.Counts(10, 10, 900)))
                 .anyMatch(line -> line.matches(
                         "each organization +2[.,]00 ms .* \\(100 ms in total, shared by 50 organizations\\)"))
                 .anyMatch(line -> line.matches("event log +900 bytes .*"));
@@ -27,16 +28,16 @@ class LoadResultTest {
 
         measured.countRefusal();
 
-        assertThat(lines(measured, new ResourceCounters.Counts(10, 10, 9_000)))
+        assertThat(lines(measured, new WakeupAndKafkaCounters.Counts(10, 10, 9_000)))
                 .anyMatch(line -> line.startsWith("refused"))
                 .anyMatch(line -> line.matches("queue +steady, .*"));
     }
 
-    private static Iterable<String> lines(ResourceCounters.Counts activity) {
+    private static Iterable<String> lines(WakeupAndKafkaCounters.Counts activity) {
         return lines(new LoadStatisticsCollector(1, 1), activity);
     }
 
-    private static Iterable<String> lines(LoadStatisticsCollector measured, ResourceCounters.Counts activity) {
+    private static Iterable<String> lines(LoadStatisticsCollector measured, WakeupAndKafkaCounters.Counts activity) {
         return new LoadResult(
                         measured,
                         Map.of("java 1", 0.1),

@@ -73,7 +73,7 @@ class LoadStatisticsCollectorTest {
         failed.countFailure();
 
         assertThat(refused.isSustained()).isFalse();
-        assertThat(refused.verdict()).isEqualTo("1 refused");
-        assertThat(failed.verdict()).isEqualTo("1 failed");
+        assertThat(refused.verdict()).isEqualTo("1 changes refused");
+        assertThat(failed.verdict()).isEqualTo("1 changes failed");
     }
 }

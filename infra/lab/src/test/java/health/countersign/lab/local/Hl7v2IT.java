@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.app.consortium.ConsortiumDirectoryLayout;
-import health.countersign.app.consortium.DirectoryTokenIssuer;
+import health.countersign.app.consortium.LocalKeyTokenIssuer;
 import health.countersign.consortium.keys.FoundingAgreement;
 import health.countersign.domain.OrganizationId;
 import health.countersign.gateway.delivery.FhirServer;
@@ -182,7 +182,7 @@ class Hl7v2IT {
     }
 
     private static JsonNode get(URI api, OrganizationId organization, String path) throws Exception {
-        String token = DirectoryTokenIssuer.of(consortium.files()).token(organization, "test", Set.of("cards:read"));
+        String token = LocalKeyTokenIssuer.of(consortium.files()).token(organization, "test", Set.of("cards:read"));
         return FhirServer.JSON.readTree(ConsortiumFixtures.send(ConsortiumFixtures.request(api.resolve(path), token))
                 .body());
     }

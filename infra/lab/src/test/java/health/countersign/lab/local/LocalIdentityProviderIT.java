@@ -10,7 +10,7 @@ import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
 import health.countersign.app.consortium.ConsortiumDirectoryLayout;
 import health.countersign.app.consortium.ConsortiumSettingsWriter;
-import health.countersign.app.consortium.DirectoryTokenIssuer;
+import health.countersign.app.consortium.LocalKeyTokenIssuer;
 import health.countersign.app.consortium.RandomSecretFile;
 import health.countersign.consortium.keys.FoundingAgreement;
 import health.countersign.domain.OrganizationId;
@@ -67,7 +67,7 @@ class LocalIdentityProviderIT {
         ConsortiumDirectoryLayout files = new ConsortiumDirectoryLayout(directory.resolve("data"));
         folder = ConsortiumSettingsWriter.openOrCreate(files, FoundingAgreement.localExample());
         identityProvider = await(LocalIdentityProvider.start(
-                vertx, DirectoryTokenIssuer.of(files), RandomSecretFile.loadOrCreate(files.signInKey())));
+                vertx, LocalKeyTokenIssuer.of(files), RandomSecretFile.loadOrCreate(files.signInKey())));
         serve(vertx, Optional.of(identityProvider.address().resolve("/logout")));
     }
 

@@ -10,7 +10,7 @@ import health.countersign.app.consortium.RandomSecretFile;
 import health.countersign.consortium.keys.FoundingAgreement;
 import health.countersign.notification.NotificationSettings;
 import health.countersign.store.engine.Durability;
-import health.countersign.store.engine.StoreSettings;
+import health.countersign.store.engine.ReadModelDatabaseSettings;
 import health.countersign.validator.ValidatorSettings;
 import java.io.IOException;
 import java.net.URI;
@@ -56,7 +56,8 @@ class LocalServiceFactoryTest {
         assertThat(validator.streams().directory()).isEqualTo(directory.resolve("data/validator"));
         for (OrganizationSettingsWriter each : organizations) {
             Path view = each.folder().resolve("view/view.db");
-            assertThat(services.memberSettings(each).store()).isEqualTo(StoreSettings.sqlite(view, Durability.PROCESS));
+            assertThat(services.memberSettings(each).store())
+                    .isEqualTo(ReadModelDatabaseSettings.sqlite(view, Durability.PROCESS));
         }
     }
 

@@ -9,7 +9,7 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
 import health.countersign.app.consortium.ConsortiumDirectoryLayout;
-import health.countersign.app.consortium.DirectoryTokenIssuer;
+import health.countersign.app.consortium.LocalKeyTokenIssuer;
 import health.countersign.domain.OrganizationId;
 import health.countersign.lab.ConsortiumFixtures;
 import health.countersign.platform.http.Chromium;
@@ -116,7 +116,7 @@ class WhereIsMyClaimIT {
                 {reason: 'registered', entries: [{resource: {resourceType: 'Patient', id: '4711',
                  identifier: [{value: ?}]}}]}
                 """, identifier);
-        String token = DirectoryTokenIssuer.of(consortium.files()).token(HOSPITAL, "sender", Set.of("cards:write"));
+        String token = LocalKeyTokenIssuer.of(consortium.files()).token(HOSPITAL, "sender", Set.of("cards:write"));
         URI cards = consortium.addresses().services().get(HOSPITAL).resolve("/v1/cards");
         HttpResponse<String> response = ConsortiumFixtures.send(ConsortiumFixtures.request(cards, token)
                 .header("content-type", "application/json")

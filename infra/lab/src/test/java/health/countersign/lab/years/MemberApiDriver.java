@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import health.countersign.app.consortium.ConsortiumDirectoryLayout;
-import health.countersign.app.consortium.DirectoryTokenIssuer;
+import health.countersign.app.consortium.LocalKeyTokenIssuer;
 import health.countersign.app.consortium.LocalTokenScopes;
 import health.countersign.client.Change;
 import health.countersign.domain.OrganizationId;
@@ -140,8 +140,8 @@ record MemberApiDriver(String id, Path directory, int port) {
                 .collect(Collectors.toSet());
     }
 
-    private DirectoryTokenIssuer issuer() {
-        return DirectoryTokenIssuer.of(new ConsortiumDirectoryLayout(directory));
+    private LocalKeyTokenIssuer issuer() {
+        return LocalKeyTokenIssuer.of(new ConsortiumDirectoryLayout(directory));
     }
 
     String token() {

@@ -22,7 +22,7 @@ import health.countersign.server.MemberSettings;
 import health.countersign.store.Database;
 import health.countersign.store.content.Content;
 import health.countersign.store.engine.Durability;
-import health.countersign.store.engine.StoreSettings;
+import health.countersign.store.engine.ReadModelDatabaseSettings;
 import health.countersign.store.proposal.Outbox.OutboxRecord;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
@@ -66,8 +66,8 @@ final class StolenKeyAttacker {
     /** Signs a change that creates a card, and blocks until the change is written to Kafka. */
     OutboxRecord openCard() throws IOException, SQLException {
         OutboxRecord proposal;
-        try (Database view =
-                Database.open(StoreSettings.sqlite(directory.resolve("view/view.db"), Durability.PROCESS))) {
+        try (Database view = Database.open(
+                ReadModelDatabaseSettings.sqlite(directory.resolve("view/view.db"), Durability.PROCESS))) {
             Submission opening = opening();
             ProposalSigner signer =
                     new ProposalSigner(self, new ParsedEntryCache(), WallClock.system(), () -> Instant.EPOCH);

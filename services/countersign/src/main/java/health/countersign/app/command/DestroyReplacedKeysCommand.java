@@ -1,12 +1,12 @@
 package health.countersign.app.command;
 
 import health.countersign.app.command.option.ConsortiumApiClient;
+import health.countersign.app.command.option.ConsortiumStatusFormatter;
 import health.countersign.app.command.option.ServiceCommand;
-import health.countersign.app.command.option.StatusFormatter;
 import health.countersign.app.console.CommandFailure;
 import health.countersign.app.console.Console;
 import health.countersign.app.console.ExitCode;
-import health.countersign.app.console.ShellCommand;
+import health.countersign.app.console.SuggestedCommandLine;
 import health.countersign.consortium.keys.KeyDirectory;
 import health.countersign.domain.Epoch;
 import health.countersign.domain.MalformedException;
@@ -70,8 +70,8 @@ final class DestroyReplacedKeysCommand extends ServiceCommand {
             return ExitCode.OK;
         }
         requireUnneeded(service.status().json(), latest);
-        String description =
-                "%s in %s".formatted(StatusFormatter.count(replaced.size(), "replaced wrapping key"), directory);
+        String description = "%s in %s"
+                .formatted(ConsortiumStatusFormatter.count(replaced.size(), "replaced wrapping key"), directory);
         console.line("Without the %s, %s can no longer read old proposals in Kafka."
                 .formatted(description, caller.organization()));
         console.line("If your organization later loses its database, it must get each section's key from"
@@ -79,7 +79,7 @@ final class DestroyReplacedKeysCommand extends ServiceCommand {
                 + " their databases, the section is lost. Back up your database.");
         if (!yes) {
             console.line("nothing was destroyed yet; to destroy the keys, run:");
-            console.line("  " + caller.appendTo(ShellCommand.of("keys", "destroy-replaced", "--yes")));
+            console.line("  " + caller.appendTo(SuggestedCommandLine.of("keys", "destroy-replaced", "--yes")));
             return ExitCode.NO;
         }
         keys.destroyWrappingKeys(replaced);
@@ -118,18 +118,18 @@ final class DestroyReplacedKeysCommand extends ServiceCommand {
         if (!self.equals(status.getString("organization"))) {
             throw CommandFailure.usage("the service at %s does not belong to %s".formatted(caller.service(), self));
         }
-        if (StatusFormatter.objects(status.getJsonArray("lanes")).stream()
+        if (ConsortiumStatusFormatter.objects(status.getJsonArray("lanes")).stream()
                 .anyMatch(lane -> lane.getLong("version") != latest.version())) {
             throw CommandFailure.no(("cannot destroy the old keys yet: consortium version %d is not yet in effect"
                             + " on all lanes; try again later")
                     .formatted(latest.version()));
         }
-        long since = StatusFormatter.objects(status.getJsonArray("members")).stream()
+        long since = ConsortiumStatusFormatter.objects(status.getJsonArray("members")).stream()
                 .filter(member -> self.equals(member.getString("id")))
                 .mapToLong(member -> member.getLong("keysSince", Long.MAX_VALUE))
                 .findFirst()
                 .orElse(Long.MAX_VALUE);
-        if (StatusFormatter.objects(status.getJsonArray("waiting")).stream()
+        if (ConsortiumStatusFormatter.objects(status.getJsonArray("waiting")).stream()
                 .anyMatch(each -> each.getLong("since") <= since)) {
             throw CommandFailure.no(
                     "changes made with the old keys are still pending; run 'countersign status' to see them");

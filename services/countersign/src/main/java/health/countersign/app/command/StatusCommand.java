@@ -1,8 +1,8 @@
 package health.countersign.app.command;
 
 import health.countersign.app.command.option.ConsortiumApiClient;
+import health.countersign.app.command.option.ConsortiumStatusFormatter;
 import health.countersign.app.command.option.ServiceCommand;
-import health.countersign.app.command.option.StatusFormatter;
 import health.countersign.app.console.Console;
 import health.countersign.app.console.ExitCode;
 import health.countersign.app.console.PrettyJson;
@@ -29,7 +29,7 @@ public final class StatusCommand extends ServiceCommand {
     @Override
     protected int run(Console console) {
         Response status = new ConsortiumApiClient(caller).status();
-        StatusFormatter formatter = new StatusFormatter(status.json());
+        ConsortiumStatusFormatter formatter = new ConsortiumStatusFormatter(status.json());
         if (json) {
             console.line(PrettyJson.of(status.body().getBytes()));
         } else {

@@ -5,7 +5,7 @@ import health.countersign.app.command.option.ConsoleCommand;
 import health.countersign.app.command.option.DirectoryOption;
 import health.countersign.app.console.Console;
 import health.countersign.app.console.ExitCode;
-import health.countersign.app.consortium.DirectoryTokenIssuer;
+import health.countersign.app.consortium.LocalKeyTokenIssuer;
 import health.countersign.app.consortium.LocalTokenScopes;
 import health.countersign.domain.OrganizationId;
 import java.util.Set;
@@ -69,7 +69,7 @@ public final class TokenCommand extends ConsoleCommand {
 
     @Override
     protected int run(Console console) {
-        DirectoryTokenIssuer issuer = DirectoryTokenIssuer.of(directory.files());
+        LocalKeyTokenIssuer issuer = LocalKeyTokenIssuer.of(directory.files());
         OrganizationId id = directory.member("ORGANIZATION", organization);
         ArgumentCheck.requireOneOf("--scope", scopes, new TreeSet<>(LocalTokenScopes.ALL));
         OrganizationId at = service == null ? id : directory.member("--at", service);

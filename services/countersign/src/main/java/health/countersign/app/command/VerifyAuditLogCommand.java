@@ -6,7 +6,7 @@ import health.countersign.app.console.Console;
 import health.countersign.app.console.ExitCode;
 import health.countersign.domain.HashChainPosition;
 import health.countersign.domain.HashChainVerifier.AuditVerdict;
-import health.countersign.notification.stream.AuditLogFile;
+import health.countersign.notification.stream.NotificationAuditLogFile;
 import health.countersign.platform.settings.Settings;
 import health.countersign.server.MemberSettings;
 import health.countersign.store.audit.AuditLogVerifier;
@@ -80,7 +80,7 @@ public final class VerifyAuditLogCommand extends ConsoleCommand {
         try {
             Optional<String> hash = Optional.ofNullable(noted);
             if (file.toString().endsWith(".jsonl")) {
-                return AuditLogFile.audit(file, hash);
+                return NotificationAuditLogFile.audit(file, hash);
             }
             return isSqliteFile()
                     ? AuditLogVerifier.of(file, hash)

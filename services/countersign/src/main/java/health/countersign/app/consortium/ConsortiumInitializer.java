@@ -1,13 +1,13 @@
 package health.countersign.app.consortium;
 
 import health.countersign.app.console.CommandFailure;
-import health.countersign.app.console.ShellCommand;
+import health.countersign.app.console.SuggestedCommandLine;
 import health.countersign.consortium.founding.FounderDirectory;
 import health.countersign.consortium.keys.FoundingAgreement;
 import health.countersign.consortium.keys.LocalConsortiumCreator;
 import health.countersign.consortium.keys.OwnerOnlyFileWriter;
+import health.countersign.domain.BlockchainTrustAnchor;
 import health.countersign.domain.Consortium;
-import health.countersign.domain.LedgerChain;
 import health.countersign.ledger.ConsortiumFile;
 import health.countersign.ledger.Ed25519;
 import java.io.IOException;
@@ -28,7 +28,7 @@ public record ConsortiumInitializer(ConsortiumDirectoryLayout files, Ed25519 ed2
         if (new FounderDirectory(files.directory(), ed25519).findOwnMember().isPresent()) {
             throw CommandFailure.usage(("%s contains the keys of only one organization, not of a whole consortium;"
                             + " generate that organization's settings with '%s'")
-                    .formatted(files.directory(), ShellCommand.of("consortium", "finish", files.directory())));
+                    .formatted(files.directory(), SuggestedCommandLine.of("consortium", "finish", files.directory())));
         }
         Consortium consortium =
                 Files.exists(files.consortium()) ? ConsortiumFile.read(files.consortium(), ed25519) : create(agreement);
@@ -45,7 +45,7 @@ public record ConsortiumInitializer(ConsortiumDirectoryLayout files, Ed25519 ed2
      *
      * @throws CommandFailure if the members have already signed a different chain
      */
-    public Consortium onChain(Consortium consortium, LedgerChain chain) throws IOException {
+    public Consortium onChain(Consortium consortium, BlockchainTrustAnchor chain) throws IOException {
         if (consortium.chain().isEmpty()) {
             return founding().bindToChain(consortium, chain);
         }

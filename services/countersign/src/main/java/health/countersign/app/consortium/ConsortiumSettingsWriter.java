@@ -2,12 +2,12 @@ package health.countersign.app.consortium;
 
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import health.countersign.consortium.amendment.AmendmentFile;
-import health.countersign.consortium.founding.FoundingFile;
+import health.countersign.consortium.founding.FoundingDraftFile;
 import health.countersign.consortium.founding.MemberFile;
 import health.countersign.consortium.keys.FoundingAgreement;
+import health.countersign.domain.BlockchainTrustAnchor;
 import health.countersign.domain.Consortium;
 import health.countersign.domain.ConsortiumDocument;
-import health.countersign.domain.LedgerChain;
 import health.countersign.domain.Organization;
 import health.countersign.domain.OrganizationId;
 import health.countersign.ledger.Ed25519;
@@ -47,7 +47,7 @@ public final class ConsortiumSettingsWriter {
         this.consortium = consortium;
         this.document = document;
         this.localMembers = localMembers;
-        DirectoryTokenIssuer.publish(files);
+        LocalKeyTokenIssuer.publish(files);
     }
 
     /** Opens the directory, and creates the consortium and the token issuer if they do not exist yet. */
@@ -61,7 +61,7 @@ public final class ConsortiumSettingsWriter {
      * chain is given, all members sign it as the consortium's ledger.
      */
     public static ConsortiumSettingsWriter openOrCreate(
-            ConsortiumDirectoryLayout files, FoundingAgreement agreement, Optional<LedgerChain> chain)
+            ConsortiumDirectoryLayout files, FoundingAgreement agreement, Optional<BlockchainTrustAnchor> chain)
             throws IOException {
         ConsortiumInitializer initializer = new ConsortiumInitializer(files, Ed25519.preferred());
         Consortium founded = initializer.loadOrCreate(agreement);
@@ -88,7 +88,7 @@ public final class ConsortiumSettingsWriter {
      * agreement.
      */
     public static ConsortiumSettingsWriter ofFounder(
-            ConsortiumDirectoryLayout files, FoundingFile signed, Organization own) throws IOException {
+            ConsortiumDirectoryLayout files, FoundingDraftFile signed, Organization own) throws IOException {
         ServiceTokenSettingsGenerator.storeMemberKeys(
                 files,
                 own.id(),

@@ -91,10 +91,10 @@ public record GatewaySettingsWriter(ConsortiumDirectoryLayout files, Organizatio
                 addresses.services().get(organization),
                 billing,
                 addresses.audiences().service(organization),
-                DirectoryTokenIssuer.ISSUER,
+                LocalKeyTokenIssuer.ISSUER,
                 files.issuerKey().toString());
         gateway.withObject("/auth/issuers/local")
-                .put("issuer", DirectoryTokenIssuer.ISSUER)
+                .put("issuer", LocalKeyTokenIssuer.ISSUER)
                 .put("jwks", files.issuerKeys().toString());
         return gateway;
     }

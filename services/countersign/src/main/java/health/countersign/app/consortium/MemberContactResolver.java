@@ -3,7 +3,7 @@ package health.countersign.app.consortium;
 import health.countersign.app.console.CommandFailure;
 import health.countersign.consortium.amendment.ConsortiumHistory;
 import health.countersign.consortium.founding.FounderDirectory;
-import health.countersign.consortium.founding.FoundingFile;
+import health.countersign.consortium.founding.FoundingDraftFile;
 import health.countersign.domain.Amendment.Contact;
 import health.countersign.domain.CanonicalJson;
 import health.countersign.domain.OrganizationId;
@@ -38,7 +38,7 @@ public final class MemberContactResolver {
         this.self = self;
         FounderDirectory founderDirectory = new FounderDirectory(files.directory(), Ed25519.preferred());
         if (Files.exists(founderDirectory.foundingFile())) {
-            FoundingFile.read(List.of(founderDirectory.foundingFile()), Ed25519.preferred())
+            FoundingDraftFile.read(List.of(founderDirectory.foundingFile()), Ed25519.preferred())
                     .members()
                     .forEach(member -> known.put(member.organization().id(), member.contact()));
         }

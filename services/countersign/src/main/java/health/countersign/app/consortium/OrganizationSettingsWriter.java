@@ -143,7 +143,7 @@ public record OrganizationSettingsWriter(
     }
 
     private void addNotificationSettings(Map<String, Object> tree, ProgramPorts ports) throws IOException {
-        Path catalog = FindingCatalogFile.write(folder().resolve("catalogue.json"));
+        Path catalog = FindingCatalogWriter.write(folder().resolve("catalogue.json"));
         Path cursorKey = folder().resolve("cursor.key");
         RandomSecretFile.loadOrCreate(cursorKey);
         tree.put("catalogue", catalog.getFileName().toString());
@@ -181,7 +181,7 @@ public record OrganizationSettingsWriter(
     /** Returns the settings that tell a program which issuer of user access tokens to trust. */
     private Map<String, Object> userIssuers() throws IOException {
         String keys = copyIntoFolder(files.issuerKeys(), "jwks.json");
-        Map<String, Object> issuer = new LinkedHashMap<>(Map.of("issuer", DirectoryTokenIssuer.ISSUER, "jwks", keys));
+        Map<String, Object> issuer = new LinkedHashMap<>(Map.of("issuer", LocalKeyTokenIssuer.ISSUER, "jwks", keys));
         login.ifPresent(address -> issuer.put(
                 "smart",
                 Map.of(

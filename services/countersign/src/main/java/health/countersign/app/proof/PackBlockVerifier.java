@@ -1,7 +1,7 @@
 package health.countersign.app.proof;
 
+import health.countersign.domain.BlockchainTrustAnchor;
 import health.countersign.domain.Epoch;
-import health.countersign.domain.LedgerChain;
 import health.countersign.domain.SignatureVerifier;
 import health.countersign.ledger.Transaction;
 import health.countersign.ledger.tendermint.BlockProof;
@@ -21,9 +21,9 @@ final class PackBlockVerifier {
      * The ledger's Tendermint chain id and validator nodes, with one element for each version of the consortium, oldest
      * first.
      */
-    private final List<LedgerChain> chains;
+    private final List<BlockchainTrustAnchor> chains;
 
-    private final Map<LedgerChain, CommitProofVerifier> verifiers = new HashMap<>();
+    private final Map<BlockchainTrustAnchor, CommitProofVerifier> verifiers = new HashMap<>();
     private final Map<Long, VerifiedBlock> blocks = new HashMap<>();
     private long lastHeight = -1;
 
@@ -33,13 +33,13 @@ final class PackBlockVerifier {
      * @param flaws the results. The key is a Tendermint chain id with one set of validator nodes. The value is the
      *     verification error, or empty if those nodes signed the block.
      */
-    private record VerifiedBlock(BlockProof proof, Map<LedgerChain, Optional<ProofError>> flaws) {
+    private record VerifiedBlock(BlockProof proof, Map<BlockchainTrustAnchor, Optional<ProofError>> flaws) {
         /**
          * Returns why the block failed verification, or empty if it is valid. Each element of {@code allowed} lists a
          * set of ledger nodes (Tendermint validators). The block is valid if one of these sets signed it. At most one
          * set can match, because a block names its signers' set.
          */
-        Optional<ProofError> flaw(List<LedgerChain> allowed) {
+        Optional<ProofError> flaw(List<BlockchainTrustAnchor> allowed) {
             Optional<ProofError> wrongValidators = Optional.of(ProofError.VALIDATORS);
             return allowed.stream()
                     .map(flaws::get)
@@ -84,13 +84,13 @@ final class PackBlockVerifier {
 
     private void add(BlockProof block) {
         lastHeight = block.header().height();
-        Map<LedgerChain, Optional<ProofError>> flaws = new HashMap<>();
+        Map<BlockchainTrustAnchor, Optional<ProofError>> flaws = new HashMap<>();
         verifiers.forEach((chain, verifier) -> flaws.put(chain, verifier.findError(block)));
         blocks.put(lastHeight, new VerifiedBlock(block, flaws));
     }
 
     LedgerBlocksVerdict verdict() {
-        LedgerChain latest = chains.get(chains.size() - 1);
+        BlockchainTrustAnchor latest = chains.get(chains.size() - 1);
         long validBlocks = blocks.values().stream()
                 .filter(block -> block.flaw(chains).isEmpty())
                 .count();

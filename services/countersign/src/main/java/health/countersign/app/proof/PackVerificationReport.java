@@ -15,7 +15,7 @@ import java.util.Optional;
  *     chain. Without a chain, the pack cannot prove that its transactions were committed.
  */
 public record PackVerificationReport(
-        ConsortiumVerdict consortium,
+        ConsortiumIdentityVerdict consortium,
         List<AmendmentReport> amendments,
         Optional<LedgerBlocksVerdict> ledger,
         List<LaneReport> lanes,

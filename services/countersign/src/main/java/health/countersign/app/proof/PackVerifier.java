@@ -36,11 +36,11 @@ public record PackVerifier(PackReader pack, SignatureVerifier signatures, Option
     public PackVerificationReport run(Optional<Consortium> trusted, Runnable onVerified) throws IOException {
         Optional<Consortium> read = readConsortium();
         if (read.isEmpty()) {
-            return failedReport(ConsortiumVerdict.Violation.CONSORTIUM);
+            return failedReport(ConsortiumIdentityVerdict.Violation.CONSORTIUM);
         }
         Consortium consortium = read.get();
         if (trusted.isPresent() && !isSameConsortium(trusted.get(), consortium)) {
-            return failedReport(ConsortiumVerdict.Violation.FOREIGN);
+            return failedReport(ConsortiumIdentityVerdict.Violation.FOREIGN);
         }
         if (pack.lanes() > consortium.lanes().size()) {
             throw new MalformedPackException("it contains more lanes than its consortium file defines");
@@ -52,7 +52,7 @@ public record PackVerifier(PackReader pack, SignatureVerifier signatures, Option
         return verify(consortium, consortiumVerdict(consortium, trusted.isPresent()), onVerified);
     }
 
-    private PackVerificationReport verify(Consortium consortium, ConsortiumVerdict verdict, Runnable onVerified)
+    private PackVerificationReport verify(Consortium consortium, ConsortiumIdentityVerdict verdict, Runnable onVerified)
             throws IOException {
         LedgerVerifier verifier = new LedgerVerifier(consortium, signatures);
         if (consortium.chain().isPresent() || lanes(consortium)[0] != 0) {
@@ -152,17 +152,17 @@ public record PackVerifier(PackReader pack, SignatureVerifier signatures, Option
                 && trusted.chain().equals(given.chain());
     }
 
-    private static ConsortiumVerdict consortiumVerdict(Consortium consortium, boolean compared) {
+    private static ConsortiumIdentityVerdict consortiumVerdict(Consortium consortium, boolean compared) {
         String name = "%s version %d (%s)"
                 .formatted(
                         consortium.document().version().id(),
                         consortium.document().version().version(),
                         consortium.document().hash());
-        return new ConsortiumVerdict(name, compared, Optional.empty());
+        return new ConsortiumIdentityVerdict(name, compared, Optional.empty());
     }
 
-    private static PackVerificationReport failedReport(ConsortiumVerdict.Violation violation) {
+    private static PackVerificationReport failedReport(ConsortiumIdentityVerdict.Violation violation) {
         return new PackVerificationReport(
-                ConsortiumVerdict.of(violation), List.of(), Optional.empty(), List.of(), List.of());
+                ConsortiumIdentityVerdict.of(violation), List.of(), Optional.empty(), List.of(), List.of());
     }
 }

@@ -28,7 +28,7 @@ final class BatchBundle {
 
     private final Set<SourceResource> items = new LinkedHashSet<>();
     private final Set<String> names = new HashSet<>();
-    private final List<PendingWrite> entries = new ArrayList<>();
+    private final List<ResourceWithAuthor> entries = new ArrayList<>();
     private final int maxEntries;
     private String scope = "";
     private long bytes;
@@ -42,7 +42,7 @@ final class BatchBundle {
         this.maxEntries = Math.min(MAX_ENTRIES, maxEntries);
     }
 
-    List<PendingWrite> entries() {
+    List<ResourceWithAuthor> entries() {
         return entries;
     }
 
@@ -55,13 +55,13 @@ final class BatchBundle {
         return entries.size() >= maxEntries || bytes > MAX_BYTES;
     }
 
-    boolean accepts(PendingWrite next) {
+    boolean accepts(ResourceWithAuthor next) {
         boolean sameSource = scope.isEmpty() || next.item().scope.isEmpty() || scope.equals(next.item().scope);
         boolean fits = entries.isEmpty() || bytes + next.entry().body().length() + ENTRY_OVERHEAD <= MAX_BYTES;
         return sameSource && fits && !names.contains(next.entry().name());
     }
 
-    void add(PendingWrite next) {
+    void add(ResourceWithAuthor next) {
         entries.add(next);
         items.add(next.item());
         if (!next.entry().id().isEmpty()) {
@@ -79,7 +79,7 @@ final class BatchBundle {
     Buffer json(Map<SourceResource, StoredLocation> locations) {
         Buffer json = Buffer.buffer("{\"resourceType\":\"Bundle\",\"type\":\"batch\",\"entry\":[");
         String comma = "";
-        for (PendingWrite each : entries) {
+        for (ResourceWithAuthor each : entries) {
             SourceEntry entry = each.entry();
             json.appendString(comma + "{");
             if (!entry.fullUrl().isEmpty()) {
@@ -97,7 +97,7 @@ final class BatchBundle {
      * Returns the bytes of a resource as they appear in its input file, with one exception. A reference is rewritten if
      * the server could not resolve it from this Bundle.
      */
-    private byte[] resource(PendingWrite each, Map<SourceResource, StoredLocation> locations) {
+    private byte[] resource(ResourceWithAuthor each, Map<SourceResource, StoredLocation> locations) {
         byte[] body = each.entry().body().array();
         if (each.entry().references().stream()
                 .allMatch(text -> resolveReference(each.item(), text, locations).equals(text))) {

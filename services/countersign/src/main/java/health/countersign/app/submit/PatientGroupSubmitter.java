@@ -25,7 +25,7 @@ import java.util.Set;
  */
 final class PatientGroupSubmitter {
     private final FhirBulkImporter importRun;
-    private final Set<PendingWrite> waiting = new LinkedHashSet<>();
+    private final Set<ResourceWithAuthor> waiting = new LinkedHashSet<>();
     private final Map<SourceResource, StoredLocation> locations = new HashMap<>();
     private final Map<SourceResource, EntryResult> failed = new HashMap<>();
     private final Map<String, OrganizationId> changes = new HashMap<>();
@@ -45,7 +45,7 @@ final class PatientGroupSubmitter {
     private void add(SourceResource item, SourceEntry entry) {
         ResourceSectionTable sections = ResourceSectionTable.r4();
         if (sections.supports(entry.type())) {
-            waiting.add(new PendingWrite(item, entry, importRun.author(sections.sectionOf(entry.type()))));
+            waiting.add(new ResourceWithAuthor(item, entry, importRun.author(sections.sectionOf(entry.type()))));
         } else {
             importRun.recordResult(
                     new EntryResult(entry, State.LEFT_OUT, "", "unsupported resource type: " + entry.type()));
@@ -74,7 +74,7 @@ final class PatientGroupSubmitter {
      * anyway.
      */
     private void dropEntriesWithoutPatient() {
-        for (PendingWrite each : List.copyOf(waiting)) {
+        for (ResourceWithAuthor each : List.copyOf(waiting)) {
             each.entry().subjects().stream()
                     .map(each.item().targets::get)
                     .filter(patient -> failed.containsKey(patient) && !locations.containsKey(patient))
@@ -95,15 +95,15 @@ final class PatientGroupSubmitter {
      * that must first be sent in another Bundle. Those entries are left for a later Bundle.
      */
     private BatchBundle nextBundle() {
-        PendingWrite first = waiting.iterator().next();
+        ResourceWithAuthor first = waiting.iterator().next();
         BatchBundle bundle = new BatchBundle(maxEntries);
         Set<SourceResource> deferred = new HashSet<>();
         Set<SourceResource> others = new HashSet<>();
         waiting.stream()
                 .filter(each -> !each.author().equals(first.author()))
-                .map(PendingWrite::item)
+                .map(ResourceWithAuthor::item)
                 .forEach(others::add);
-        for (PendingWrite each : waiting) {
+        for (ResourceWithAuthor each : waiting) {
             boolean ready = each.item().targets.values().stream()
                     .noneMatch(target -> deferred.contains(target) || others.contains(target));
             if (bundle.entries().isEmpty() || (each.author().equals(first.author()) && ready && bundle.accepts(each))) {
@@ -132,12 +132,12 @@ final class PatientGroupSubmitter {
     }
 
     private Future<Void> handleResponse(BatchBundle bundle, Response response) {
-        List<PendingWrite> entries = bundle.entries();
+        List<ResourceWithAuthor> entries = bundle.entries();
         if (!response.isSuccess()) {
             if (entries.size() > 1 && Set.of(400, 413, 422).contains(response.status())) {
                 // Retry with Bundles of half the size, because a single entry may have caused the error.
                 maxEntries = (entries.size() + 1) / 2;
-                List<PendingWrite> rest = new ArrayList<>(waiting);
+                List<ResourceWithAuthor> rest = new ArrayList<>(waiting);
                 waiting.clear();
                 waiting.addAll(entries);
                 waiting.addAll(rest);
@@ -153,7 +153,7 @@ final class PatientGroupSubmitter {
         Map<String, Future<String>> cards = new HashMap<>();
         for (int i = 0; i < entries.size(); i++) {
             BundleEntryResponse result = new BundleEntryResponse(responses.getJsonObject(i));
-            PendingWrite each = entries.get(i);
+            ResourceWithAuthor each = entries.get(i);
             recordResult(each, result.state(), result.change(), result.reason());
             if (result.isPossibleDuplicate()) {
                 importRun.notePossibleDuplicate(each.entry());
@@ -167,7 +167,7 @@ final class PatientGroupSubmitter {
         return Future.join(List.copyOf(cards.values())).<Void>mapEmpty().otherwiseEmpty();
     }
 
-    private void recordLocation(PendingWrite each, String card, String name) {
+    private void recordLocation(ResourceWithAuthor each, String card, String name) {
         SourceEntry entry = each.entry();
         locations.put(each.item(), StoredLocation.of(new CardId(card), entry.type(), name, entry.id()));
         if (entry.isPatient()) {
@@ -175,7 +175,7 @@ final class PatientGroupSubmitter {
         }
     }
 
-    private void recordResult(PendingWrite each, State state, String change, String detail) {
+    private void recordResult(ResourceWithAuthor each, State state, String change, String detail) {
         String reason = detail.isEmpty() ? "" : each.entry().type() + ": " + detail;
         EntryResult result = new EntryResult(each.entry(), state, change, reason);
         importRun.recordResult(result);

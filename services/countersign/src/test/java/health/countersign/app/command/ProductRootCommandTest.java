@@ -9,7 +9,7 @@ import health.countersign.store.Database;
 import health.countersign.store.audit.AuditLogTable;
 import health.countersign.store.audit.AuditLogTable.AccessEvent;
 import health.countersign.store.engine.Durability;
-import health.countersign.store.engine.StoreSettings;
+import health.countersign.store.engine.ReadModelDatabaseSettings;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -96,7 +96,8 @@ class ProductRootCommandTest {
 
     @Test
     void detectsTruncatedAuditLog() throws Exception {
-        StoreSettings settings = StoreSettings.sqlite(directory.resolve("view/view.db"), Durability.FULL);
+        ReadModelDatabaseSettings settings =
+                ReadModelDatabaseSettings.sqlite(directory.resolve("view/view.db"), Durability.FULL);
         Path record = settings.sqlite().orElseThrow().auditLogFile();
         recordRead(settings, "one");
         Path earlier = Files.copy(record, directory.resolve("copy.db"));
@@ -113,7 +114,7 @@ class ProductRootCommandTest {
                 .is(ExitCode.USAGE);
     }
 
-    private static void recordRead(StoreSettings settings, String subject) throws Exception {
+    private static void recordRead(ReadModelDatabaseSettings settings, String subject) throws Exception {
         AccessEvent accessEvent = new AccessEvent(1, new OrganizationId("clinic"), subject, CardId.random(), "card");
         try (Database database = Database.open(settings)) {
             database.write(session -> {

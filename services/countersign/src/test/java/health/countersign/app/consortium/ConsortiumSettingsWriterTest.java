@@ -13,7 +13,7 @@ import health.countersign.ledger.Ed25519;
 import health.countersign.notification.NotificationSettings;
 import health.countersign.platform.auth.AuthSettings;
 import health.countersign.platform.auth.LocalTokenIssuer;
-import health.countersign.platform.auth.OutboundSettings;
+import health.countersign.platform.auth.PeerServiceCallSettings;
 import health.countersign.platform.settings.Settings;
 import health.countersign.server.MemberSettings;
 import health.countersign.store.engine.PostgresSettings;
@@ -74,7 +74,7 @@ class ConsortiumSettingsWriterTest {
 
     @Test
     void eachOrganizationAcceptsOnlyItsOwnAudience() throws IOException {
-        DirectoryTokenIssuer issuer = DirectoryTokenIssuer.of(files);
+        LocalKeyTokenIssuer issuer = LocalKeyTokenIssuer.of(files);
         folder.writeDistributed(ENDPOINTS, ProgramPorts.from(ProgramPorts.DEFAULT_PORT));
 
         for (OrganizationSettingsWriter organization : folder.organizations()) {
@@ -105,17 +105,17 @@ class ConsortiumSettingsWriterTest {
 
         OrganizationSettingsWriter clinic = folder.organizations().get(1);
         assertThat(member(clinic).auth().audience()).isEqualTo("countersign");
-        assertThat(audience(DirectoryTokenIssuer.of(files).token(CLINIC, "somebody", Set.of())))
+        assertThat(audience(LocalKeyTokenIssuer.of(files).token(CLINIC, "somebody", Set.of())))
                 .isEqualTo("countersign");
-        assertThat(audience(DirectoryTokenIssuer.of(files).tokenAt(INSURER, CLINIC, "somebody", Set.of())))
+        assertThat(audience(LocalKeyTokenIssuer.of(files).tokenAt(INSURER, CLINIC, "somebody", Set.of())))
                 .isEqualTo("countersign");
         assertThat(auth(0).outbound().orElseThrow().audience()).hasValue("countersign");
     }
 
     @Test
     void eachServiceCallsOthersWithItsOwnKey() throws IOException {
-        OutboundSettings outbound = auth(0).outbound().orElseThrow();
-        OutboundSettings.Local local = outbound.local().orElseThrow();
+        PeerServiceCallSettings outbound = auth(0).outbound().orElseThrow();
+        PeerServiceCallSettings.Local local = outbound.local().orElseThrow();
 
         assertThat(outbound.services())
                 .containsOnlyKeys("clinic", "hospital-a", "hospital-b", "insurer")

@@ -9,7 +9,7 @@ import health.countersign.gateway.hl7v2.EndpointSettings;
 import health.countersign.platform.auth.Authenticator;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.auth.LocalTokenIssuer;
-import health.countersign.platform.auth.OutboundSettings;
+import health.countersign.platform.auth.PeerServiceCallSettings;
 import health.countersign.platform.operations.WallClock;
 import health.countersign.platform.settings.Settings;
 import health.countersign.server.MemberSettings;
@@ -43,7 +43,7 @@ class GatewaySettingsWriterTest {
 
         GatewaySettings gateway = Settings.read(GatewaySettings.class, Optional.of(folder.settings()), Map.of());
         MemberSettings service = Settings.read(MemberSettings.class, Optional.of(file), Map.of());
-        OutboundSettings.Local tokens =
+        PeerServiceCallSettings.Local tokens =
                 gateway.auth().outbound().orElseThrow().local().orElseThrow();
         String token = LocalTokenIssuer.loadOrCreate(tokens.key(), tokens.issuer(), WallClock.system())
                 .issue(

@@ -5,11 +5,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.app.console.ExitCode;
+import health.countersign.domain.BlockchainTrustAnchor;
+import health.countersign.domain.BlockchainTrustAnchor.Validator;
 import health.countersign.domain.CanonicalJson;
 import health.countersign.domain.CardId;
 import health.countersign.domain.Consortium;
-import health.countersign.domain.LedgerChain;
-import health.countersign.domain.LedgerChain.Validator;
 import health.countersign.json.JsonLimits;
 import health.countersign.json.StrictJson;
 import java.io.InputStream;
@@ -143,7 +143,7 @@ class ProvenPackTest {
 
     @Test
     void verifiesBlocksAgainstTheAgreedChain() throws Exception {
-        assertThat(verifyWithChain(chain -> new LedgerChain("another", chain.validators())))
+        assertThat(verifyWithChain(chain -> new BlockchainTrustAnchor("another", chain.validators())))
                 .anyMatch(line -> line.contains("proof-chain, "));
         assertThat(verifyWithChain(ProvenPackTest::moreValidators))
                 .anyMatch(line -> line.contains("proof-validators, "));
@@ -155,8 +155,8 @@ class ProvenPackTest {
     void reportsPackAsForeignIfTrustedChainDiffers() throws Exception {
         Consortium own = consortium(InMemoryPackEditor.read(recorded));
         Consortium other = new PackFixture("laptop", 7)
-                .members.onChain(
-                        new LedgerChain("another", own.chain().orElseThrow().validators()));
+                .members.onChain(new BlockchainTrustAnchor(
+                        "another", own.chain().orElseThrow().validators()));
         Path trusted = Files.write(directory.resolve("other.json"), CanonicalJson.bytes(other.tree()));
 
         assertThat(independent.verifyWithBoth(recorded, trusted).lines()).anyMatch(line -> line.contains("foreign, "));
@@ -187,26 +187,26 @@ class ProvenPackTest {
         }
     }
 
-    private static List<String> verifyWithChain(UnaryOperator<LedgerChain> other) throws Exception {
+    private static List<String> verifyWithChain(UnaryOperator<BlockchainTrustAnchor> other) throws Exception {
         InMemoryPackEditor files = InMemoryPackEditor.read(recorded);
-        LedgerChain own = consortium(files).chain().orElseThrow();
+        BlockchainTrustAnchor own = consortium(files).chain().orElseThrow();
         Consortium agreed = new PackFixture("laptop", 7).members.onChain(other.apply(own));
         return verifyWithBoth(files.put("consortium.json", CanonicalJson.bytes(agreed.tree())), ExitCode.NO);
     }
 
-    private static LedgerChain moreValidators(LedgerChain chain) {
+    private static BlockchainTrustAnchor moreValidators(BlockchainTrustAnchor chain) {
         List<Validator> more = new ArrayList<>(chain.validators());
         more.set(
                 0,
                 new Validator(
                         new PackFixture("laptop", 7).members.key(CLINIC, "seal").publicKey(), 10));
-        return new LedgerChain(chain.chain(), more);
+        return new BlockchainTrustAnchor(chain.chain(), more);
     }
 
-    private static LedgerChain strongerFirst(LedgerChain chain) {
+    private static BlockchainTrustAnchor strongerFirst(BlockchainTrustAnchor chain) {
         List<Validator> other = new ArrayList<>(chain.validators());
         other.set(0, new Validator(other.get(0).key(), other.get(0).power() + 1));
-        return new LedgerChain(chain.chain(), other);
+        return new BlockchainTrustAnchor(chain.chain(), other);
     }
 
     private static Consortium consortium(InMemoryPackEditor files) {

@@ -192,7 +192,7 @@ class PatientGrouperTest {
 
     private static String bundleJson(List<SourceResource> items, Map<SourceResource, StoredLocation> known) {
         BatchBundle bundle = new BatchBundle(items.size());
-        items.forEach(item -> bundle.add(new PendingWrite(item, item.latest(), new OrganizationId("clinic"))));
+        items.forEach(item -> bundle.add(new ResourceWithAuthor(item, item.latest(), new OrganizationId("clinic"))));
         return bundle.json(known).toString();
     }
 

@@ -35,7 +35,7 @@ public final class DeliveryScheduler {
 
     private final Vertx vertx;
     private final Journal journal;
-    private final List<MessageFormat> formats;
+    private final List<MessageFormatHandler> formats;
     private final MemberServiceConnection service;
     private final DeliverySettings settings;
     private final Map<String, Future<Void>> inFlight = new HashMap<>();
@@ -61,7 +61,7 @@ public final class DeliveryScheduler {
     public DeliveryScheduler(
             Vertx vertx,
             Journal journal,
-            List<MessageFormat> formats,
+            List<MessageFormatHandler> formats,
             MemberServiceConnection service,
             DeliverySettings settings,
             VerticleDependencies platform) {
@@ -139,7 +139,7 @@ public final class DeliveryScheduler {
     private List<String> saturatedFormats() {
         return formats.stream()
                 .filter(format -> byFormat.getOrDefault(format.name(), 0) >= format.maxConcurrency())
-                .map(MessageFormat::name)
+                .map(MessageFormatHandler::name)
                 .toList();
     }
 

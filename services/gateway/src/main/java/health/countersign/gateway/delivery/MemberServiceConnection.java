@@ -5,8 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.OrganizationId;
 import health.countersign.gateway.journal.JournalEntry;
-import health.countersign.platform.auth.OutboundSettings;
 import health.countersign.platform.auth.OutboundTokenProvider;
+import health.countersign.platform.auth.PeerServiceCallSettings;
 import health.countersign.platform.client.BoundedHttpClient;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -38,7 +38,7 @@ public final class MemberServiceConnection {
     record Reply(int status, ObjectNode body) {}
 
     public MemberServiceConnection(
-            Vertx vertx, URI address, OrganizationId self, OutboundSettings tokens, InstantSource clock) {
+            Vertx vertx, URI address, OrganizationId self, PeerServiceCallSettings tokens, InstantSource clock) {
         this.vertx = vertx;
         this.address = address.toString().replaceAll("/+$", "");
         this.self = self;

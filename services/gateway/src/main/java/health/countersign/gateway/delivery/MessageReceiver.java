@@ -13,9 +13,10 @@ import java.util.Optional;
  * The entry point for messages from every transport. It parses a message, stores it, and only then acknowledges it.
  * Call it on the event loop.
  */
-public record MessageReceiver(Vertx vertx, Journal journal, List<MessageFormat> formats, DeliveryScheduler scheduler) {
+public record MessageReceiver(
+        Vertx vertx, Journal journal, List<MessageFormatHandler> formats, DeliveryScheduler scheduler) {
 
-    public Optional<MessageFormat> format(String name) {
+    public Optional<MessageFormatHandler> format(String name) {
         return formats.stream().filter(format -> format.name().equals(name)).findFirst();
     }
 
@@ -23,7 +24,7 @@ public record MessageReceiver(Vertx vertx, Journal journal, List<MessageFormat> 
      * Stores the messages and returns the acknowledgment for their sender. If storing fails, the future fails and
      * nothing is stored.
      */
-    public Future<Buffer> accept(MessageFormat format, Buffer sent) {
+    public Future<Buffer> accept(MessageFormatHandler format, Buffer sent) {
         return read(format, sent)
                 .compose(parsed -> journal.store(format.name(), parsed.messages())
                         .onSuccess(stored -> scheduler.poll())
@@ -32,7 +33,7 @@ public record MessageReceiver(Vertx vertx, Journal journal, List<MessageFormat> 
     }
 
     /** Parses the bytes without storing them. */
-    public Future<ParseResult> read(MessageFormat format, Buffer sent) {
+    public Future<ParseResult> read(MessageFormatHandler format, Buffer sent) {
         return vertx.executeBlocking(() -> format.read(sent), false);
     }
 

@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import health.countersign.domain.OrganizationId;
 import health.countersign.gateway.delivery.DeliveryResult;
 import health.countersign.gateway.delivery.FhirServer;
-import health.countersign.gateway.delivery.MessageFormat;
+import health.countersign.gateway.delivery.MessageFormatHandler;
 import health.countersign.gateway.delivery.ParseResult;
 import health.countersign.gateway.hl7v2.map.Hl7ToFhirTranslation;
 import health.countersign.gateway.hl7v2.map.PatientUpdate;
@@ -35,7 +35,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Parses and acknowledges the HL7 v2 messages of one endpoint, and delivers them to the FHIR server. */
-public final class Hl7MessageHandler implements MessageFormat {
+public final class Hl7MessageHandler implements MessageFormatHandler {
     private static final int MAX_BATCH_SIZE = 10_000;
     private static final int ID_DIGITS = 20;
     private static final int MAX_NAME_LENGTH = 200;

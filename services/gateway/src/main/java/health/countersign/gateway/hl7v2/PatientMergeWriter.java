@@ -47,18 +47,18 @@ record PatientMergeWriter(FhirServer fhir, PatientUpdate surviving, PatientUpdat
             return join(target.get(), old.get());
         }
         return survivor.run()
-                .compose(
-                        created -> created.state() != MessageState.DELIVERED
-                                ? Future.succeededFuture(created)
-                                : created.then(() -> joinWithCreated(survivor, old.get())));
+                .compose(created -> created.state() != MessageState.DELIVERED
+                        ? Future.succeededFuture(created)
+                        : created.then(() -> joinWithCreated(survivor, old.get())));
     }
 
     private Future<DeliveryResult> joinWithCreated(PatientDataWriter survivor, ObjectNode old) {
         String notFound = "The merge will be retried: the surviving patient (PID)"
                 + " was just created and does not appear in searches yet.";
-        return survivor.find().compose(match -> match.patient()
-                .map(patient -> join(patient, old))
-                .orElseGet(() -> Future.succeededFuture(DeliveryResult.waiting(notFound))));
+        return survivor.find()
+                .compose(match -> match.patient()
+                        .map(patient -> join(patient, old))
+                        .orElseGet(() -> Future.succeededFuture(DeliveryResult.waiting(notFound))));
     }
 
     private Future<DeliveryResult> join(ObjectNode target, ObjectNode old) {

@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.domain.OrganizationId;
 import health.countersign.gateway.delivery.MemberServiceConnection;
-import health.countersign.gateway.delivery.MessageFormat;
+import health.countersign.gateway.delivery.MessageFormatHandler;
 import health.countersign.gateway.delivery.MessageReceiver;
 import health.countersign.gateway.journal.IncomingMessage;
 import health.countersign.gateway.journal.Journal;
@@ -61,9 +61,11 @@ public record MessagesApi(
     }
 
     private Future<ApiResponse> send(RoutingContext context) {
-        MessageFormat format = receiver.format(context.request().getParam("format", ""))
+        MessageFormatHandler format = receiver.format(context.request().getParam("format", ""))
                 .orElseThrow(() -> Problems.malformed("The parameter 'format' must be one of "
-                        + receiver.formats().stream().map(MessageFormat::name).toList() + "."));
+                        + receiver.formats().stream()
+                                .map(MessageFormatHandler::name)
+                                .toList() + "."));
         return receiver.accept(format, Buffer.buffer(JsonBodyParser.bytes(context)))
                 .map(response -> new ApiResponse(200, Map.of("content-type", format.mediaType()), response));
     }
@@ -124,7 +126,7 @@ public record MessagesApi(
                                 Map.of(
                                         "content-type",
                                         receiver.format(message.format())
-                                                .map(MessageFormat::mediaType)
+                                                .map(MessageFormatHandler::mediaType)
                                                 .orElse("application/octet-stream")),
                                 content.orElseThrow(() -> new ProblemException(
                                         410, "erased", "Erased", "The message has been erased.")))));
@@ -164,7 +166,7 @@ public record MessagesApi(
     }
 
     private Future<IncomingMessage> parseCorrection(JournalEntry message, Buffer content) {
-        MessageFormat format = receiver.format(message.format())
+        MessageFormatHandler format = receiver.format(message.format())
                 .orElseThrow(() -> rejected("The message cannot be resent, because its format or endpoint '"
                         + message.format() + "' is no longer in the gateway's settings."));
         return receiver.read(format, content).map(parsed -> {

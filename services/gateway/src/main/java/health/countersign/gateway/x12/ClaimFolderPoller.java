@@ -1,7 +1,7 @@
 package health.countersign.gateway.x12;
 
 import health.countersign.domain.Digest;
-import health.countersign.gateway.x12.SubmissionReport.ClaimStatus;
+import health.countersign.gateway.x12.ClaimFileSubmissionReport.ClaimStatus;
 import health.countersign.gateway.x12.syntax.ContentIdGenerator;
 import health.countersign.platform.SequentialFutures;
 import io.vertx.core.Future;
@@ -152,7 +152,7 @@ public final class ClaimFolderPoller {
                                 && writeResponses(file, outputName(file, bytes), report))));
     }
 
-    private boolean writeResponses(Path file, String name, SubmissionReport report) throws IOException {
+    private boolean writeResponses(Path file, String name, ClaimFileSubmissionReport report) throws IOException {
         if (report.file().parts().isEmpty()) {
             return reject(file, name, report.file().problems().get(0));
         }

@@ -38,12 +38,12 @@ public record ClaimIntake(
      * Stores the claims of an X12 file and returns their status. Before returning, it waits until the gateway has tried
      * to deliver each claim, but no longer than {@code wait}.
      */
-    Future<SubmissionReport> submit(Buffer sent, Duration wait) {
+    Future<ClaimFileSubmissionReport> submit(Buffer sent, Duration wait) {
         Instant until = clock.instant().plus(wait);
         return vertx.executeBlocking(() -> ClaimFile.read(sent, settings), false)
                 .compose(file -> journal.store(X12ClaimHandler.NAME, file.messages())
                         .compose(stored -> SequentialFutures.map(stored, message -> awaitAttempt(message, until)))
-                        .map(messages -> new SubmissionReport(file, messages, settings.timeZone())));
+                        .map(messages -> new ClaimFileSubmissionReport(file, messages, settings.timeZone())));
     }
 
     private Future<JournalEntry> awaitAttempt(JournalEntry message, Instant until) {
@@ -56,9 +56,9 @@ public record ClaimIntake(
     }
 
     /** Returns the payments for the claims of a file. */
-    Future<List<InsurerPaymentDecision>> paymentsFor(SubmissionReport report) {
+    Future<List<InsurerPaymentDecision>> paymentsFor(ClaimFileSubmissionReport report) {
         List<String> ids = report.claims().stream()
-                .filter(SubmissionReport.ClaimStatus::isClaim)
+                .filter(ClaimFileSubmissionReport.ClaimStatus::isClaim)
                 .map(claimStatus -> claimStatus.claim().id().toString())
                 .toList();
         List<String> chunks = IntStream.iterate(0, from -> from < ids.size(), from -> from + IDS_PER_SEARCH)

@@ -65,7 +65,7 @@ public record ClaimsApi(ClaimIntake intake) {
                 });
     }
 
-    private ApiResponse report(SubmissionReport submission, List<InsurerPaymentDecision> payments) {
+    private ApiResponse report(ClaimFileSubmissionReport submission, List<InsurerPaymentDecision> payments) {
         ObjectNode json = submission.json();
         if (!payments.isEmpty()) {
             json.withObjectProperty("answers").put("835", intake.remittance(payments));

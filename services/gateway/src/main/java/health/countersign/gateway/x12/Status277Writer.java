@@ -1,6 +1,6 @@
 package health.countersign.gateway.x12;
 
-import health.countersign.gateway.x12.SubmissionReport.ClaimStatus;
+import health.countersign.gateway.x12.ClaimFileSubmissionReport.ClaimStatus;
 import health.countersign.gateway.x12.syntax.Envelope.Route;
 import health.countersign.gateway.x12.syntax.Loop;
 import health.countersign.gateway.x12.syntax.Segment;

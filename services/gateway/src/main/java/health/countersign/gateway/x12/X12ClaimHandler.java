@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.gateway.delivery.DeliveryResult;
 import health.countersign.gateway.delivery.FhirServer;
 import health.countersign.gateway.delivery.MemberServiceConnection;
-import health.countersign.gateway.delivery.MessageFormat;
+import health.countersign.gateway.delivery.MessageFormatHandler;
 import health.countersign.gateway.delivery.ParseResult;
 import health.countersign.gateway.journal.JournalEntry;
 import health.countersign.gateway.journal.UndeliveredReason;
@@ -20,7 +20,7 @@ import java.util.List;
  * Parses X12 837 claim files and delivers their claims to the FHIR server. Each claim is stored as a separate message.
  * It becomes a FHIR Claim that references the Encounters that it charges for.
  */
-public record X12ClaimHandler(X12Settings settings, MemberServiceConnection service) implements MessageFormat {
+public record X12ClaimHandler(X12Settings settings, MemberServiceConnection service) implements MessageFormatHandler {
     static final String NAME = "x12";
     static final String MEDIA_TYPE = "application/edi-x12";
 
@@ -38,7 +38,7 @@ public record X12ClaimHandler(X12Settings settings, MemberServiceConnection serv
     public ParseResult read(Buffer source) {
         ClaimFile file = ClaimFile.read(source, settings);
         return new ParseResult(file.messages(), messages -> {
-            SubmissionReport report = new SubmissionReport(file, messages, settings.timeZone());
+            ClaimFileSubmissionReport report = new ClaimFileSubmissionReport(file, messages, settings.timeZone());
             return Buffer.buffer(
                     file.parts().isEmpty() ? file.problems().get(0) : report.acknowledgment() + report.status());
         });

@@ -131,7 +131,7 @@ class ClaimFileTest {
 
     @Test
     void rejectsClaimWithWrongTotalAndAcceptsTheOther() {
-        SubmissionReport report = report(read(PROFESSIONAL.replace("P-1001*185.50", "P-1001*185.51")));
+        ClaimFileSubmissionReport report = report(read(PROFESSIONAL.replace("P-1001*185.50", "P-1001*185.51")));
 
         assertThat(ExampleClaimFiles.segments(report.acknowledgment()))
                 .containsSequence("AK1*HC*4711*005010X222A1", "AK2*837*0001*005010X222A1", "IK5*A", "AK9*A*1*1*1");
@@ -252,7 +252,8 @@ class ClaimFileTest {
         MessageDetails details = new MessageDetails("837P", List.of(), List.of(), reason, codes, List.of(), List.of());
         JournalEntry waiting = new JournalEntry(
                 1, "ab".repeat(16), X12ClaimHandler.NAME, MessageState.WAITING, AT, AT, 1, Optional.of(details));
-        return new SubmissionReport(file, Collections.nCopies(file.messages().size(), waiting), ZoneOffset.UTC)
+        return new ClaimFileSubmissionReport(
+                        file, Collections.nCopies(file.messages().size(), waiting), ZoneOffset.UTC)
                 .status();
     }
 
@@ -261,7 +262,7 @@ class ClaimFileTest {
     }
 
     /** Returns the submission report for a file whose claims have been stored but not yet delivered. */
-    private static SubmissionReport report(ClaimFile file) {
+    private static ClaimFileSubmissionReport report(ClaimFile file) {
         List<JournalEntry> messages = file.messages().stream()
                 .map(incomingMessage -> new JournalEntry(
                         1,
@@ -286,6 +287,6 @@ class ClaimFileTest {
                                 List.of(),
                                 List.of()))))
                 .toList();
-        return new SubmissionReport(file, messages, ZoneOffset.UTC);
+        return new ClaimFileSubmissionReport(file, messages, ZoneOffset.UTC);
     }
 }

@@ -17,7 +17,7 @@ import java.util.Optional;
  */
 public record Notification(
         NotificationType step,
-        ChangeMetadata change,
+        ChangeRoutingAttributes change,
         Optional<OrganizationId> actor,
         String qualifier,
         EventPosition eventPosition,

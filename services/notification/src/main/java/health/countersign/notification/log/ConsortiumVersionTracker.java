@@ -10,7 +10,7 @@ import health.countersign.domain.SignatureVerifier;
 import health.countersign.ledger.AmendmentSigningStatus;
 import health.countersign.ledger.AmendmentTracker;
 import health.countersign.ledger.EpochTransactionRules;
-import health.countersign.platform.log.LoggedEvents;
+import health.countersign.platform.log.KafkaRecordEvents;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -39,8 +39,8 @@ public final class ConsortiumVersionTracker {
     }
 
     /** Applies records of the amendments topic. It verifies signatures, so do not call it on an event loop. */
-    void apply(List<LoggedEvents> records) {
-        for (LoggedEvents record : records) {
+    void apply(List<KafkaRecordEvents> records) {
+        for (KafkaRecordEvents record : records) {
             record.events().forEach(event -> apply(event, record.appendTime()));
         }
         List<EpochTransactionRules> all = new ArrayList<>(List.of(founding));

@@ -20,7 +20,7 @@ import health.countersign.ledger.EpochTransactionRules;
 import health.countersign.ledger.UnsignedTransaction;
 import health.countersign.notification.event.EventPosition;
 import health.countersign.notification.event.VerifiedEvent;
-import health.countersign.platform.log.LoggedEvents;
+import health.countersign.platform.log.KafkaRecordEvents;
 import health.countersign.platform.log.RecordBatch;
 import java.util.ArrayList;
 import java.util.List;
@@ -67,7 +67,7 @@ record EventVerifier(Consortium consortium, ConsortiumVersionTracker versions, S
 
     VerificationResult verify(RecordBatch poll) {
         VerificationResult result = new VerificationResult(new ArrayList<>(), new ArrayList<>());
-        for (LoggedEvents loggedEvents : poll.records()) {
+        for (KafkaRecordEvents loggedEvents : poll.records()) {
             List<Event> events = loggedEvents.events();
             for (int i = 0; i < events.size(); i++) {
                 EventPosition position = new EventPosition(

@@ -6,8 +6,8 @@ import health.countersign.notification.event.VerifiedEvent;
 import health.countersign.notification.ordering.LaneEventSequencer;
 import health.countersign.platform.log.EventLog;
 import health.countersign.platform.log.EventReader;
+import health.countersign.platform.log.KafkaRecordEvents;
 import health.countersign.platform.log.LaneHandler;
-import health.countersign.platform.log.LoggedEvents;
 import health.countersign.platform.log.RecordBatch;
 import health.countersign.platform.log.Topic;
 import health.countersign.platform.log.TopicLane;
@@ -119,7 +119,7 @@ final class LaneSequencerFeeder implements LaneHandler {
             if (closed) {
                 return Future.failedFuture("closed");
             }
-            List<LoggedEvents> records = poll.records();
+            List<KafkaRecordEvents> records = poll.records();
             long next = records.get(records.size() - 1).position().offset() + 1;
             sequencers.get(poll.lane()).offer(poll.topic(), events, next);
             listener.onEvents(events);

@@ -5,7 +5,7 @@ import health.countersign.notification.cursor.CursorExpiredException;
 import health.countersign.notification.cursor.InvalidCursorException;
 import health.countersign.notification.cursor.SubscriptionPosition;
 import health.countersign.notification.event.LifecycleTopics;
-import health.countersign.notification.ordering.ChangeStateCache;
+import health.countersign.notification.ordering.ChangeNotificationDeriver;
 import health.countersign.notification.ordering.LaneEventSequencer;
 import health.countersign.notification.ordering.NotifiedStepTracker;
 import health.countersign.platform.log.EventLog;
@@ -36,9 +36,9 @@ record LogReplayFactory(
         EventLog log,
         VerifiedEventSource source,
         int lanes,
-        BiFunction<Integer, Function<ChangeId, Optional<NotifiedStepTracker>>, ChangeStateCache> cacheFactory,
+        BiFunction<Integer, Function<ChangeId, Optional<NotifiedStepTracker>>, ChangeNotificationDeriver> cacheFactory,
         Function<Integer, LaneEventSequencer> live)
-        implements SubscriptionReader.ReplayFactory {
+        implements NextNotificationReader.ReplayFactory {
 
     @Override
     public Future<LogReplay> open(SubscriptionPosition position, Runnable signal) {
@@ -133,7 +133,7 @@ record LogReplayFactory(
     }
 
     private LaneEventSequencer createSequencer(int lane, SubscriptionPosition position, long[] from) {
-        ChangeStateCache cache =
+        ChangeNotificationDeriver cache =
                 cacheFactory.apply(lane, change -> live.apply(lane).cache().lifecycleBefore(change, from));
         return new LaneEventSequencer(lane, cache, from, position.lane(lane)::has);
     }

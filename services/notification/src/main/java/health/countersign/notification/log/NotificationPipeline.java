@@ -6,7 +6,7 @@ import health.countersign.domain.SignatureVerifier;
 import health.countersign.notification.cursor.RestartCheckpoint;
 import health.countersign.notification.cursor.SubscriptionPosition;
 import health.countersign.notification.event.LifecycleTopics;
-import health.countersign.notification.ordering.ChangeStateCache;
+import health.countersign.notification.ordering.ChangeNotificationDeriver;
 import health.countersign.notification.ordering.LaneEventSequencer;
 import health.countersign.notification.ordering.NotifiedStepTracker;
 import health.countersign.platform.log.EventLog;
@@ -34,7 +34,7 @@ public final class NotificationPipeline {
 
     private final Vertx vertx;
     private final EventLog log;
-    private final ConsortiumConfig config;
+    private final ConsortiumAndMessageCatalog config;
     private final AmendmentReader amendments;
     private final VerifiedEventSource source;
     private final int size;
@@ -60,7 +60,7 @@ public final class NotificationPipeline {
     public NotificationPipeline(
             Vertx vertx,
             EventLog log,
-            ConsortiumConfig config,
+            ConsortiumAndMessageCatalog config,
             ConsortiumVersionTracker versions,
             SignatureVerifier verifier,
             int size) {
@@ -103,7 +103,7 @@ public final class NotificationPipeline {
                         lane -> createSequencer(lane, LogReplayFactory.offsets(lane, from::get), begin, begin != start))
                 .toList();
         sequencers = new LaneSequencerFeeder(
-                vertx, log, source, laneSequencers, new LiveNotificationPublisher(window, lastActivity, begin));
+                vertx, log, source, laneSequencers, new NotificationBufferWriter(window, lastActivity, begin));
         return sequencers
                 .read("notification", from)
                 .compose(opened -> {
@@ -117,7 +117,7 @@ public final class NotificationPipeline {
     }
 
     private LaneEventSequencer createSequencer(int lane, long[] from, SubscriptionPosition begin, boolean restored) {
-        ChangeStateCache cache = createCache(change -> Optional.empty());
+        ChangeNotificationDeriver cache = createCache(change -> Optional.empty());
         boolean complete = restored && Arrays.equals(from, begin.lane(lane).lookback());
         if (!complete && from[LifecycleTopics.index(Topic.OUTCOMES)] > 0) {
             cache.startMidLog();
@@ -153,8 +153,9 @@ public final class NotificationPipeline {
         return config.consortium().document();
     }
 
-    private ChangeStateCache createCache(Function<ChangeId, Optional<NotifiedStepTracker>> fallback) {
-        return new ChangeStateCache(config.sentences(), size / document().lanes(), fallback);
+    private ChangeNotificationDeriver createCache(Function<ChangeId, Optional<NotifiedStepTracker>> fallback) {
+        return new ChangeNotificationDeriver(
+                config.sentences(), size / document().lanes(), fallback);
     }
 
     public NotificationBuffer window() {
@@ -165,7 +166,7 @@ public final class NotificationPipeline {
         return lastActivity;
     }
 
-    public SubscriptionReader.ReplayFactory archive() {
+    public NextNotificationReader.ReplayFactory archive() {
         return new LogReplayFactory(
                 vertx, log, source, document().lanes(), (lane, fallback) -> createCache(fallback), sequencers::lane);
     }

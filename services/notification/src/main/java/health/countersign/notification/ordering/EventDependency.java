@@ -56,7 +56,7 @@ record EventDependency(Topic topic, Object key) {
      * proposal. The validator's decision on a change needs the responses that it lists. A proposed batch needs the
      * proposals in it. A seal needs its batch and the decisions on that batch's changes. A commit needs its seals.
      */
-    static List<EventDependency> of(VerifiedEvent verified, ChangeStateCache state) {
+    static List<EventDependency> of(VerifiedEvent verified, ChangeNotificationDeriver state) {
         Event event = verified.event();
         if (event instanceof ApprovalGiven given) {
             return proposals(List.of(given.approval().change()), state);
@@ -84,7 +84,7 @@ record EventDependency(Topic topic, Object key) {
         return List.of();
     }
 
-    private static List<EventDependency> proposals(List<ChangeId> changes, ChangeStateCache state) {
+    private static List<EventDependency> proposals(List<ChangeId> changes, ChangeNotificationDeriver state) {
         return changes.stream()
                 .filter(change -> state.lifecycle(change).isEmpty())
                 .map(change -> new EventDependency(Topic.PROPOSALS, change))
@@ -92,7 +92,7 @@ record EventDependency(Topic topic, Object key) {
     }
 
     private static List<EventDependency> responses(
-            ChangeId change, Collection<OrganizationId> organizations, ChangeStateCache state) {
+            ChangeId change, Collection<OrganizationId> organizations, ChangeNotificationDeriver state) {
         return state.lifecycle(change)
                 .map(life -> organizations.stream()
                         .filter(organization -> !life.isAnsweredBy(organization))
@@ -110,8 +110,8 @@ record EventDependency(Topic topic, Object key) {
      * the proposal and the validator's decision. The proposals are listed explicitly, because a resumed subscription
      * can process an already delivered batch before its proposals.
      */
-    private static List<EventDependency> ofSeal(Digest message, ChangeStateCache state) {
-        Optional<DraftedBatch> batch = state.batch(message);
+    private static List<EventDependency> ofSeal(Digest message, ChangeNotificationDeriver state) {
+        Optional<BatchSealProgress> batch = state.batch(message);
         if (batch.isEmpty()) {
             return List.of(new EventDependency(Topic.BATCHES, message));
         }

@@ -49,7 +49,7 @@ public final class LaneEventSequencer {
     private static final Duration SEARCH_HORIZON = Duration.ofMinutes(1);
 
     private final int lane;
-    private final ChangeStateCache cache;
+    private final ChangeNotificationDeriver cache;
     private final Map<Topic, TopicBuffer> buffers = new EnumMap<>(Topic.class);
     private final Predicate<EventPosition> delivered;
     private Optional<Topic> awaitedTopic = Optional.empty();
@@ -61,7 +61,8 @@ public final class LaneEventSequencer {
      * @param delivered tests whether the subscriber has already received the event at a position. Such an event is
      *     reread only to rebuild state. It does not wait for undelivered events.
      */
-    public LaneEventSequencer(int lane, ChangeStateCache cache, long[] from, Predicate<EventPosition> delivered) {
+    public LaneEventSequencer(
+            int lane, ChangeNotificationDeriver cache, long[] from, Predicate<EventPosition> delivered) {
         this.lane = lane;
         this.cache = cache;
         this.delivered = delivered;
@@ -207,7 +208,7 @@ public final class LaneEventSequencer {
         return cache.oldestOpen().map(NotifiedStepTracker::startOffsets).orElseGet(this::frontier);
     }
 
-    public ChangeStateCache cache() {
+    public ChangeNotificationDeriver cache() {
         return cache;
     }
 

@@ -12,12 +12,12 @@ import health.countersign.domain.Proposal;
 import health.countersign.domain.ReviewResponse;
 import health.countersign.domain.ReviewResponse.Approval;
 import health.countersign.domain.ReviewResponse.Refusal;
-import health.countersign.notification.event.ChangeMetadata;
+import health.countersign.notification.event.ChangeRoutingAttributes;
 import health.countersign.notification.event.EventPosition;
 import health.countersign.notification.event.LifecycleTopics;
-import health.countersign.notification.event.MessageCatalog;
 import health.countersign.notification.event.Notification;
 import health.countersign.notification.event.NotificationType;
+import health.countersign.notification.event.ReasonCodeMessageCatalog;
 import health.countersign.notification.event.VerifiedEvent;
 import java.time.Instant;
 import java.util.Collection;
@@ -34,8 +34,8 @@ import java.util.function.Supplier;
  * once: only an organization's first review response and the change's first outcome count.
  */
 public final class NotifiedStepTracker {
-    private final ChangeMetadata metadata;
-    private final MessageCatalog catalog;
+    private final ChangeRoutingAttributes metadata;
+    private final ReasonCodeMessageCatalog catalog;
     private final long[] startOffsets;
     private final Instant submittedAt;
     /**
@@ -63,8 +63,8 @@ public final class NotifiedStepTracker {
      * @param fullHistory whether all events of the change will be read
      */
     NotifiedStepTracker(
-            ChangeMetadata metadata,
-            MessageCatalog catalog,
+            ChangeRoutingAttributes metadata,
+            ReasonCodeMessageCatalog catalog,
             long[] startOffsets,
             Instant submittedAt,
             boolean fullHistory) {
@@ -91,7 +91,7 @@ public final class NotifiedStepTracker {
         return part;
     }
 
-    ChangeMetadata metadata() {
+    ChangeRoutingAttributes metadata() {
         return metadata;
     }
 

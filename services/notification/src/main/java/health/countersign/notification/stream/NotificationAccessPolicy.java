@@ -4,7 +4,7 @@ import health.countersign.domain.ConsortiumDocument;
 import health.countersign.domain.Epoch;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Section;
-import health.countersign.notification.event.ChangeMetadata;
+import health.countersign.notification.event.ChangeRoutingAttributes;
 import health.countersign.platform.http.Problems;
 import java.util.Arrays;
 import java.util.Map;
@@ -63,7 +63,7 @@ public final class NotificationAccessPolicy {
         return reads().getOrDefault(organization, Set.of()).contains(section);
     }
 
-    public boolean maySee(OrganizationId organization, ChangeMetadata change) {
+    public boolean maySee(OrganizationId organization, ChangeRoutingAttributes change) {
         Set<Section> sections = reads().get(organization);
         if (sections == null) {
             return false;

@@ -5,7 +5,7 @@ import health.countersign.notification.cursor.CursorExpiredException;
 import health.countersign.notification.cursor.SubscriptionPosition;
 import health.countersign.notification.event.Notification;
 import health.countersign.notification.event.PositionedNotification;
-import health.countersign.notification.log.SubscriptionReader;
+import health.countersign.notification.log.NextNotificationReader;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.time.Instant;
@@ -17,7 +17,7 @@ import java.util.Optional;
  * One subscriber's stream. It selects the notifications that match the filter and that the organization may see,
  * numbers them, and delivers them as fast as the sink accepts them. It buffers nothing and stores only its position.
  */
-public final class Subscription implements SubscriptionReader.Listener {
+public final class Subscription implements NextNotificationReader.Listener {
     /** The number of entries to examine before yielding the event loop. */
     private static final int MAX_ENTRIES_PER_TURN = 500;
 
@@ -56,7 +56,7 @@ public final class Subscription implements SubscriptionReader.Listener {
     private final SubscriptionPosition position;
     private final boolean skipDeleted;
     private final Optional<Instant> since;
-    private final SubscriptionReader feed;
+    private final NextNotificationReader feed;
     private final Sink sink;
     private Optional<Runnable> unsubscribe = Optional.empty();
     private boolean closed;
@@ -73,7 +73,7 @@ public final class Subscription implements SubscriptionReader.Listener {
         this.skipDeleted = request.skipDeleted();
         this.since = request.since();
         this.sink = sink;
-        this.feed = new SubscriptionReader(streams.window(), streams.archive(), position, this);
+        this.feed = new NextNotificationReader(streams.window(), streams.archive(), position, this);
     }
 
     /**

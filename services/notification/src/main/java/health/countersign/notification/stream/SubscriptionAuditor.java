@@ -22,13 +22,13 @@ public final class SubscriptionAuditor {
     private static final Logger LOG = LoggerFactory.getLogger(SubscriptionAuditor.class);
 
     private final Vertx vertx;
-    private final AuditLogFile file;
+    private final NotificationAuditLogFile file;
     private final InstantSource clock;
     private List<AuditRecord> waiting = new ArrayList<>();
     private Promise<Void> next = Promise.promise();
     private boolean writing;
 
-    public SubscriptionAuditor(Vertx vertx, AuditLogFile file, InstantSource clock) {
+    public SubscriptionAuditor(Vertx vertx, NotificationAuditLogFile file, InstantSource clock) {
         this.vertx = vertx;
         this.file = file;
         this.clock = clock;

@@ -4,8 +4,8 @@ import health.countersign.domain.OrganizationId;
 import health.countersign.notification.cursor.CursorCodec;
 import health.countersign.notification.cursor.SubscriptionPosition;
 import health.countersign.notification.event.Notification;
+import health.countersign.notification.log.NextNotificationReader;
 import health.countersign.notification.log.NotificationBuffer;
-import health.countersign.notification.log.SubscriptionReader;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.Map;
@@ -19,7 +19,7 @@ import java.util.Optional;
  */
 public record SubscriptionDependencies(
         NotificationBuffer window,
-        SubscriptionReader.ReplayFactory archive,
+        NextNotificationReader.ReplayFactory archive,
         NotificationAccessPolicy accessPolicy,
         CloudEventBuilder envelope,
         CursorCodec cursors,

@@ -32,7 +32,7 @@ final class DeliveryEnqueuer {
 
     private final WebhookDependencies shared;
     private final String id;
-    private final Subscriber subscriber;
+    private final WebhookSubscriptionOwner subscriber;
     private final Outbox outbox;
     private final Runnable onChange;
     private final Map<Long, Runnable> deliveryCallbacks = new HashMap<>();

@@ -26,7 +26,7 @@ final class Dispatcher {
     private final WebhookDependencies shared;
     private final KafkaBackedTable table;
     private final byte[] secret;
-    private final Map<String, Sender> senders = new HashMap<>();
+    private final Map<String, WebhookDeliveryWorker> senders = new HashMap<>();
     private final Set<String> orphanedKeys = new HashSet<>();
     private final List<Long> timers;
     private boolean saving;
@@ -42,7 +42,7 @@ final class Dispatcher {
         this.timers = List.of(
                 shared.vertx().setPeriodic(DUE_MILLIS, tick -> send()),
                 shared.vertx()
-                        .setPeriodic(CHECK_MILLIS, tick -> senders.values().forEach(Sender::check)));
+                        .setPeriodic(CHECK_MILLIS, tick -> senders.values().forEach(WebhookDeliveryWorker::check)));
     }
 
     void start() {
@@ -71,11 +71,11 @@ final class Dispatcher {
     private void reload(String prefix) {
         SubscriptionRowStore rows = new SubscriptionRowStore(table, secret, prefix);
         if (rows.read(SubscriptionRowStore.DEFINITION).isPresent()) {
-            senders.computeIfAbsent(prefix, first -> new Sender(shared, rows, this::saveSoon))
+            senders.computeIfAbsent(prefix, first -> new WebhookDeliveryWorker(shared, rows, this::saveSoon))
                     .reload();
             return;
         }
-        Optional.ofNullable(senders.remove(prefix)).ifPresent(Sender::close);
+        Optional.ofNullable(senders.remove(prefix)).ifPresent(WebhookDeliveryWorker::close);
         if (rows.exists()) {
             LOG.atWarn()
                     .addKeyValue("subscription", rows.id())
@@ -88,9 +88,13 @@ final class Dispatcher {
     }
 
     private void send() {
-        senders.values().forEach(Sender::send);
-        pending = senders.values().stream().mapToInt(Sender::pending).sum();
-        disabled = senders.values().stream().filter(Sender::isDisabled).count();
+        senders.values().forEach(WebhookDeliveryWorker::send);
+        pending = senders.values().stream()
+                .mapToInt(WebhookDeliveryWorker::pending)
+                .sum();
+        disabled = senders.values().stream()
+                .filter(WebhookDeliveryWorker::isDisabled)
+                .count();
     }
 
     private void saveSoon() {
@@ -138,7 +142,7 @@ final class Dispatcher {
     void close() {
         closed = true;
         timers.forEach(shared.vertx()::cancelTimer);
-        senders.values().forEach(Sender::close);
+        senders.values().forEach(WebhookDeliveryWorker::close);
         senders.clear();
     }
 }

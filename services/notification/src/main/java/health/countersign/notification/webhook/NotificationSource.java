@@ -53,7 +53,7 @@ public interface NotificationSource {
      *
      * @param cursor any start position that such a stream accepts
      */
-    Future<Start> start(Subscriber subscriber, String cursor);
+    Future<Start> start(WebhookSubscriptionOwner subscriber, String cursor);
 
     /** Returns the cursor for a point in time, even one before the oldest notification in memory. */
     Future<String> cursorAt(OrganizationId organization, Instant time);
@@ -65,7 +65,7 @@ public interface NotificationSource {
      * @throws health.countersign.platform.http.ProblemException if this replica does not recognize the cursor, or if
      *     the filter names a section or organization that this replica does not know yet
      */
-    OpenStream follow(Subscriber subscriber, String cursor, Listener listener);
+    OpenStream follow(WebhookSubscriptionOwner subscriber, String cursor, Listener listener);
 
     boolean isMember(OrganizationId organization);
 
@@ -79,5 +79,6 @@ public interface NotificationSource {
      * Builds a CloudEvent that reports on the subscription itself, such as a test event. Its type is {@code
      * health.countersign.<name>.v1}.
      */
-    Map<String, Object> announce(Subscriber subscriber, String name, String id, Instant time, Map<String, Object> data);
+    Map<String, Object> announce(
+            WebhookSubscriptionOwner subscriber, String name, String id, Instant time, Map<String, Object> data);
 }

@@ -132,8 +132,8 @@ final class SubscriptionRowStore {
      * Returns the creator and filter of the subscription. Fails if the row that defines the subscription is missing or
      * cannot be decrypted. The same applies to the accessors below.
      */
-    Subscriber subscriber() {
-        return Subscriber.of(read(DEFINITION).orElseThrow().getJsonObject("subscriber"));
+    WebhookSubscriptionOwner subscriber() {
+        return WebhookSubscriptionOwner.of(read(DEFINITION).orElseThrow().getJsonObject("subscriber"));
     }
 
     Endpoint endpoint() {

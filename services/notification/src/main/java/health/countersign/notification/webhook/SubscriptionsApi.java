@@ -120,13 +120,13 @@ public record SubscriptionsApi(NotificationSource notifications, WebhookSubscrip
                 });
     }
 
-    private Subscriber subscriber(RoutingContext context, Caller caller, StrictObjectReader fields) {
+    private WebhookSubscriptionOwner subscriber(RoutingContext context, Caller caller, StrictObjectReader fields) {
         Object filter = fields.has("filter") ? fields.raw("filter") : Map.of();
         if (!(filter instanceof Map<?, ?> tree)) {
             throw fields.malformed("filter", "expected a JSON object");
         }
         HttpServerRequest request = context.request();
-        return new Subscriber(
+        return new WebhookSubscriptionOwner(
                 caller.organization(),
                 caller.subject(),
                 PurposeOfUseParser.of(request),
@@ -223,7 +223,7 @@ public record SubscriptionsApi(NotificationSource notifications, WebhookSubscrip
     private static JsonObject toJson(SubscriptionRowStore rows) {
         JsonObject definition = rows.read(SubscriptionRowStore.DEFINITION).orElseThrow(Problems::notFound);
         Checkpoint checkpoint = rows.checkpoint();
-        Subscriber subscriber = rows.subscriber();
+        WebhookSubscriptionOwner subscriber = rows.subscriber();
         JsonObject json = new JsonObject()
                 .put("id", rows.id())
                 .mergeIn(rows.endpoint().json())

@@ -79,7 +79,7 @@ final class WebhookSubscriptionService {
      *     of the body ({@code digest}). Repeating such a request returns the same subscription.
      */
     Future<SubscriptionRowStore> create(
-            Subscriber subscriber, StrictObjectReader fields, Optional<JsonObject> request) {
+            WebhookSubscriptionOwner subscriber, StrictObjectReader fields, Optional<JsonObject> request) {
         Endpoint endpoint = Endpoint.of(fields);
         JsonObject definition = new JsonObject()
                 .put("created", shared.clock().instant().toString())

@@ -7,11 +7,11 @@ import health.countersign.notification.cursor.LaneOffsets;
 import health.countersign.notification.cursor.SubscriptionPosition;
 import health.countersign.notification.event.EventPosition;
 import health.countersign.notification.event.LifecycleTopics;
-import health.countersign.notification.event.MessageCatalog;
 import health.countersign.notification.event.Notification;
 import health.countersign.notification.event.PositionedNotification;
+import health.countersign.notification.event.ReasonCodeMessageCatalog;
 import health.countersign.notification.event.VerifiedEvent;
-import health.countersign.notification.ordering.ChangeStateCache;
+import health.countersign.notification.ordering.ChangeNotificationDeriver;
 import health.countersign.notification.ordering.LaneEventSequencer;
 import health.countersign.notification.ordering.NotifiedStepTracker;
 import health.countersign.platform.log.Topic;
@@ -46,23 +46,24 @@ public final class SequencerDriver {
 
     /** Runs the whole script, with the topics interleaved according to the seed. */
     public static SequencerDriver of(LaneEventScript script, long seed) {
-        ChangeStateCache cache = createCache(change -> Optional.empty());
+        ChangeNotificationDeriver cache = createCache(change -> Optional.empty());
         return of(cache, script, seed, new long[LifecycleTopics.TOPICS.size()], eventPosition -> false);
     }
 
     /** Replays the script after a position, using this driver's state for changes that were submitted earlier. */
     public SequencerDriver replay(LaneEventScript script, long seed, LaneOffsets position) {
         long[] from = position.lookback();
-        ChangeStateCache cache = createCache(change -> sequencer.cache().lifecycleBefore(change, from));
+        ChangeNotificationDeriver cache =
+                createCache(change -> sequencer.cache().lifecycleBefore(change, from));
         return of(cache, script, seed, from, position.copy()::has);
     }
 
-    private static ChangeStateCache createCache(Function<ChangeId, Optional<NotifiedStepTracker>> fallback) {
-        return new ChangeStateCache(new MessageCatalog(Map.of()), 10_000, fallback);
+    private static ChangeNotificationDeriver createCache(Function<ChangeId, Optional<NotifiedStepTracker>> fallback) {
+        return new ChangeNotificationDeriver(new ReasonCodeMessageCatalog(Map.of()), 10_000, fallback);
     }
 
     private static SequencerDriver of(
-            ChangeStateCache cache,
+            ChangeNotificationDeriver cache,
             LaneEventScript script,
             long seed,
             long[] from,

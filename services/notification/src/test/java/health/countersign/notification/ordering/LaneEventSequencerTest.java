@@ -11,10 +11,10 @@ import health.countersign.notification.LaneEventScript;
 import health.countersign.notification.TestMembers;
 import health.countersign.notification.event.EventPosition;
 import health.countersign.notification.event.LifecycleTopics;
-import health.countersign.notification.event.MessageCatalog;
 import health.countersign.notification.event.Notification;
 import health.countersign.notification.event.NotificationType;
 import health.countersign.notification.event.PositionedNotification;
+import health.countersign.notification.event.ReasonCodeMessageCatalog;
 import health.countersign.notification.event.VerifiedEvent;
 import health.countersign.notification.log.SequencerDriver;
 import health.countersign.platform.log.Topic;
@@ -246,7 +246,8 @@ class LaneEventSequencerTest {
     }
 
     private static LaneEventSequencer story(int past) {
-        ChangeStateCache cache = new ChangeStateCache(new MessageCatalog(Map.of()), past, change -> Optional.empty());
+        ChangeNotificationDeriver cache =
+                new ChangeNotificationDeriver(new ReasonCodeMessageCatalog(Map.of()), past, change -> Optional.empty());
         return new LaneEventSequencer(0, cache, new long[LifecycleTopics.TOPICS.size()], eventPosition -> false);
     }
 

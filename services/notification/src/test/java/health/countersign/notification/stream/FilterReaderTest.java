@@ -9,7 +9,7 @@ import health.countersign.domain.Proposal;
 import health.countersign.domain.Section;
 import health.countersign.notification.EventFactory;
 import health.countersign.notification.TestMembers;
-import health.countersign.notification.event.ChangeMetadata;
+import health.countersign.notification.event.ChangeRoutingAttributes;
 import health.countersign.notification.event.EventPosition;
 import health.countersign.notification.event.LifecycleTopics;
 import health.countersign.notification.event.Notification;
@@ -72,7 +72,7 @@ class FilterReaderTest {
     private static Notification submitted(Proposal proposal) {
         return new Notification(
                 NotificationType.SUBMITTED,
-                ChangeMetadata.of(proposal, MEMBERS.epoch()),
+                ChangeRoutingAttributes.of(proposal, MEMBERS.epoch()),
                 Optional.of(proposal.header().author()),
                 "",
                 new EventPosition(LifecycleTopics.TOPICS.get(0), 0, 0, 0),

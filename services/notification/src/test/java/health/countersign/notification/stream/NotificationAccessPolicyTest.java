@@ -7,7 +7,7 @@ import health.countersign.domain.Parties;
 import health.countersign.domain.Section;
 import health.countersign.notification.EventFactory;
 import health.countersign.notification.TestMembers;
-import health.countersign.notification.event.ChangeMetadata;
+import health.countersign.notification.event.ChangeRoutingAttributes;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -46,7 +46,7 @@ class NotificationAccessPolicyTest {
             List<OrganizationId> insiders =
                     ALL.stream().filter(each -> !each.equals(outsider)).toList();
 
-            ChangeMetadata change = change(section, Parties.of(insiders));
+            ChangeRoutingAttributes change = change(section, Parties.of(insiders));
 
             assertThat(accessPolicy.maySee(outsider, change)).isFalse();
             assertThat(insiders)
@@ -57,8 +57,8 @@ class NotificationAccessPolicyTest {
 
     @Test
     void doesNotNotifyPartyThatNeitherReadsNorIsNamed() {
-        ChangeMetadata medical = change(Section.MEDICAL, Parties.ALL);
-        ChangeMetadata unnamed = new ChangeMetadata(
+        ChangeRoutingAttributes medical = change(Section.MEDICAL, Parties.ALL);
+        ChangeRoutingAttributes unnamed = new ChangeRoutingAttributes(
                 medical.subject(), medical.parties(), List.of(TestMembers.ST_MARY), Optional.empty(), List.of());
 
         assertThat(ALL.stream().filter(organization -> accessPolicy.maySee(organization, unnamed)))
@@ -74,9 +74,9 @@ class NotificationAccessPolicyTest {
                 .isFalse();
     }
 
-    private static ChangeMetadata change(Section section, Parties parties) {
+    private static ChangeRoutingAttributes change(Section section, Parties parties) {
         EventFactory eventFactory = new EventFactory(MEMBERS, 3);
-        return ChangeMetadata.of(
+        return ChangeRoutingAttributes.of(
                 eventFactory.propose(eventFactory.card(), section, AUTHORS.get(section), parties), MEMBERS.epoch());
     }
 }

@@ -1,5 +1,6 @@
 package health.countersign.validator.lane;
 
+import health.countersign.domain.BatchSealRefusal;
 import health.countersign.domain.BatchValidityRule;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.ConsortiumDocument;
@@ -8,7 +9,6 @@ import health.countersign.domain.EndorsedChange;
 import health.countersign.domain.Event.BatchCommitted;
 import health.countersign.domain.Event.TransactionAssembled;
 import health.countersign.domain.Event.TransactionRefused;
-import health.countersign.domain.Objection;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Rejection;
 import health.countersign.domain.ResolvedPolicy;
@@ -89,7 +89,7 @@ final class BatchSignatureCollector {
      * Records an organization's signed statement that the proposed batch is invalid. The batch is abandoned only when
      * too few organizations remain to sign it.
      */
-    void onObjection(Objection objection, LaneOutput output) {
+    void onObjection(BatchSealRefusal objection, LaneOutput output) {
         InFlightBatchStore flight = components.flight();
         OrganizationId organization = objection.organization();
         if (flight.current()
@@ -106,14 +106,14 @@ final class BatchSignatureCollector {
             output.violation("objection-signature");
         } else if (!flight.seals(Branch.SEAL).containsKey(organization)) {
             flight.addObjection(objection);
-            Map<OrganizationId, Objection> objections = flight.objections();
+            Map<OrganizationId, BatchSealRefusal> objections = flight.objections();
             if (!policy.reachableWithout(objections.keySet())) {
                 abandonDraft(objections, output);
             }
         }
     }
 
-    private void abandonDraft(Map<OrganizationId, Objection> objections, LaneOutput output) {
+    private void abandonDraft(Map<OrganizationId, BatchSealRefusal> objections, LaneOutput output) {
         InFlightBatch failed = components.flight().current().orElseThrow();
         Map<ChangeId, BatchValidityRule> violated = new LinkedHashMap<>();
         Map<ChangeId, Set<OrganizationId>> objecting = new LinkedHashMap<>();

@@ -9,7 +9,7 @@ import java.util.List;
  * earlier releases can read only that format. The list's length is limited, because it must fit into one Kafka
  * changelog record. Each id beyond the limit is stored in a separate entry.
  */
-record ChangeIdMultimap(StateTable table) {
+record ChangeIdMultimap(LaneStateKeyValueStore table) {
     /**
      * The maximum number of change ids that are stored as one list under a key. A full list is 670 KB, and Kafka
      * accepts records of up to 1.4 MB.

@@ -29,11 +29,11 @@ final class ChangeStateStore {
     private static final String EARLY = "early|";
     private static final int MAX_DECODED = 4_096;
 
-    private final StateTable table;
+    private final LaneStateKeyValueStore table;
     private final LaneState ledger;
     private final Map<ChangeId, PendingChange> decoded = BoundedMap.lru(MAX_DECODED);
 
-    ChangeStateStore(StateTable table, LaneState ledger) {
+    ChangeStateStore(LaneStateKeyValueStore table, LaneState ledger) {
         this.table = table;
         this.ledger = ledger;
     }

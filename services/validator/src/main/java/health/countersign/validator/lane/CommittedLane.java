@@ -27,7 +27,7 @@ final class CommittedLane implements LaneState {
     private static final String NEXT = "next|";
     private static final String PARTIES = "parties|";
 
-    private final StateTable table;
+    private final LaneStateKeyValueStore table;
     private final ChangeStateStore changes;
     private final LaneState ledger;
     private final int lane;
@@ -36,7 +36,7 @@ final class CommittedLane implements LaneState {
     private long version;
     private boolean unsure = true;
 
-    CommittedLane(StateTable table, ChangeStateStore changes, LaneState ledger, int lane, String genesis) {
+    CommittedLane(LaneStateKeyValueStore table, ChangeStateStore changes, LaneState ledger, int lane, String genesis) {
         this.table = table;
         this.changes = changes;
         this.ledger = ledger;

@@ -10,10 +10,10 @@ import java.util.Optional;
 final class EpochRequestStore {
     private static final String KEY = "amendment";
 
-    private final StateTable table;
+    private final LaneStateKeyValueStore table;
     private Optional<Amendment> requested;
 
-    EpochRequestStore(StateTable table) {
+    EpochRequestStore(LaneStateKeyValueStore table) {
         this.table = table;
         this.requested = table.get(KEY).map(Amendment::of);
     }

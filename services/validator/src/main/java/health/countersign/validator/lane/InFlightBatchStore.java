@@ -1,11 +1,11 @@
 package health.countersign.validator.lane;
 
 import health.countersign.domain.BatchDraftId;
+import health.countersign.domain.BatchSealRefusal;
 import health.countersign.domain.Event.BatchObjected;
 import health.countersign.domain.Event.BatchSealed;
 import health.countersign.domain.EventSerializer;
 import health.countersign.domain.MalformedException;
-import health.countersign.domain.Objection;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Seal;
 import health.countersign.domain.StrictObjectReader;
@@ -46,19 +46,19 @@ final class InFlightBatchStore {
     private static final String DROPPED = "dropped|";
     private static final String ATTEMPT = "attempt";
 
-    private final StateTable table;
-    private final PrefixCache seals;
-    private final PrefixCache recoveries;
-    private final PrefixCache objections;
-    private final PrefixCache dropped;
+    private final LaneStateKeyValueStore table;
+    private final WriteThroughTableCache seals;
+    private final WriteThroughTableCache recoveries;
+    private final WriteThroughTableCache objections;
+    private final WriteThroughTableCache dropped;
     private Optional<InFlightBatch> current;
 
-    InFlightBatchStore(StateTable table, LaneTransactionBuilder transactions, String laneId) {
+    InFlightBatchStore(LaneStateKeyValueStore table, LaneTransactionBuilder transactions, String laneId) {
         this.table = table;
-        this.seals = new PrefixCache(table, SEAL);
-        this.recoveries = new PrefixCache(table, RECOVERY);
-        this.objections = new PrefixCache(table, OBJECTION);
-        this.dropped = new PrefixCache(table, DROPPED);
+        this.seals = new WriteThroughTableCache(table, SEAL);
+        this.recoveries = new WriteThroughTableCache(table, RECOVERY);
+        this.objections = new WriteThroughTableCache(table, OBJECTION);
+        this.dropped = new WriteThroughTableCache(table, DROPPED);
         this.current = table.get(DRAFT).flatMap(tree -> restore(tree, transactions, laneId));
     }
 
@@ -115,7 +115,7 @@ final class InFlightBatchStore {
                 .toList();
         boolean hasForeignResponses = Stream.concat(
                         sealed.stream().map(Seal::batch),
-                        objections().values().stream().map(Objection::batch))
+                        objections().values().stream().map(BatchSealRefusal::batch))
                 .anyMatch(batch -> !position.equals(Optional.of(batch)));
         if (position.isEmpty() || hasForeignResponses) {
             clearResponses();
@@ -157,7 +157,7 @@ final class InFlightBatchStore {
         saveAttempts(seq, attempts(seq), setbacks(seq) + 1);
     }
 
-    private PrefixCache of(LaneSpendingCondition.Branch branch) {
+    private WriteThroughTableCache of(LaneSpendingCondition.Branch branch) {
         return branch == LaneSpendingCondition.Branch.SEAL ? seals : recoveries;
     }
 
@@ -174,14 +174,14 @@ final class InFlightBatchStore {
         return all;
     }
 
-    void addObjection(Objection objection) {
+    void addObjection(BatchSealRefusal objection) {
         objections.put(objection.organization().value(), EventSerializer.of(new BatchObjected(objection)));
     }
 
-    Map<OrganizationId, Objection> objections() {
-        Map<OrganizationId, Objection> all = new TreeMap<>();
+    Map<OrganizationId, BatchSealRefusal> objections() {
+        Map<OrganizationId, BatchSealRefusal> all = new TreeMap<>();
         objections.all().values().forEach(tree -> {
-            Objection objection = ((BatchObjected) EventSerializer.read(tree)).objection();
+            BatchSealRefusal objection = ((BatchObjected) EventSerializer.read(tree)).objection();
             all.put(objection.organization(), objection);
         });
         return all;

@@ -64,7 +64,7 @@ public final class LaneStateMachine {
 
     private final EpochRegistry epochs;
     private final SignatureVerifier verifier;
-    private final StateTable table;
+    private final LaneStateKeyValueStore table;
     private final String laneId;
     private Components components;
     private ProposalProcessor proposalProcessor;
@@ -78,7 +78,7 @@ public final class LaneStateMachine {
     private long evaluatedVersion = 1;
 
     /** Restores the state of a lane from its state store alone, without any data from the ledger. */
-    public LaneStateMachine(Consortium consortium, int lane, SignatureVerifier verifier, StateTable table) {
+    public LaneStateMachine(Consortium consortium, int lane, SignatureVerifier verifier, LaneStateKeyValueStore table) {
         this(
                 consortium,
                 verifier,
@@ -98,7 +98,7 @@ public final class LaneStateMachine {
     public LaneStateMachine(
             Consortium consortium,
             SignatureVerifier verifier,
-            StateTable table,
+            LaneStateKeyValueStore table,
             LaneState verifiedLane,
             EpochRegistry epochs) {
         this.epochs = epochs;
@@ -118,7 +118,7 @@ public final class LaneStateMachine {
                 new LateRefusalQueue(table),
                 new InFlightBatchStore(table, epochContext.transactions(), laneId),
                 new EpochRequestStore(table));
-        StateRepair.repair(restored);
+        ChangelogGapRepairer.repair(restored);
         open(restored);
     }
 
@@ -135,7 +135,7 @@ public final class LaneStateMachine {
      *
      * @param logTime the time and position of the event in Kafka; the position matters only for review responses
      */
-    public LaneOutput process(Event event, LogTime logTime) {
+    public LaneOutput process(Event event, EventTimeAndPosition logTime) {
         LaneOutput output = new LaneOutput();
         if (components.ledger().hasNewEpoch()) {
             syncWithLedger(output);

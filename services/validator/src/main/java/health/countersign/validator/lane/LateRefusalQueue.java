@@ -19,10 +19,10 @@ final class LateRefusalQueue {
     private static final int MAX_BYTES = 32 * 1024;
     private static final String LATE = "late|";
 
-    private final PrefixCache late;
+    private final WriteThroughTableCache late;
 
-    LateRefusalQueue(StateTable table) {
-        this.late = new PrefixCache(table, LATE);
+    LateRefusalQueue(LaneStateKeyValueStore table) {
+        this.late = new WriteThroughTableCache(table, LATE);
     }
 
     void add(Refusal refusal, long order) {
@@ -32,7 +32,9 @@ final class LateRefusalQueue {
             // truncation.
             free++;
         }
-        late.put(key(free), new ReceivedReviewResponse(refusal, new LogTime(java.time.Instant.EPOCH, order)).tree());
+        late.put(
+                key(free),
+                new ReceivedReviewResponse(refusal, new EventTimeAndPosition(java.time.Instant.EPOCH, order)).tree());
     }
 
     private ReviewResponse at(long order) {

@@ -26,7 +26,7 @@ final class LogClock {
     private static final String TRUSTED_KEY = "millis";
     private static final String JUMP_KEY = "leapt";
 
-    private final StateTable table;
+    private final LaneStateKeyValueStore table;
     private Instant now;
     /**
      * The timestamp of the Kafka record at which the broker's clock jumped forward. It is present only until later
@@ -34,7 +34,7 @@ final class LogClock {
      */
     private Optional<Instant> jumpStart;
 
-    LogClock(StateTable table) {
+    LogClock(LaneStateKeyValueStore table) {
         this.table = table;
         Optional<StrictObjectReader> stored = table.get(CLOCK).map(StrictObjectReader::of);
         this.now = stored.map(fields -> Instant.ofEpochMilli(fields.integer(TRUSTED_KEY)))
@@ -51,7 +51,7 @@ final class LogClock {
      * Updates the clock from the next record's timestamps. A step backward is always accepted, because it cannot make a
      * proposal expire.
      */
-    void update(LogTime logTime) {
+    void update(EventTimeAndPosition logTime) {
         Instant appended = logTime.time();
         Optional<Instant> confirmed = logTime.sent().map(sent -> earlier(sent, appended));
         boolean jumps = confirmed.isEmpty() && !now.equals(Instant.EPOCH) && appended.isAfter(now.plus(MAX_STEADY_GAP));

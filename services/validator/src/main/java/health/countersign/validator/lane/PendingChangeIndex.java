@@ -27,12 +27,12 @@ final class PendingChangeIndex {
     private static final String CLAIM = "claim|";
     private static final String NEEDED = "needed|";
 
-    private final StateTable table;
+    private final LaneStateKeyValueStore table;
     private final ChangeIdMultimap lists;
     private final NavigableMap<Long, ChangeId> queue = new TreeMap<>();
     private final NavigableMap<Long, Set<ChangeId>> due = new TreeMap<>();
 
-    PendingChangeIndex(StateTable table) {
+    PendingChangeIndex(LaneStateKeyValueStore table) {
         this.table = table;
         this.lists = new ChangeIdMultimap(table);
         table.scan(QUEUE, (key, id) -> queue.put(number(key, QUEUE), new ChangeId((String) id)));

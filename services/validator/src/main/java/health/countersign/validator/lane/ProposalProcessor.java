@@ -45,7 +45,7 @@ final class ProposalProcessor {
             LaneStateMachine.Components components,
             EpochRegistry epochs,
             SignatureVerifier verifier,
-            StateTable table) {
+            LaneStateKeyValueStore table) {
         this.components = components;
         this.epochs = epochs;
         this.verifier = verifier;
@@ -174,14 +174,14 @@ final class ProposalProcessor {
     }
 
     /** Advances the clock from a record in {@code answers} and expires the proposals whose deadline has passed. */
-    void advanceTime(LogTime logTime, LaneOutput output) {
+    void advanceTime(EventTimeAndPosition logTime, LaneOutput output) {
         clock.update(logTime);
         for (ChangeId id : waitIndex.dueBefore(now())) {
             changes.open(id).ifPresent(change -> changeFinalizer.expire(change, output));
         }
     }
 
-    void onResponse(ReviewResponse response, LogTime logTime, LaneOutput output) {
+    void onResponse(ReviewResponse response, EventTimeAndPosition logTime, LaneOutput output) {
         advanceTime(logTime, output);
         if (!validator.hasValidSignature(response)) {
             // Report the invalid signature as a violation only if it does not match a key of an earlier epoch or of the
@@ -192,7 +192,8 @@ final class ProposalProcessor {
             }
             return;
         }
-        ReceivedReviewResponse received = new ReceivedReviewResponse(response, new LogTime(now(), logTime.order()));
+        ReceivedReviewResponse received =
+                new ReceivedReviewResponse(response, new EventTimeAndPosition(now(), logTime.order()));
         Optional<PendingChange> open = changes.open(response.change());
         if (open.isPresent()) {
             weigh(open.get(), received, output);
@@ -255,7 +256,8 @@ final class ProposalProcessor {
      * change is recorded on the ledger with the next batch. This applies only to an organization's first response to
      * the change.
      */
-    private void onLateResponse(FinalOutcome outcome, ReviewResponse response, LogTime logTime, LaneOutput output) {
+    private void onLateResponse(
+            FinalOutcome outcome, ReviewResponse response, EventTimeAndPosition logTime, LaneOutput output) {
         if (outcome.answered().contains(response.organization())) {
             republishOutcome(response.change(), outcome, output);
         } else if (!outcome.committed()) {

@@ -7,7 +7,7 @@ import java.time.Instant;
 import java.util.Map;
 
 /** A verified review response with its time and position in the event log. */
-public record ReceivedReviewResponse(ReviewResponse answer, LogTime moment) {
+public record ReceivedReviewResponse(ReviewResponse answer, EventTimeAndPosition moment) {
     public OrganizationId organization() {
         return answer.organization();
     }
@@ -29,6 +29,6 @@ public record ReceivedReviewResponse(ReviewResponse answer, LogTime moment) {
         StrictObjectReader fields = StrictObjectReader.of(tree);
         return new ReceivedReviewResponse(
                 fields.object("answer", ReviewResponse::of),
-                new LogTime(Instant.ofEpochMilli(fields.integer("at")), fields.integer("order")));
+                new EventTimeAndPosition(Instant.ofEpochMilli(fields.integer("at")), fields.integer("order")));
     }
 }

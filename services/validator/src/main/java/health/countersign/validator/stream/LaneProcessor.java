@@ -15,9 +15,9 @@ import health.countersign.platform.log.EventCodec;
 import health.countersign.platform.log.SenderTimeHeader;
 import health.countersign.platform.log.Topic;
 import health.countersign.platform.log.TopicLane;
+import health.countersign.validator.lane.EventTimeAndPosition;
 import health.countersign.validator.lane.LaneOutput;
 import health.countersign.validator.lane.LaneStateMachine;
-import health.countersign.validator.lane.LogTime;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -144,7 +144,7 @@ final class LaneProcessor implements Processor<byte[], byte[], byte[], byte[]> {
                 sendToDeadLetters(record.withValue(EventCodec.encode(List.of(event))), "event-misplaced", metadata);
                 continue;
             }
-            LaneOutput output = machine.process(event, LogTime.of(appended, sent, metadata.offset(), i));
+            LaneOutput output = machine.process(event, EventTimeAndPosition.of(appended, sent, metadata.offset(), i));
             output.violations()
                     .forEach(reason ->
                             sendToDeadLetters(record.withValue(EventCodec.encode(List.of(event))), reason, metadata));

@@ -3,7 +3,7 @@ package health.countersign.validator.stream;
 import health.countersign.domain.CanonicalJson;
 import health.countersign.json.JsonLimits;
 import health.countersign.json.StrictJson;
-import health.countersign.validator.lane.StateTable;
+import health.countersign.validator.lane.LaneStateKeyValueStore;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import org.apache.kafka.common.serialization.StringSerializer;
@@ -12,7 +12,7 @@ import org.apache.kafka.streams.state.KeyValueIterator;
 import org.apache.kafka.streams.state.KeyValueStore;
 
 /** A lane's table, stored as canonical JSON in the state store of its task. */
-record StreamsStateTable(KeyValueStore<String, byte[]> store) implements StateTable {
+record StreamsStateTable(KeyValueStore<String, byte[]> store) implements LaneStateKeyValueStore {
     private static final JsonLimits LIMITS = JsonLimits.ofBytes(4 * 1024 * 1024);
 
     @Override

@@ -16,8 +16,8 @@ import health.countersign.platform.SequentialFutures;
 import health.countersign.platform.log.EventConsumer;
 import health.countersign.platform.log.EventLog;
 import health.countersign.platform.log.EventReader;
+import health.countersign.platform.log.KafkaRecordEvents;
 import health.countersign.platform.log.LaneHandler;
-import health.countersign.platform.log.LoggedEvents;
 import health.countersign.platform.log.PoisonException;
 import health.countersign.platform.log.RecordBatch;
 import health.countersign.platform.log.Topic;
@@ -55,7 +55,7 @@ public final class LedgerWriter {
     private final Ledger ledger;
     private final InstantSource clock;
     private final VerifiedLaneLoader verifiedLanes;
-    private final List<CommitReporter> lanes = new ArrayList<>();
+    private final List<LaneCommitTracker> lanes = new ArrayList<>();
     private final Set<Integer> assigned = new HashSet<>();
     private final Set<Integer> reporting = new HashSet<>();
     private final Set<TransactionSender> senders = ConcurrentHashMap.newKeySet();
@@ -103,7 +103,7 @@ public final class LedgerWriter {
     private Future<Boolean> readOutcomes(String group) {
         return vertx.executeBlocking(verifiedLanes::read).compose(read -> {
             lanes.clear();
-            read.forEach(verifiedLane -> lanes.add(new CommitReporter(vertx, verifiedLane)));
+            read.forEach(verifiedLane -> lanes.add(new LaneCommitTracker(vertx, verifiedLane)));
             return log.bounds(TopicLane.all(Set.of(Topic.OUTCOMES), lanes.size()))
                     .compose(bounds -> {
                         Map<TopicLane, Long> from = new HashMap<>();
@@ -115,7 +115,7 @@ public final class LedgerWriter {
                         reader = opened;
                         return reader.caughtUp();
                     })
-                    .map(v -> lanes.stream().allMatch(CommitReporter::isSameLog));
+                    .map(v -> lanes.stream().allMatch(LaneCommitTracker::isSameLog));
         });
     }
 
@@ -142,7 +142,7 @@ public final class LedgerWriter {
     private final class OutcomeListener implements LaneHandler {
         @Override
         public Future<Void> handle(RecordBatch batch) {
-            for (LoggedEvents record : batch.records()) {
+            for (KafkaRecordEvents record : batch.records()) {
                 for (Event event : record.events()) {
                     if (event instanceof BatchCommitted committed) {
                         lanes.get(batch.lane())
@@ -199,8 +199,8 @@ public final class LedgerWriter {
                                 : Future.succeededFuture()));
     }
 
-    private Future<Void> write(TransactionAssembled assembled, LoggedEvents record) {
-        CommitReporter lane = lanes.get(record.position().lane());
+    private Future<Void> write(TransactionAssembled assembled, KafkaRecordEvents record) {
+        LaneCommitTracker lane = lanes.get(record.position().lane());
         if (lane.seq() >= assembled.batch().seq()) {
             return Future.succeededFuture();
         }

@@ -34,7 +34,7 @@ final class TransactionSender {
 
     private final Vertx vertx;
     private final Ledger ledger;
-    private final CommitReporter lane;
+    private final LaneCommitTracker lane;
     private final TransactionAssembled assembled;
     private final Transaction tx;
     private final InstantSource clock;
@@ -46,7 +46,7 @@ final class TransactionSender {
     TransactionSender(
             Vertx vertx,
             Ledger ledger,
-            CommitReporter lane,
+            LaneCommitTracker lane,
             TransactionAssembled assembled,
             Transaction tx,
             InstantSource clock) {

@@ -9,6 +9,7 @@ import static health.countersign.validator.MemberSigningFixture.touch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.domain.Batch;
+import health.countersign.domain.BatchSealRefusal;
 import health.countersign.domain.BatchValidityRule;
 import health.countersign.domain.Event.BatchCommitted;
 import health.countersign.domain.Event.BatchDrafted;
@@ -18,7 +19,6 @@ import health.countersign.domain.Event.ProposalRejected;
 import health.countersign.domain.Event.TransactionAssembled;
 import health.countersign.domain.Event.TransactionRefused;
 import health.countersign.domain.LedgerPosition;
-import health.countersign.domain.Objection;
 import health.countersign.domain.Proposal;
 import health.countersign.domain.Rejection;
 import health.countersign.domain.Seal;
@@ -121,8 +121,8 @@ class BatchInFlightTest {
         lane.endorse(one);
         lane.endorse(two);
         BatchDrafted drafted = lane.drafted();
-        List<Objection.Violation> violations =
-                List.of(new Objection.Violation(Optional.of(one.id()), BatchValidityRule.CARD));
+        List<BatchSealRefusal.Violation> violations =
+                List.of(new BatchSealRefusal.Violation(Optional.of(one.id()), BatchValidityRule.CARD));
 
         lane.process(new BatchObjected(lane.members.object(SOUTH, drafted.batch(), violations)));
         lane.process(new BatchObjected(lane.members.object(CLINIC, drafted.batch(), violations)));

@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import health.countersign.domain.Amendment;
 import health.countersign.domain.Batch;
 import health.countersign.domain.BatchDraftId;
+import health.countersign.domain.BatchSealRefusal;
 import health.countersign.domain.BatchValidityRule;
 import health.countersign.domain.Bytes;
 import health.countersign.domain.CardId;
@@ -29,7 +30,6 @@ import health.countersign.domain.Event.TransactionAssembled;
 import health.countersign.domain.Header;
 import health.countersign.domain.LedgerPosition;
 import health.countersign.domain.MutableLaneState;
-import health.countersign.domain.Objection;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Parties;
 import health.countersign.domain.Proposal;
@@ -160,10 +160,11 @@ class LaneEpochTest {
         endorse(addition(HOSPITAL_A));
         process(new EpochAsked(epoch.amend().agreed()));
         BatchDraftId position = draft().orElseThrow().batch();
-        List<Objection.Violation> reasons = List.of(new Objection.Violation(Optional.empty(), BatchValidityRule.LOCK));
+        List<BatchSealRefusal.Violation> reasons =
+                List.of(new BatchSealRefusal.Violation(Optional.empty(), BatchValidityRule.LOCK));
         for (OrganizationId by : List.of(CLINIC, INSURER, BILLING)) {
-            Signature signature = epoch.key(by, "approval").sign(Objection.signedBytes(position, by, reasons));
-            process(new BatchObjected(new Objection(position, by, reasons, signature)));
+            Signature signature = epoch.key(by, "approval").sign(BatchSealRefusal.signedBytes(position, by, reasons));
+            process(new BatchObjected(new BatchSealRefusal(position, by, reasons, signature)));
         }
 
         assertThat(commit("seal").changes()).hasSize(1);
@@ -283,7 +284,8 @@ class LaneEpochTest {
 
     private void process(Event event) {
         order++;
-        collect(machine.process(event, new LogTime(Instant.EPOCH.plusSeconds(1_767_000_000L + order), order)));
+        collect(machine.process(
+                event, new EventTimeAndPosition(Instant.EPOCH.plusSeconds(1_767_000_000L + order), order)));
     }
 
     private LaneOutput collect(LaneOutput output) {

@@ -67,16 +67,16 @@ final class LaneFixture {
         ledgerLane.advance("%064x".formatted(ledgerLane.seq() + 1));
     }
 
-    LogTime next() {
+    EventTimeAndPosition next() {
         order++;
-        return new LogTime(START.plusSeconds(order), order);
+        return new EventTimeAndPosition(START.plusSeconds(order), order);
     }
 
     LaneOutput process(Event event) {
         return process(event, next());
     }
 
-    LaneOutput process(Event event, LogTime logTime) {
+    LaneOutput process(Event event, EventTimeAndPosition logTime) {
         LaneOutput output = machine.process(event, logTime);
         published.addAll(output.events());
         violations.addAll(output.violations());

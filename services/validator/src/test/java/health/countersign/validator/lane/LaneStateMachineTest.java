@@ -128,12 +128,12 @@ class LaneStateMachineTest {
         Proposal opening = lane.submit(lane.members.opening(lane.card, LaneFixture.START.plusSeconds(10)));
         lane.approve(opening, SOUTH);
 
-        lane.process(new Ticked(0), new LogTime(LaneFixture.START.plusSeconds(10), 50));
+        lane.process(new Ticked(0), new EventTimeAndPosition(LaneFixture.START.plusSeconds(10), 50));
         assertThat(lane.published).isEmpty();
-        lane.process(new Ticked(0), new LogTime(LaneFixture.START.plusSeconds(11), 51));
+        lane.process(new Ticked(0), new EventTimeAndPosition(LaneFixture.START.plusSeconds(11), 51));
         lane.process(
                 new ApprovalGiven(lane.members.approve(INSURER, opening)),
-                new LogTime(LaneFixture.START.plusSeconds(12), 52));
+                new EventTimeAndPosition(LaneFixture.START.plusSeconds(12), 52));
 
         assertThat(lane.published)
                 .containsExactly(new ProposalExpired(ChangeRef.of(opening), LaneFixture.START.plusSeconds(10)));
@@ -292,7 +292,7 @@ class LaneStateMachineTest {
 
         LaneOutput output = machine.process(
                 new ProposalSubmitted(two.opening(card, LaneFixture.LATER), Bytes.of(new byte[1]), List.of()),
-                new LogTime(LaneFixture.START, 1));
+                new EventTimeAndPosition(LaneFixture.START, 1));
 
         assertThat(output.violations()).containsExactly("wrong-lane");
     }

@@ -55,7 +55,7 @@ class LostLogTest {
         lane.commitUnreported(opening, keys, entry);
 
         lane.refuse(keys, MemberSigningFixture.SOUTH, MemberSigningFixture.CLINIC);
-        lane.process(new Ticked(0), new LogTime(LaneFixture.LATER, Optional.of(LaneFixture.LATER), 1_000));
+        lane.process(new Ticked(0), new EventTimeAndPosition(LaneFixture.LATER, Optional.of(LaneFixture.LATER), 1_000));
         lane.submit(entry);
 
         assertThat(lane.published).isEmpty();
@@ -113,7 +113,7 @@ class LostLogTest {
         lane.commitUnreported(opening, keys);
         Proposal one = lane.submit(entry);
         Proposal two = lane.submit(medical(touch(lane.card, "Observation/2", null), keys.id()));
-        LogTime reused = new LogTime(LaneFixture.START.plusSeconds(1), 1_000);
+        EventTimeAndPosition reused = new EventTimeAndPosition(LaneFixture.START.plusSeconds(1), 1_000);
         for (Proposal each : List.of(one, two)) {
             lane.approve(each, MemberSigningFixture.SOUTH);
             lane.process(

@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 
 /** An in-memory table that stores serialized bytes, as the real one does. */
-final class MemoryTable implements StateTable {
+final class MemoryTable implements LaneStateKeyValueStore {
     private final TreeMap<String, byte[]> entries = new TreeMap<>();
     private final Map<String, byte[]> changelog = new HashMap<>();
     private boolean dropping;

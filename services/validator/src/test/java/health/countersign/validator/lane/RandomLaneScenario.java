@@ -3,6 +3,7 @@ package health.countersign.validator.lane;
 import static health.countersign.validator.MemberSigningFixture.ALL;
 
 import health.countersign.domain.Batch;
+import health.countersign.domain.BatchSealRefusal;
 import health.countersign.domain.BatchValidityRule;
 import health.countersign.domain.Bytes;
 import health.countersign.domain.CardId;
@@ -17,7 +18,6 @@ import health.countersign.domain.Event.ProposalSubmitted;
 import health.countersign.domain.Event.Ticked;
 import health.countersign.domain.Event.TransactionAssembled;
 import health.countersign.domain.LedgerPosition;
-import health.countersign.domain.Objection;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Proposal;
 import health.countersign.domain.ReviewResponse;
@@ -42,7 +42,7 @@ import java.util.Random;
 final class RandomLaneScenario {
 
     /** A record of one topic. */
-    record TopicRecord(Event event, LogTime moment) {}
+    record TopicRecord(Event event, EventTimeAndPosition moment) {}
 
     final LaneFixture lane = new LaneFixture();
     final Map<ChangeId, Proposal> proposals = new LinkedHashMap<>();
@@ -164,7 +164,8 @@ final class RandomLaneScenario {
 
     private TopicRecord append(int topic, Event event) {
         order++;
-        TopicRecord topicRecord = new TopicRecord(event, new LogTime(LaneFixture.START.plusSeconds(order), order));
+        TopicRecord topicRecord =
+                new TopicRecord(event, new EventTimeAndPosition(LaneFixture.START.plusSeconds(order), order));
         topics.get(topic).add(topicRecord);
         return topicRecord;
     }
@@ -215,7 +216,8 @@ final class RandomLaneScenario {
                         new BatchObjected(lane.members.object(
                                 by,
                                 drafted.batch(),
-                                List.of(new Objection.Violation(Optional.of(named), BatchValidityRule.QUORUM)))));
+                                List.of(new BatchSealRefusal.Violation(
+                                        Optional.of(named), BatchValidityRule.QUORUM)))));
             } else if (random.nextInt(10) > 1) {
                 append(2, sealed(by, drafted));
             }

@@ -133,6 +133,6 @@ class WrongClockTest {
     private void process(Event event, long second, Duration broker, Optional<Duration> sender) {
         Instant now = LaneFixture.START.plusSeconds(second);
         order++;
-        lane.process(event, new LogTime(now.plus(broker), sender.map(now::plus), order));
+        lane.process(event, new EventTimeAndPosition(now.plus(broker), sender.map(now::plus), order));
     }
 }

@@ -63,17 +63,17 @@ class LaneSnapshotTest {
         storeFirst();
 
         try (LaneSnapshotStore lanes = LaneSnapshotStore.open(directory)) {
-            CommitReporter same = reporter(lanes);
+            LaneCommitTracker same = reporter(lanes);
             assertThat(same.startOffset(new OffsetRange(0, 40))).isEqualTo(OFFSET);
             assertThat(same.isSameLog()).isFalse();
             same.onReported(outcomeOf(firstTx), OFFSET);
             assertThat(same.isSameLog()).isTrue();
 
-            CommitReporter expired = reporter(lanes);
+            LaneCommitTracker expired = reporter(lanes);
             assertThat(expired.startOffset(new OffsetRange(30, 40))).isEqualTo(30);
             assertThat(expired.isSameLog()).isTrue();
 
-            CommitReporter other = reporter(lanes);
+            LaneCommitTracker other = reporter(lanes);
             assertThat(other.startOffset(new OffsetRange(0, 5))).isZero();
             assertThat(other.isSameLog()).isFalse();
         }
@@ -114,8 +114,8 @@ class LaneSnapshotTest {
                 new LaneSnapshot(lanes, 0, genesis));
     }
 
-    private CommitReporter reporter(LaneSnapshotStore lanes) {
-        return new CommitReporter(Vertx.vertx(), verifiedLane(lanes));
+    private LaneCommitTracker reporter(LaneSnapshotStore lanes) {
+        return new LaneCommitTracker(Vertx.vertx(), verifiedLane(lanes));
     }
 
     private BatchCommitted outcomeOf(Transaction tx) {

@@ -59,7 +59,7 @@ class TransactionSenderTest {
                 vertx, BigchainDbSettings.of(new BigchainDbSettings.Node(ledgerProxy.uri(), node.eventsUri())));
         await(ledger.post(members.geneses().get(0)));
         snapshots = LaneSnapshotStore.open(directory.resolve("lanes"));
-        CommitReporter lane = new CommitReporter(
+        LaneCommitTracker lane = new LaneCommitTracker(
                 vertx,
                 new VerifiedLane(
                         new LedgerVerifier(members.consortium(), MemberSigningFixture.ED25519),

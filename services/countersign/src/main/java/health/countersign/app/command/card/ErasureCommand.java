@@ -3,12 +3,12 @@ package health.countersign.app.command.card;
 import health.countersign.app.command.option.ArgumentCheck;
 import health.countersign.app.command.option.CallerOptions;
 import health.countersign.app.command.option.CommandGroup;
+import health.countersign.app.command.option.ConsortiumStatusFormatter;
 import health.countersign.app.command.option.ServiceCommand;
-import health.countersign.app.command.option.StatusFormatter;
 import health.countersign.app.console.CommandFailure;
 import health.countersign.app.console.Console;
 import health.countersign.app.console.ExitCode;
-import health.countersign.app.console.ShellCommand;
+import health.countersign.app.console.SuggestedCommandLine;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Section;
 import io.vertx.core.json.JsonObject;
@@ -87,7 +87,7 @@ public final class ErasureCommand extends CommandGroup {
             LinkedErasureFormatter.lines(response).forEach(console::line);
             console.line("next: each other organization that holds the data must approve or refuse the erasure."
                     + " To see their responses, run:");
-            console.line("  " + caller.appendTo(ShellCommand.of("erasure", "status", change)));
+            console.line("  " + caller.appendTo(SuggestedCommandLine.of("erasure", "status", change)));
             return ExitCode.OK;
         }
 
@@ -118,7 +118,7 @@ public final class ErasureCommand extends CommandGroup {
     static final class ListUndecided extends ServiceCommand {
         @Override
         protected int run(Console console) {
-            List<JsonObject> reports = StatusFormatter.objects(
+            List<JsonObject> reports = ConsortiumStatusFormatter.objects(
                     caller.call(api -> api.get("/v1/erasures")).json().getJsonArray("erasures"));
             if (reports.isEmpty()) {
                 console.line("no pending erasures");

@@ -1,7 +1,7 @@
 package health.countersign.app.command.card;
 
 import health.countersign.app.command.option.CallerOptions;
-import health.countersign.app.command.option.StatusFormatter;
+import health.countersign.app.command.option.ConsortiumStatusFormatter;
 import health.countersign.app.console.CommandFailure;
 import health.countersign.domain.ChangeId;
 import io.vertx.core.json.JsonArray;
@@ -98,7 +98,7 @@ record ErasureReportFormatter(JsonObject report) {
     }
 
     private static Optional<JsonObject> findByHolder(String holder, JsonArray list) {
-        return StatusFormatter.objects(list).stream()
+        return ConsortiumStatusFormatter.objects(list).stream()
                 .filter(each -> holder.equals(each.getString("organization")))
                 .findFirst();
     }

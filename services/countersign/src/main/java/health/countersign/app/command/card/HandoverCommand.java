@@ -2,8 +2,8 @@ package health.countersign.app.command.card;
 
 import health.countersign.app.command.option.ArgumentCheck;
 import health.countersign.app.command.option.ConsortiumApiClient;
+import health.countersign.app.command.option.ConsortiumStatusFormatter;
 import health.countersign.app.command.option.ServiceCommand;
-import health.countersign.app.command.option.StatusFormatter;
 import health.countersign.app.console.CommandFailure;
 import health.countersign.app.console.Console;
 import health.countersign.client.Response;
@@ -104,7 +104,7 @@ public final class HandoverCommand extends ServiceCommand {
                 .getJsonArray("parties")
                 .forEach(party -> parties.add(party.toString()));
         List<String> members =
-                StatusFormatter.objects(
+                ConsortiumStatusFormatter.objects(
                                 new ConsortiumApiClient(caller).status().json().getJsonArray("members"))
                         .stream()
                         .map(member -> member.getString("id"))

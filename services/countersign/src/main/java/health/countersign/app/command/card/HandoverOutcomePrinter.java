@@ -1,6 +1,6 @@
 package health.countersign.app.command.card;
 
-import health.countersign.app.command.option.StatusFormatter;
+import health.countersign.app.command.option.ConsortiumStatusFormatter;
 import health.countersign.app.console.Console;
 import health.countersign.app.console.ExitCode;
 import io.vertx.core.json.JsonArray;
@@ -55,6 +55,6 @@ record HandoverOutcomePrinter(Console console, Function<String, JsonObject> awai
     }
 
     private static List<JsonObject> list(JsonObject response, String field) {
-        return StatusFormatter.objects(response.getJsonArray(field, new JsonArray()));
+        return ConsortiumStatusFormatter.objects(response.getJsonArray(field, new JsonArray()));
     }
 }

@@ -1,6 +1,6 @@
 package health.countersign.app.command.card;
 
-import health.countersign.app.command.option.StatusFormatter;
+import health.countersign.app.command.option.ConsortiumStatusFormatter;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
@@ -16,7 +16,7 @@ final class LinkedErasureFormatter {
      */
     static List<String> lines(JsonObject erasure) {
         return Stream.concat(
-                        StatusFormatter.objects(erasure.getJsonArray("linked", JsonArray.of())).stream()
+                        ConsortiumStatusFormatter.objects(erasure.getJsonArray("linked", JsonArray.of())).stream()
                                 .map(linked ->
                                         "  linked card %s: %s".formatted(linked.getString("card"), state(linked))),
                         erasure.getJsonArray("flags", JsonArray.of()).stream()

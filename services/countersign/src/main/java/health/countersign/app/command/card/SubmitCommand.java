@@ -1,7 +1,7 @@
 package health.countersign.app.command.card;
 
+import health.countersign.app.command.option.ConsortiumStatusFormatter;
 import health.countersign.app.command.option.ServiceCommand;
-import health.countersign.app.command.option.StatusFormatter;
 import health.countersign.app.console.CommandFailure;
 import health.countersign.app.console.Console;
 import health.countersign.app.console.ExitCode;
@@ -117,7 +117,7 @@ public final class SubmitCommand extends ServiceCommand {
 
     @Override
     protected int run(Console console) {
-        if (answers != null || files.stream().anyMatch(ClaimFileSubmitter::isX12)) {
+        if (answers != null || files.stream().anyMatch(X12ClaimFileSubmitter::isX12)) {
             return sendClaims(console);
         }
         FhirFileContents records = readRecords();
@@ -144,7 +144,7 @@ public final class SubmitCommand extends ServiceCommand {
 
     private int sendClaims(Console console) {
         for (Path file : files) {
-            if (!ClaimFileSubmitter.isX12(file)) {
+            if (!X12ClaimFileSubmitter.isX12(file)) {
                 throw CommandFailure.usage(
                         file + " is not a readable X12 file; submit X12 claims and FHIR files separately");
             }
@@ -153,7 +153,7 @@ public final class SubmitCommand extends ServiceCommand {
             throw CommandFailure.usage("--card, --base, --reason and --new-registration cannot be used with X12 files");
         }
         Duration timeout = Duration.ofSeconds(noWait ? 0 : seconds);
-        return new ClaimFileSubmitter(console, caller, timeout, Optional.ofNullable(answers))
+        return new X12ClaimFileSubmitter(console, caller, timeout, Optional.ofNullable(answers))
                 .send(files, spec.commandLine().getParseResult().hasMatchedOption("--as"));
     }
 
@@ -247,7 +247,7 @@ public final class SubmitCommand extends ServiceCommand {
     private static int printOutcome(Console console, JsonObject proposal) {
         String state = proposal.getString("state");
         console.line("state  " + state);
-        StatusFormatter.objects(proposal.getJsonArray("approvals", new JsonArray()))
+        ConsortiumStatusFormatter.objects(proposal.getJsonArray("approvals", new JsonArray()))
                 .forEach(approval -> {
                     console.line("  approved by %s (%s)"
                             .formatted(approval.getString("organization"), approval.getString("basis")));
@@ -255,8 +255,9 @@ public final class SubmitCommand extends ServiceCommand {
                             .forEach(remark -> console.line(
                                     formatRemark(approval.getString("organization"), (JsonObject) remark)));
                 });
-        for (JsonObject refusal : StatusFormatter.objects(proposal.getJsonArray("refusals", new JsonArray()))) {
-            String reasons = StatusFormatter.names(refusal.getJsonArray("reasons"));
+        for (JsonObject refusal :
+                ConsortiumStatusFormatter.objects(proposal.getJsonArray("refusals", new JsonArray()))) {
+            String reasons = ConsortiumStatusFormatter.names(refusal.getJsonArray("reasons"));
             console.line("  refused by %s: %s".formatted(refusal.getString("organization"), reasons));
         }
         if (state.equals("committed")) {

@@ -7,7 +7,7 @@ import health.countersign.app.command.option.ServiceCommand;
 import health.countersign.app.console.CommandFailure;
 import health.countersign.app.console.Console;
 import health.countersign.app.console.ExitCode;
-import health.countersign.app.console.ShellCommand;
+import health.countersign.app.console.SuggestedCommandLine;
 import health.countersign.client.ChangeEvent;
 import health.countersign.client.EventStream;
 import health.countersign.client.Problem;
@@ -138,8 +138,8 @@ public final class WatchCommand extends ServiceCommand {
     }
 
     /** Returns the command line that resumes watching after the last printed event. */
-    private ShellCommand resumeCommand() {
-        ShellCommand command = caller.appendTo(ShellCommand.of("watch"));
+    private SuggestedCommandLine resumeCommand() {
+        SuggestedCommandLine command = caller.appendTo(SuggestedCommandLine.of("watch"));
         cards.forEach(card -> command.and("--card", card));
         sections.forEach(section -> command.and("--section", section));
         organizations.forEach(organization -> command.and("--organization", organization));

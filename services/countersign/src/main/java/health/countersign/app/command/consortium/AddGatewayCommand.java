@@ -3,7 +3,7 @@ package health.countersign.app.command.consortium;
 import health.countersign.app.command.option.DirectoryOption;
 import health.countersign.app.console.Console;
 import health.countersign.app.console.ExitCode;
-import health.countersign.app.console.ShellCommand;
+import health.countersign.app.console.SuggestedCommandLine;
 import health.countersign.app.consortium.GatewaySettingsWriter;
 import health.countersign.domain.OrganizationId;
 import java.io.IOException;
@@ -49,7 +49,7 @@ final class AddGatewayCommand extends ConsortiumFileCommand {
         GatewaySettingsWriter folder = new GatewaySettingsWriter(directory.files(), new OrganizationId(organization));
         Path changed = folder.add(Optional.ofNullable(service));
         console.line("restart the service with the updated settings in " + changed + ", then run:");
-        console.line("  " + ShellCommand.of("run", "gateway", "--settings", folder.settings()));
+        console.line("  " + SuggestedCommandLine.of("run", "gateway", "--settings", folder.settings()));
         return ExitCode.OK;
     }
 }

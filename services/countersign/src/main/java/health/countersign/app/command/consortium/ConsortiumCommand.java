@@ -22,7 +22,7 @@ import picocli.CommandLine.Command;
             DraftAmendmentCommand.class,
             SignAmendmentCommand.class,
             JoinCommand.class,
-            RecoverySealCommand.class,
+            RecoveryEpochStartCommand.class,
             ConsortiumStatusCommand.class,
             AddGatewayCommand.class,
             InitCommand.class

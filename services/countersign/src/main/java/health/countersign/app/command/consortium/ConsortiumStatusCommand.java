@@ -1,11 +1,11 @@
 package health.countersign.app.command.consortium;
 
 import health.countersign.app.command.option.ConsortiumApiClient;
+import health.countersign.app.command.option.ConsortiumStatusFormatter;
 import health.countersign.app.command.option.ServiceCommand;
-import health.countersign.app.command.option.StatusFormatter;
 import health.countersign.app.console.Console;
 import health.countersign.app.console.ExitCode;
-import health.countersign.app.console.ShellCommand;
+import health.countersign.app.console.SuggestedCommandLine;
 import health.countersign.client.Response;
 import health.countersign.consortium.amendment.AmendmentFile;
 import health.countersign.consortium.amendment.AmendmentFormatter;
@@ -41,7 +41,7 @@ final class ConsortiumStatusCommand extends ServiceCommand {
         ConsortiumApiClient service = new ConsortiumApiClient(caller);
         ConsortiumHistory history = service.history();
         Response status = service.status();
-        StatusFormatter formatter = new StatusFormatter(status.json());
+        ConsortiumStatusFormatter formatter = new ConsortiumStatusFormatter(status.json());
         ConsortiumDocument document = history.latest().document();
         console.line("Consortium %s, version %d"
                 .formatted(document.version().id(), history.latest().version()));
@@ -66,7 +66,7 @@ final class ConsortiumStatusCommand extends ServiceCommand {
                             ? "\nThe consortium has not been amended yet. By signing the first"
                                     + " amendment, the members confirm that they have all upgraded their"
                                     + " software. To draft it, run: "
-                                    + caller.appendTo(ShellCommand.of("consortium", "amend"))
+                                    + caller.appendTo(SuggestedCommandLine.of("consortium", "amend"))
                             : "\nNo pending amendments");
         }
         return ExitCode.OK;

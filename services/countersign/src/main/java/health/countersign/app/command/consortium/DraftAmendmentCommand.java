@@ -5,7 +5,7 @@ import health.countersign.app.command.option.ConsortiumApiClient;
 import health.countersign.app.console.CommandFailure;
 import health.countersign.app.console.Console;
 import health.countersign.app.console.ExitCode;
-import health.countersign.app.console.ShellCommand;
+import health.countersign.app.console.SuggestedCommandLine;
 import health.countersign.app.consortium.ConsortiumDirectoryLayout;
 import health.countersign.app.consortium.MemberContactResolver;
 import health.countersign.consortium.amendment.AmendmentBuilder;
@@ -125,7 +125,7 @@ final class DraftAmendmentCommand extends ConsortiumFileCommand {
                                         + " join' and send the file back. Then sign the returned file:")
                                 .formatted(file));
         console.line("  "
-                + offline.appendTo(caller.appendTo(ShellCommand.of("consortium", "agree", file)))
+                + offline.appendTo(caller.appendTo(SuggestedCommandLine.of("consortium", "agree", file)))
                         .and("--fingerprint", draft.fingerprint()));
         return ExitCode.OK;
     }

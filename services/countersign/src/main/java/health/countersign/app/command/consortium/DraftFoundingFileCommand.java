@@ -5,11 +5,11 @@ import health.countersign.app.console.Console;
 import health.countersign.app.console.ExitCode;
 import health.countersign.consortium.founding.AgreementFileReader;
 import health.countersign.consortium.founding.AgreementFormatter;
-import health.countersign.consortium.founding.FoundingFile;
+import health.countersign.consortium.founding.FoundingDraftFile;
 import health.countersign.consortium.founding.MemberFile;
-import health.countersign.consortium.keys.Founder;
 import health.countersign.consortium.keys.FoundingAgreement;
-import health.countersign.domain.LedgerChain;
+import health.countersign.consortium.keys.FoundingOrganization;
+import health.countersign.domain.BlockchainTrustAnchor;
 import health.countersign.ledger.Ed25519;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -63,13 +63,14 @@ final class DraftFoundingFileCommand extends ConsortiumFileCommand {
         Ed25519 ed25519 = Ed25519.preferred();
         List<MemberFile> members =
                 files.stream().map(file -> MemberFile.read(file, ed25519)).toList();
-        Optional<LedgerChain> chain = chainOption.read();
-        List<Founder> founders = members.stream().map(MemberFile::founder).toList();
+        Optional<BlockchainTrustAnchor> chain = chainOption.read();
+        List<FoundingOrganization> founders =
+                members.stream().map(MemberFile::founder).toList();
         FoundingAgreement terms = id == null
                 ? AgreementFileReader.read(agreement)
                 : FoundingAgreement.withDefaults(
-                        id, founders, chain.map(LedgerChain::chain).orElse("embedded"));
-        FoundingFile draft = FoundingFile.of(terms, members, chain);
+                        id, founders, chain.map(BlockchainTrustAnchor::chain).orElse("embedded"));
+        FoundingDraftFile draft = FoundingDraftFile.of(terms, members, chain);
         draft.write(out, ed25519);
         AgreementFormatter.format(draft).forEach(console::line);
         console.line("next: send %s to every founder, who must run 'consortium sign'".formatted(out));

@@ -6,7 +6,7 @@ import health.countersign.app.consortium.ConsortiumDirectoryLayout;
 import health.countersign.app.consortium.ConsortiumSettingsWriter;
 import health.countersign.app.consortium.ProgramPorts;
 import health.countersign.consortium.founding.FounderDirectory;
-import health.countersign.consortium.founding.FoundingFile;
+import health.countersign.consortium.founding.FoundingDraftFile;
 import health.countersign.consortium.founding.MemberFile;
 import health.countersign.ledger.Ed25519;
 import java.io.IOException;
@@ -51,7 +51,7 @@ final class FinishFoundingCommand extends ConsortiumFileCommand {
     int execute(Console console) throws IOException {
         ProgramPorts ports = settings.ports();
         FounderDirectory founderDirectory = new FounderDirectory(directory, Ed25519.preferred());
-        FoundingFile signed = founderDirectory.finish(copies);
+        FoundingDraftFile signed = founderDirectory.finish(copies);
         Optional<MemberFile> own = founderDirectory.findOwnMember();
         if (own.isPresent()) {
             ConsortiumSettingsWriter folder = ConsortiumSettingsWriter.ofFounder(

@@ -1,7 +1,7 @@
 package health.countersign.app.command.consortium;
 
 import health.countersign.app.console.Console;
-import health.countersign.app.console.ShellCommand;
+import health.countersign.app.console.SuggestedCommandLine;
 import health.countersign.app.consortium.ConsortiumSettingsWriter;
 import health.countersign.app.consortium.OrganizationSettingsWriter;
 import health.countersign.app.consortium.PostgresProvisioning;
@@ -64,6 +64,6 @@ final class GeneratedSettingsOptions {
 
     String nextStep(Path directory) {
         return "next: start Kafka and the ledger, then: "
-                + backbone.appendTo(ShellCommand.of("consortium", "open", directory));
+                + backbone.appendTo(SuggestedCommandLine.of("consortium", "open", directory));
     }
 }

@@ -1,7 +1,7 @@
 package health.countersign.app.command.consortium;
 
 import health.countersign.app.console.CommandFailure;
-import health.countersign.app.console.ShellCommand;
+import health.countersign.app.console.SuggestedCommandLine;
 import health.countersign.app.consortium.InfrastructureEndpoints;
 import health.countersign.app.consortium.InfrastructureEndpoints.LedgerAddress;
 import java.net.URI;
@@ -50,7 +50,7 @@ public final class InfrastructureOptions {
      * Appends this command's {@code --ledger} and {@code --ledger-stream} values to a command line that is suggested to
      * the user.
      */
-    ShellCommand appendTo(ShellCommand command) {
+    SuggestedCommandLine appendTo(SuggestedCommandLine command) {
         ledger.forEach(api -> command.and("--ledger", api));
         streams.forEach(stream -> command.and("--ledger-stream", stream));
         return command;

@@ -1,7 +1,7 @@
 package health.countersign.app.command.consortium;
 
 import health.countersign.app.console.CommandFailure;
-import health.countersign.domain.LedgerChain;
+import health.countersign.domain.BlockchainTrustAnchor;
 import health.countersign.ledger.tendermint.TendermintRpcClient;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,11 +22,11 @@ final class LedgerChainOption {
                     + " committed each transaction. Default: none, which suits the embedded ledger.")
     private Path chain;
 
-    Optional<LedgerChain> read() {
+    Optional<BlockchainTrustAnchor> read() {
         return Optional.ofNullable(chain).map(LedgerChainOption::read);
     }
 
-    static LedgerChain read(Path genesis) {
+    static BlockchainTrustAnchor read(Path genesis) {
         try {
             return TendermintRpcClient.chain(Files.readAllBytes(genesis));
         } catch (IOException unreadable) {

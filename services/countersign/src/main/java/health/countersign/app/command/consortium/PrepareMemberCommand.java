@@ -6,7 +6,7 @@ import health.countersign.app.consortium.ConsortiumDirectoryLayout;
 import health.countersign.app.consortium.ConsortiumSettingsWriter;
 import health.countersign.consortium.founding.FounderDirectory;
 import health.countersign.consortium.founding.MemberFile;
-import health.countersign.consortium.keys.Founder;
+import health.countersign.consortium.keys.FoundingOrganization;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Role;
 import health.countersign.ledger.Ed25519;
@@ -72,7 +72,7 @@ final class PrepareMemberCommand extends ConsortiumFileCommand {
 
     @Override
     int execute(Console console) throws IOException {
-        Founder founder = new Founder(
+        FoundingOrganization founder = new FoundingOrganization(
                 new OrganizationId(id), name, roles.stream().map(Role::new).collect(Collectors.toSet()));
         ConsortiumDirectoryLayout files = new ConsortiumDirectoryLayout(directory);
         Path recovery = offline == null ? files.offline().resolve(id) : offline;

@@ -1,6 +1,6 @@
 package health.countersign.app.command.consortium;
 
-import health.countersign.app.console.ShellCommand;
+import health.countersign.app.console.SuggestedCommandLine;
 import health.countersign.app.consortium.ConsortiumDirectoryLayout;
 import health.countersign.consortium.amendment.RecoveryKeySigner;
 import health.countersign.domain.OrganizationId;
@@ -29,7 +29,7 @@ final class RecoveryKeyDirectoryOption {
     }
 
     /** Appends {@code --offline}, if the user gave it, to a command line that is suggested to the user. */
-    ShellCommand appendTo(ShellCommand command) {
+    SuggestedCommandLine appendTo(SuggestedCommandLine command) {
         return offline == null ? command : command.and("--offline", offline);
     }
 }

@@ -5,7 +5,7 @@ import health.countersign.app.command.option.ConsortiumApiClient;
 import health.countersign.app.console.CommandFailure;
 import health.countersign.app.console.Console;
 import health.countersign.app.console.ExitCode;
-import health.countersign.app.console.ShellCommand;
+import health.countersign.app.console.SuggestedCommandLine;
 import health.countersign.consortium.amendment.AmendmentFile;
 import health.countersign.consortium.amendment.AmendmentFormatter;
 import health.countersign.consortium.amendment.ConsortiumHistory;
@@ -155,7 +155,8 @@ final class SignAmendmentCommand extends ConsortiumFileCommand {
         console.line("Fingerprint of this amendment: " + file.fingerprint());
         console.line("not signed now: first confirm the amendment's fingerprint by phone with the member that"
                 + " drafted it. Then, to sign, run:");
-        ShellCommand command = ShellCommand.of("consortium", "agree").and(copies.toArray());
+        SuggestedCommandLine command =
+                SuggestedCommandLine.of("consortium", "agree").and(copies.toArray());
         console.line("  "
                 + upgrades.appendTo(offline.appendTo(caller.appendTo(command)))
                         .and("--fingerprint", file.fingerprint()));

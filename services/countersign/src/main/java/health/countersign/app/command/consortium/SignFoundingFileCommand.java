@@ -3,10 +3,10 @@ package health.countersign.app.command.consortium;
 import health.countersign.app.console.CommandFailure;
 import health.countersign.app.console.Console;
 import health.countersign.app.console.ExitCode;
-import health.countersign.app.console.ShellCommand;
+import health.countersign.app.console.SuggestedCommandLine;
 import health.countersign.consortium.founding.AgreementFormatter;
 import health.countersign.consortium.founding.FounderDirectory;
-import health.countersign.consortium.founding.FoundingFile;
+import health.countersign.consortium.founding.FoundingDraftFile;
 import health.countersign.ledger.Ed25519;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -50,7 +50,7 @@ final class SignFoundingFileCommand extends ConsortiumFileCommand {
     @Override
     int execute(Console console) throws IOException {
         FounderDirectory founderDirectory = new FounderDirectory(directory, Ed25519.preferred());
-        FoundingFile file = FoundingFile.read(copies, Ed25519.preferred());
+        FoundingDraftFile file = FoundingDraftFile.read(copies, Ed25519.preferred());
         founderDirectory.requireNamedIn(file);
         if (fingerprint != null && !fingerprint.equalsIgnoreCase(file.fingerprint())) {
             throw CommandFailure.no("not signed: --fingerprint does not match the founding file, whose fingerprint is "
@@ -61,7 +61,7 @@ final class SignFoundingFileCommand extends ConsortiumFileCommand {
             console.line("not signed yet: confirm by phone that the other founders see the same fingerprint."
                     + " To sign, run:");
             console.line("  "
-                    + ShellCommand.of("consortium", "sign", directory)
+                    + SuggestedCommandLine.of("consortium", "sign", directory)
                             .and(copies.toArray())
                             .and("--fingerprint", file.fingerprint()));
             return ExitCode.NO;

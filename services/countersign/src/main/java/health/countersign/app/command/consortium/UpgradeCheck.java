@@ -6,7 +6,7 @@ import health.countersign.app.command.option.ConsortiumApiClient;
 import health.countersign.app.console.CommandFailure;
 import health.countersign.app.console.Console;
 import health.countersign.app.console.ExitCode;
-import health.countersign.app.console.ShellCommand;
+import health.countersign.app.console.SuggestedCommandLine;
 import health.countersign.app.consortium.SettingsFile;
 import health.countersign.client.Problem;
 import health.countersign.domain.ProtocolFeature;
@@ -100,7 +100,7 @@ final class UpgradeCheck {
     }
 
     /** Appends this command's {@code --program} values to a command line that is suggested to the user. */
-    ShellCommand appendTo(ShellCommand command) {
+    SuggestedCommandLine appendTo(SuggestedCommandLine command) {
         programs.forEach(program -> command.and("--program", program));
         return command;
     }

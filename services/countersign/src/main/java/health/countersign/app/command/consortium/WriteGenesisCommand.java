@@ -4,7 +4,7 @@ import health.countersign.app.command.option.ConsoleCommand;
 import health.countersign.app.console.CommandFailure;
 import health.countersign.app.console.Console;
 import health.countersign.app.console.ExitCode;
-import health.countersign.app.console.ShellCommand;
+import health.countersign.app.console.SuggestedCommandLine;
 import health.countersign.app.consortium.ConsortiumDirectoryLayout;
 import health.countersign.app.consortium.GenesisWriter;
 import health.countersign.consortium.keys.LocalConsortiumCreator;
@@ -61,7 +61,7 @@ final class WriteGenesisCommand extends ConsoleCommand {
         } catch (NoSuchFileException missing) {
             throw CommandFailure.unreachable(
                     "cannot read a consortium from %s; finish founding it, or create a trial consortium with: %s"
-                            .formatted(directory, ShellCommand.of("consortium", "init", directory)),
+                            .formatted(directory, SuggestedCommandLine.of("consortium", "init", directory)),
                     missing);
         } catch (IOException unreadable) {
             throw CommandFailure.unreachable(

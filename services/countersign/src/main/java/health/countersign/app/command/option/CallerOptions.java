@@ -3,8 +3,8 @@ package health.countersign.app.command.option;
 import health.countersign.app.client.FutureAwaiter;
 import health.countersign.app.console.CommandFailure;
 import health.countersign.app.console.ExitCode;
-import health.countersign.app.console.ShellCommand;
-import health.countersign.app.consortium.DirectoryTokenIssuer;
+import health.countersign.app.console.SuggestedCommandLine;
+import health.countersign.app.consortium.LocalKeyTokenIssuer;
 import health.countersign.app.consortium.LocalTokenScopes;
 import health.countersign.client.ProblemException;
 import health.countersign.client.Response;
@@ -76,7 +76,7 @@ public final class CallerOptions {
      * Appends this command's {@code --dir}, {@code --as} and {@code --url} values to a command line that is suggested
      * to the user. The access token is left out.
      */
-    public ShellCommand appendTo(ShellCommand command) {
+    public SuggestedCommandLine appendTo(SuggestedCommandLine command) {
         directory.appendTo(command);
         if (organization != null
                 && !organization.equals(directory.soleOrganization().orElse(DEFAULT_ORGANIZATION))) {
@@ -119,11 +119,11 @@ public final class CallerOptions {
     }
 
     private Supplier<String> token(
-            Supplier<OrganizationId> actor, BiFunction<DirectoryTokenIssuer, OrganizationId, String> issue) {
+            Supplier<OrganizationId> actor, BiFunction<LocalKeyTokenIssuer, OrganizationId, String> issue) {
         if (token != null) {
             return () -> token;
         }
-        DirectoryTokenIssuer issuer = DirectoryTokenIssuer.of(directory.files());
+        LocalKeyTokenIssuer issuer = LocalKeyTokenIssuer.of(directory.files());
         OrganizationId id = actor.get();
         return () -> issue.apply(issuer, id);
     }

@@ -145,10 +145,12 @@ public final class ConsortiumApiClient {
                 .json()
                 .getJsonArray("stranded");
         List<String> lines = new ArrayList<>();
-        for (JsonObject section : StatusFormatter.objects(sections)) {
+        for (JsonObject section : ConsortiumStatusFormatter.objects(sections)) {
             lines.add(("After this amendment, the parties can no longer write and approve changes to section"
                             + " %s on %s, listed below; use 'countersign handover' to change their parties")
-                    .formatted(section.getString("section"), StatusFormatter.count(section.getLong("count"), "card")));
+                    .formatted(
+                            section.getString("section"),
+                            ConsortiumStatusFormatter.count(section.getLong("count"), "card")));
             section.getJsonArray("cards").forEach(card -> lines.add("  " + card));
         }
         return lines.isEmpty()

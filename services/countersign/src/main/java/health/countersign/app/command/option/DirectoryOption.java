@@ -1,7 +1,7 @@
 package health.countersign.app.command.option;
 
 import health.countersign.app.console.CommandFailure;
-import health.countersign.app.console.ShellCommand;
+import health.countersign.app.console.SuggestedCommandLine;
 import health.countersign.app.consortium.ConsortiumDirectoryLayout;
 import health.countersign.app.consortium.ProgramAddresses;
 import health.countersign.domain.OrganizationId;
@@ -37,7 +37,7 @@ public final class DirectoryOption {
                             "no consortium has been started in %s; choose another directory with --dir"
                                     .formatted(directory),
                             null)
-                    .withHint("up", ", or start one there: " + ShellCommand.of("up", "--dir", directory));
+                    .withHint("up", ", or start one there: " + SuggestedCommandLine.of("up", "--dir", directory));
         }
         try {
             return ProgramAddresses.read(file);
@@ -69,7 +69,7 @@ public final class DirectoryOption {
     }
 
     /** Appends {@code --dir} to a command line that is suggested to the user, unless the directory is the default. */
-    ShellCommand appendTo(ShellCommand command) {
+    SuggestedCommandLine appendTo(SuggestedCommandLine command) {
         return directory.equals(Path.of(DEFAULT)) ? command : command.and("--dir", directory);
     }
 }

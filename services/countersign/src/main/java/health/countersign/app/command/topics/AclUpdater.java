@@ -4,8 +4,8 @@ import health.countersign.domain.OrganizationId;
 import health.countersign.platform.access.AccessPlan;
 import health.countersign.platform.access.AccessRights;
 import health.countersign.platform.access.AccessRights.Difference;
-import health.countersign.platform.access.AclHistoryAnalyzer;
 import health.countersign.platform.access.Principal;
+import health.countersign.platform.access.RevokedAclDetector;
 import health.countersign.platform.log.EventLog;
 import health.countersign.platform.log.RecordBatch;
 import health.countersign.platform.log.Topic;
@@ -59,7 +59,7 @@ record AclUpdater(Vertx vertx, OperatorSettings settings, MembershipTracker memb
         });
     }
 
-    private Future<List<String>> update(AclHistoryAnalyzer existing, Set<String> restored) {
+    private Future<List<String>> update(RevokedAclDetector existing, Set<String> restored) {
         Set<OrganizationId> entitled = membership.entitled();
         List<String> unknown = existing.members().stream()
                 .filter(name -> !membership.knows(new OrganizationId(name)))

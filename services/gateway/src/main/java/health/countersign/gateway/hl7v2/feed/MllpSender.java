@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import health.countersign.gateway.delivery.DeliveryResult;
 import health.countersign.gateway.delivery.FhirServer;
-import health.countersign.gateway.delivery.MessageFormat;
+import health.countersign.gateway.delivery.MessageFormatHandler;
 import health.countersign.gateway.delivery.ParseResult;
 import health.countersign.gateway.hl7v2.wire.Hl7Error;
 import health.countersign.gateway.hl7v2.wire.Hl7Message;
@@ -28,10 +28,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
- * Sends outbound HL7 v2 messages to a receiving system over MLLP. It is a {@link MessageFormat}, so that these messages
- * are stored and retried like inbound ones.
+ * Sends outbound HL7 v2 messages to a receiving system over MLLP. It is a {@link MessageFormatHandler}, so that these
+ * messages are stored and retried like inbound ones.
  */
-public final class MllpSender implements MessageFormat {
+public final class MllpSender implements MessageFormatHandler {
     private static final int ACK_TIMEOUT_SECONDS = 30;
     private static final int MAX_ACK_LENGTH = 100_000;
 

@@ -10,8 +10,8 @@ import health.countersign.gateway.delivery.UnavailableException;
 import health.countersign.gateway.hl7v2.feed.CommitEventReader.Event;
 import health.countersign.gateway.journal.Journal;
 import health.countersign.platform.SequentialFutures;
-import health.countersign.platform.auth.OutboundSettings;
 import health.countersign.platform.auth.OutboundTokenProvider;
+import health.countersign.platform.auth.PeerServiceCallSettings;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -54,15 +54,15 @@ public final class OutboundFeed {
     public record FeedContext(
             Vertx vertx,
             OrganizationId self,
-            OutboundSettings tokens,
+            PeerServiceCallSettings tokens,
             InstantSource clock,
             MemberServiceConnection service,
             Journal journal,
             MessageReceiver receiver) {}
 
     public OutboundFeed(FeedContext context, FeedSettings settings, MllpSender mllpSender) {
-        OutboundSettings base = context.tokens();
-        OutboundSettings tokens = new OutboundSettings(
+        PeerServiceCallSettings base = context.tokens();
+        PeerServiceCallSettings tokens = new PeerServiceCallSettings(
                 Map.of(), settings.audience().or(base::audience), base.oauth(), base.local(), base.timeout());
         this.context = context;
         this.mllpSender = mllpSender;

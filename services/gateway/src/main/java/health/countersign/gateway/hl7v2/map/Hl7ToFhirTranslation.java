@@ -88,13 +88,14 @@ public record Hl7ToFhirTranslation(List<PatientUpdate> subjects, List<Hl7Error> 
 
     private static PatientUpdate subject(MappingContext context, SegmentGroup group) {
         String code = context.message().code();
-        Optional<ResourceUpdate> visit =
-                code.equals("ADT") ? Pv1Mapper.updated(context, group) : Pv1Mapper.referenced(context, group);
+        Optional<ResourceUpdate> visit = code.equals("ADT")
+                ? EncounterAndAdtMapper.updated(context, group)
+                : EncounterAndAdtMapper.referenced(context, group);
         List<ResourceUpdate> entries = new ArrayList<>(visit.stream().toList());
         Optional<ObjectNode> encounter = visit.map(ResourceUpdate::reference);
         entries.addAll(
                 switch (code) {
-                    case "ADT" -> Pv1Mapper.relatedEntries(context, group, visit);
+                    case "ADT" -> EncounterAndAdtMapper.relatedEntries(context, group, visit);
                     case "ORU" -> OruMapper.of(context, encounter).reports(group);
                     case "ORM", "OML" -> OrderMapper.of(context, group, encounter);
                     case "SIU" -> List.of(SiuMapper.of(context, group));

@@ -1,0 +1,72 @@
+package health.countersign.domain;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Identifies the ledger's blockchain and the nodes (Tendermint validators) that may sign its blocks. Block proofs are
+ * verified against these nodes' keys.
+ *
+ * @param chain the chain id, as in Tendermint's genesis file
+ * @param validators all Tendermint validators, sorted by address, which is the order in which blocks hash them
+ */
+public record BlockchainTrustAnchor(String chain, List<Validator> validators) {
+    private static final int MAX_CHAIN_ID_LENGTH = 50;
+    private static final int MAX_VALIDATORS = 256;
+
+    public BlockchainTrustAnchor {
+        validators = List.copyOf(validators);
+        Set<PublicKey> keys = new HashSet<>();
+        validators.forEach(validator -> keys.add(validator.key()));
+        if (!chain.matches("[!-~]{1," + MAX_CHAIN_ID_LENGTH + "}")) {
+            throw new IllegalArgumentException("a chain id must be 1 to 50 visible ASCII characters");
+        }
+        if (validators.isEmpty() || validators.size() > MAX_VALIDATORS || keys.size() != validators.size()) {
+            throw new IllegalArgumentException(
+                    "the ledger must have 1 to 256 Tendermint validators, each with a different key");
+        }
+    }
+
+    /**
+     * A ledger node that may vote for blocks (a Tendermint validator).
+     *
+     * @param power the voting power, from 1 to 2^40
+     */
+    public record Validator(PublicKey key, long power) {
+        private static final long MAX_POWER = 1L << 40;
+
+        public Validator {
+            if (power < 1 || power > MAX_POWER) {
+                throw new IllegalArgumentException("a Tendermint validator's voting power must be between 1 and 2^40");
+            }
+        }
+
+        private Object tree() {
+            return List.of(key.base64(), power);
+        }
+
+        private static Validator of(Object tree) {
+            List<?> pair = JsonTrees.tuple(tree, 2);
+            return new Validator(new PublicKey((String) pair.get(0)), (Long) pair.get(1));
+        }
+    }
+
+    /** Returns the total voting power of all Tendermint validators. */
+    public long power() {
+        return validators.stream().mapToLong(Validator::power).sum();
+    }
+
+    /** Returns this chain as the JSON tree that is stored in the consortium file and in amendments. */
+    public Map<String, Object> tree() {
+        return JsonTrees.object("chain", chain, "validators", JsonTrees.list(validators, Validator::tree));
+    }
+
+    /** Parses a chain strictly. */
+    public static BlockchainTrustAnchor of(Object tree) {
+        return StrictObjectReader.read(
+                tree,
+                fields -> new BlockchainTrustAnchor(fields.string("chain"), fields.list("validators", Validator::of)));
+    }
+}

@@ -1,0 +1,184 @@
+package health.countersign.fhirapi.plan;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.domain.CardId;
+import health.countersign.fhir.value.FhirReference;
+import health.countersign.fhirapi.person.SubjectPatientFinder;
+import health.countersign.fhirapi.plan.BundleRequest.Entry;
+import health.countersign.fhirapi.plan.BundleRequest.Sender;
+import health.countersign.fhirapi.response.CardReferenceResolver;
+import health.countersign.fhirapi.response.FhirResourceRenderer;
+import health.countersign.fhirapi.search.ResourceAccessPolicy;
+import health.countersign.platform.auth.Caller;
+import health.countersign.platform.auth.FhirAccessLevel;
+import health.countersign.platform.auth.Permission;
+import health.countersign.platform.http.Problems;
+import health.countersign.rules.resource.FhirJson;
+import health.countersign.rules.rule.ReferenceRules;
+import health.countersign.store.entry.ResourceRepository;
+import health.countersign.store.entry.StoredResource;
+import java.nio.charset.StandardCharsets;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Ensures that an access token issued to a patient writes only to that patient's own cards. The check runs before any
+ * other patient is looked up. A request that names another person gets the same 403 whether or not that person exists.
+ * The response therefore cannot reveal who is a patient.
+ */
+final class PatientTokenWriteGuard {
+    private static final String PATIENT = "Patient";
+    private static final String REFERENCE = "reference";
+    private static final String IDENTIFIER = "identifier";
+    private static final List<String> SUBJECT_ELEMENTS = List.of("subject", "patient", "beneficiary", "for");
+
+    private final ResourceRepository resources;
+    private final Sender sender;
+    private final Set<CardId> ownCards;
+
+    /** The {@code Type/id} of each Bundle entry that has passed the access check and may therefore be referenced. */
+    private final Set<String> acceptedTargets = new HashSet<>();
+
+    PatientTokenWriteGuard(ResourceRepository resources, Sender sender) {
+        this.resources = resources;
+        this.sender = sender;
+        this.ownCards = ResourceAccessPolicy.of(resources, sender.caller(), Permission.UPDATE)
+                .patient();
+    }
+
+    /**
+     * Checks that the patient's token is allowed to write to the URL of a Bundle entry with the entry's method.
+     *
+     * @throws health.countersign.platform.http.ProblemException 403 if the token is not allowed to write the resource
+     *     type, or if the target could belong to another patient
+     */
+    void checkTarget(Entry entry) {
+        if (access(entry).allMatch(FhirAccessLevel.NONE::equals)) {
+            throw Problems.forbidden("The token has no scope to write this resource type.");
+        }
+        if (!applies(entry)) {
+            return;
+        }
+        boolean byId = entry.isUpdate() && entry.condition().isEmpty();
+        boolean exists = byId && isOwn(resources.find(entry.type(), entry.urlId()));
+        // A patient who creates a resource is allowed to choose its id only if the id is a UUID. Otherwise the patient
+        // could probe guessable ids: a successful write would reveal that no other card uses the id.
+        boolean mayCreate = !entry.type().equals(PATIENT) && (!byId || FhirReference.isUuid(entry.urlId()));
+        require((exists || mayCreate) && sender.card().map(ownCards::contains).orElse(true));
+    }
+
+    /**
+     * Registers an entry of the Bundle that has passed {@link #checkTarget}, so that other entries may reference it.
+     */
+    void accept(EntryPlanState entryPlan) {
+        acceptedTargets.add(entryPlan.path());
+    }
+
+    /**
+     * Checks that a resource written with a patient's token adds no reference to another patient.
+     *
+     * @param resolver finds the stored resource that a reference points to
+     * @throws health.countersign.platform.http.ProblemException 403 if a new reference could point to another patient
+     */
+    void checkReferences(
+            EntryPlanState entryPlan, JsonNode resource, Function<FhirReference, Optional<StoredResource>> resolver) {
+        if (!applies(entryPlan.entry)) {
+            return;
+        }
+        require(entryPlan.known.isEmpty() || isOwn(entryPlan.known));
+        Set<JsonNode> stored = entryPlan.known.stream()
+                .flatMap(this::representations)
+                .flatMap(PatientTokenWriteGuard::references)
+                .collect(Collectors.toSet());
+        Set<String> ownIdentifiers = ownCards.stream()
+                .flatMap(card -> resources.ofCard(card, PATIENT).stream())
+                .flatMap(patient ->
+                        SubjectPatientFinder.identifiers(resources.tree(patient).path(IDENTIFIER)))
+                .collect(Collectors.toSet());
+        Predicate<String> isOwnTarget = text -> acceptedTargets.contains(text)
+                || isOwn(resolver.apply(FhirReference.of(text)))
+                || CardReferenceResolver.identifier(text)
+                        .filter(ownIdentifiers::contains)
+                        .isPresent();
+        require(subjects(resource)
+                .filter(subject -> !stored.contains(subject))
+                .allMatch(subject -> namesOwn(subject, isOwnTarget, ownIdentifiers)));
+        require(references(resource)
+                .filter(reference -> !stored.contains(reference) && canNamePerson(reference))
+                .allMatch(reference -> namesOwn(reference, isOwnTarget, ownIdentifiers)));
+    }
+
+    private boolean applies(Entry entry) {
+        return sender.caller().patient().isPresent() && access(entry).noneMatch(FhirAccessLevel.ALL::equals);
+    }
+
+    private Stream<FhirAccessLevel> access(Entry entry) {
+        Caller caller = sender.caller();
+        return Stream.of(Permission.CREATE, Permission.UPDATE)
+                .map(permission -> caller.access(permission, entry.type()));
+    }
+
+    private boolean isOwn(Optional<StoredResource> resource) {
+        return resource.map(StoredResource::card).filter(ownCards::contains).isPresent();
+    }
+
+    /**
+     * Returns a resource in two forms: as the REST API returns it and as the FHIR API does. A client may send back
+     * either one.
+     */
+    private Stream<JsonNode> representations(StoredResource resource) {
+        String rendered = new FhirResourceRenderer(resources).render(resource).json();
+        return Stream.of(resources.tree(resource), FhirJson.read(rendered.getBytes(StandardCharsets.UTF_8)));
+    }
+
+    private static Stream<JsonNode> subjects(JsonNode resource) {
+        return SUBJECT_ELEMENTS.stream()
+                .map(resource::path)
+                .flatMap(element -> element.isArray() ? element.valueStream() : Stream.of(element))
+                .filter(JsonNode::isObject);
+    }
+
+    /**
+     * Returns all references in a JSON tree. This includes objects that identify a Patient without a literal {@code
+     * reference} field.
+     */
+    private static Stream<JsonNode> references(JsonNode node) {
+        boolean isReference =
+                node.path(REFERENCE).isTextual() || node.path("type").asText().equals(PATIENT);
+        return Stream.concat(
+                isReference ? Stream.of(node) : Stream.empty(),
+                node.valueStream().flatMap(PatientTokenWriteGuard::references));
+    }
+
+    private static boolean canNamePerson(JsonNode reference) {
+        FhirReference target = FhirReference.of(reference.path(REFERENCE).asText());
+        return reference.path("type").asText().equals(PATIENT)
+                || (target.kind() != FhirReference.Kind.FRAGMENT && !ReferenceRules.isDirectoryData(target));
+    }
+
+    /**
+     * Returns whether a reference certainly points to the calling patient's own data. Returns false for a reference
+     * that has only a display name or points to a contained Patient. Resolving such a reference would require a search
+     * of all patients.
+     */
+    private static boolean namesOwn(JsonNode reference, Predicate<String> isOwnTarget, Set<String> ownIdentifiers) {
+        String text = reference.path(REFERENCE).asText();
+        List<String> identifiers =
+                SubjectPatientFinder.identifiers(reference.path(IDENTIFIER)).toList();
+        return ownIdentifiers.containsAll(identifiers)
+                && (text.isEmpty() ? !identifiers.isEmpty() : isOwnTarget.test(text));
+    }
+
+    private static void require(boolean own) {
+        if (!own) {
+            throw Problems.forbidden("A patient's token can write only to that patient's record, and can reference only"
+                    + " resources in that record. Reference the Patient by id, and create resources with POST.");
+        }
+    }
+}

@@ -1,0 +1,107 @@
+package health.countersign.fhirapi.plan;
+
+import com.fasterxml.jackson.core.JsonPointer;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.domain.CardId;
+import health.countersign.fhir.value.FhirReference;
+import health.countersign.fhir.value.FoundReference;
+import health.countersign.fhirapi.response.RenderedResource;
+import health.countersign.rules.resource.FhirJson;
+import health.countersign.store.content.Attachment;
+import health.countersign.store.entry.ResourceIndex;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+
+/** Normalizes a resource for comparison by removing the fields that servers assign: its id, version and update time. */
+final class ServerAssignedFieldRemover {
+    private static final String META = "meta";
+    private static final List<String> SERVER_FIELDS = List.of("versionId", "lastUpdated");
+
+    private ServerAssignedFieldRemover() {}
+
+    static ObjectNode of(JsonNode resource) {
+        ObjectNode content = ((ObjectNode) resource).objectNode();
+        content.setAll((ObjectNode) resource);
+        content.remove("id");
+        if (content.findValue("_data") != null) {
+            content = withoutFiles(content.deepCopy());
+        }
+        if (resource.path(META) instanceof ObjectNode meta) {
+            ObjectNode others = meta.objectNode();
+            others.setAll(meta);
+            others.remove(SERVER_FIELDS);
+            if (others.isEmpty()) {
+                content.remove(META);
+            } else {
+                content.set(META, others);
+            }
+        }
+        return content;
+    }
+
+    /**
+     * Prepares a resource for comparison by replacing each reference to an attachment file with a hash of its content.
+     * Attachments with the same bytes then compare equal, even if they are stored in different files.
+     */
+    private static ObjectNode withoutFiles(ObjectNode content) {
+        for (JsonNode holder : content.findParents("_data")) {
+            Attachment.of(holder.at("/_data/extension/0/valueString").asText())
+                    .ifPresent(attachment -> ((ObjectNode) holder)
+                            .put("_data", attachment.plain().hex()));
+        }
+        return content;
+    }
+
+    /**
+     * Returns a resource normalized for comparison. A reference can use an id that is unique only within the card. Such
+     * an id is replaced by the target's consortium-wide id, because some organizations know only that id.
+     */
+    static ObjectNode onCard(CardId card, JsonNode resource) {
+        ObjectNode content = of(resource).deepCopy();
+        FoundReference.in(content)
+                .filter(found -> found.reference().isLocal()
+                        && found.reference().type().isPresent()
+                        && !FhirReference.isGloballyUnique(found.reference().id()))
+                .toList()
+                .forEach(found -> {
+                    String type = found.reference().type().orElseThrow();
+                    String name =
+                            ResourceIndex.globalId(card, type, found.reference().id());
+                    ((ObjectNode) content.at(JsonPointer.compile(found.pointer()))).put("reference", type + "/" + name);
+                });
+        return content;
+    }
+
+    /**
+     * Returns whether the resource that a client sent is identical to the current version, as this server returns it on
+     * a read.
+     */
+    static boolean isEchoOf(RenderedResource current, JsonNode sent) {
+        return of(FhirJson.read(current.json().getBytes(StandardCharsets.UTF_8)))
+                .equals(of(sent));
+    }
+
+    /**
+     * Removes {@code meta.source} before comparison. Older releases added that field to a resource when they changed
+     * its id.
+     */
+    static JsonNode withoutSource(ObjectNode content) {
+        if (content.get(META) instanceof ObjectNode meta && meta.remove("source") != null && meta.isEmpty()) {
+            content.remove(META);
+        }
+        return content;
+    }
+
+    /**
+     * Returns the normalized resource without {@code meta.source} and without references, which differ from server to
+     * server.
+     */
+    static JsonNode withoutReferences(JsonNode resource) {
+        JsonNode content = withoutSource(of(resource).deepCopy());
+        FoundReference.in(content)
+                .toList()
+                .forEach(found -> ((ObjectNode) content.at(JsonPointer.compile(found.pointer()))).remove("reference"));
+        return content;
+    }
+}

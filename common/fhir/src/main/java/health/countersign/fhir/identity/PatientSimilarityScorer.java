@@ -1,0 +1,186 @@
+package health.countersign.fhir.identity;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.fhir.identity.MatchEvidence.Kind;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.apache.commons.text.similarity.JaroWinklerSimilarity;
+
+/**
+ * Scores how similar two Patients are, in order to warn about possible duplicates. A score never links cards and never
+ * selects a card for a write: only {@link PatientIdentityComparator} and people do that.
+ *
+ * <pre>{@code
+ * PatientMatch match = PatientSimilarityScorer.compare(stored, incoming);
+ * if (match.grade() != MatchGrade.CERTAINLY_NOT) {
+ *     warn(match.score(), match.reasons());
+ * }
+ * }</pre>
+ */
+public final class PatientSimilarityScorer {
+    /**
+     * The minimum points for a possible match. Two Patients score exactly this if their full names agree and their
+     * birth dates differ by a typing error.
+     */
+    private static final int POSSIBLE_POINTS = 22;
+    /** The minimum points for a probable match. The same full name plus the same birth date scores exactly this. */
+    private static final int PROBABLE_POINTS = 28;
+    /**
+     * The maximum points that household data, such as address and phone, can contribute. The cap keeps relatives with
+     * different given names and birth dates from being reported as duplicates.
+     */
+    private static final int MAX_HOUSEHOLD_POINTS = 17;
+
+    private static final double POINTS_TO_DOUBLE_THE_ODDS = 4;
+    private static final double MIN_NAME_SIMILARITY = 0.85;
+    private static final double MIN_STREET_SIMILARITY = 0.6;
+    private static final JaroWinklerSimilarity JARO_WINKLER = new JaroWinklerSimilarity();
+
+    private PatientSimilarityScorer() {}
+
+    /** Compares two Patients. The order of the arguments does not matter. Malformed elements cause no exception. */
+    public static PatientMatch compare(JsonNode one, JsonNode other) {
+        return compare(NormalizedPatientProfile.of(one), NormalizedPatientProfile.of(other));
+    }
+
+    /** Compares two Patients whose profiles are already extracted. */
+    public static PatientMatch compare(NormalizedPatientProfile one, NormalizedPatientProfile other) {
+        IdentityDecision identity = PatientIdentityComparator.compare(one.demographics(), other.demographics());
+        Set<MatchEvidence> evidence = EnumSet.noneOf(MatchEvidence.class);
+        identity.reasons().forEach(reason -> MatchEvidence.of(reason).ifPresent(evidence::add));
+        addResemblingNames(evidence, one, other);
+        addContactDetails(evidence, one, other);
+        addIdentifiers(evidence, identity, one, other);
+        if (differ(one.suffixes(), other.suffixes())) {
+            evidence.add(MatchEvidence.DIFFERENT_SUFFIX);
+        }
+        return identity.isSameByIdentifier()
+                ? new PatientMatch(MatchGrade.CERTAIN, 1, List.copyOf(evidence))
+                : grade(List.copyOf(evidence));
+    }
+
+    private static PatientMatch grade(List<MatchEvidence> evidence) {
+        int household = evidence.stream()
+                .filter(finding -> finding.kind() == Kind.HOUSEHOLD)
+                .mapToInt(MatchEvidence::points)
+                .sum();
+        int points =
+                evidence.stream().mapToInt(MatchEvidence::points).sum() - Math.max(0, household - MAX_HOUSEHOLD_POINTS);
+        Set<Kind> kinds = evidence.stream().map(MatchEvidence::kind).collect(Collectors.toSet());
+        if (points < POSSIBLE_POINTS || !kinds.contains(Kind.PERSONAL)) {
+            return new PatientMatch(MatchGrade.CERTAINLY_NOT, score(Math.min(points, POSSIBLE_POINTS - 1)), evidence);
+        }
+        boolean probable = points >= PROBABLE_POINTS && !kinds.contains(Kind.DOUBT);
+        return new PatientMatch(probable ? MatchGrade.PROBABLE : MatchGrade.POSSIBLE, score(points), evidence);
+    }
+
+    private static double score(int points) {
+        double odds = Math.pow(2, (points - POSSIBLE_POINTS) / POINTS_TO_DOUBLE_THE_ODDS);
+        return Math.min(99, Math.round(100 * odds / (1 + odds))) / 100.0;
+    }
+
+    /**
+     * Reclassifies "different name" evidence as "resembling name" if the names are similar, such as Mika and Mila. The
+     * evidence comes from {@link PatientIdentityComparator}, which is strict because such names might belong to
+     * siblings. This class only warns of possible duplicates, so it can be more tolerant.
+     */
+    private static void addResemblingNames(
+            Set<MatchEvidence> evidence, NormalizedPatientProfile one, NormalizedPatientProfile other) {
+        if (evidence.contains(MatchEvidence.DIFFERENT_GIVEN_NAME)
+                && resemble(one, other, NormalizedPatientProfile::givenNames)) {
+            evidence.remove(MatchEvidence.DIFFERENT_GIVEN_NAME);
+            evidence.add(MatchEvidence.RESEMBLING_GIVEN_NAME);
+        }
+        if (evidence.contains(MatchEvidence.DIFFERENT_FAMILY_NAME)
+                && resemble(one, other, NormalizedPatientProfile::familyNames)) {
+            evidence.remove(MatchEvidence.DIFFERENT_FAMILY_NAME);
+            evidence.add(MatchEvidence.RESEMBLING_FAMILY_NAME);
+        }
+    }
+
+    /**
+     * Returns whether the Patients are similar in the selected name part (given or family). Also returns true if their
+     * given and family names appear to be swapped.
+     */
+    private static boolean resemble(
+            NormalizedPatientProfile one,
+            NormalizedPatientProfile other,
+            Function<NormalizedPatientProfile, Set<String>> part) {
+        return resemble(part.apply(one), part.apply(other))
+                || (resemble(one.givenNames(), other.familyNames()) && resemble(one.familyNames(), other.givenNames()));
+    }
+
+    private static boolean resemble(Set<String> words, Set<String> others) {
+        return words.stream()
+                .anyMatch(word -> others.stream()
+                        .anyMatch(other -> NameVariantMatcher.isOneEditApart(word, other, true)
+                                || Math.max(JARO_WINKLER.apply(word, other), JARO_WINKLER.apply(other, word))
+                                        >= MIN_NAME_SIMILARITY));
+    }
+
+    private static void addContactDetails(
+            Set<MatchEvidence> evidence, NormalizedPatientProfile one, NormalizedPatientProfile other) {
+        if (!one.streets().isEmpty() && !other.streets().isEmpty()) {
+            boolean same = one.streets().stream()
+                    .anyMatch(street -> other.streets().stream().anyMatch(theirs -> areSimilarStreets(street, theirs)));
+            evidence.add(same ? MatchEvidence.SAME_STREET : MatchEvidence.DIFFERENT_STREET);
+        }
+        if (!Collections.disjoint(one.postalCodes(), other.postalCodes())) {
+            evidence.add(MatchEvidence.SAME_POSTAL_CODE);
+        }
+        if (!Collections.disjoint(one.cities(), other.cities())) {
+            evidence.add(MatchEvidence.SAME_CITY);
+        }
+        if (!Collections.disjoint(one.phones(), other.phones())) {
+            evidence.add(MatchEvidence.SAME_PHONE);
+        }
+    }
+
+    /**
+     * Returns whether two street addresses are similar. Uses the Dice coefficient of letter pairs, which tolerates
+     * typing errors and reordered address lines.
+     */
+    private static boolean areSimilarStreets(String one, String other) {
+        Set<String> pairs = letterPairs(one);
+        Set<String> otherPairs = letterPairs(other);
+        long shared = pairs.stream().filter(otherPairs::contains).count();
+        return shared > 0 && 2.0 * shared / (pairs.size() + otherPairs.size()) >= MIN_STREET_SIMILARITY;
+    }
+
+    private static Set<String> letterPairs(String text) {
+        return IntStream.range(1, text.length())
+                .mapToObj(end -> text.substring(end - 1, end + 1))
+                .collect(Collectors.toSet());
+    }
+
+    private static void addIdentifiers(
+            Set<MatchEvidence> evidence,
+            IdentityDecision identity,
+            NormalizedPatientProfile one,
+            NormalizedPatientProfile other) {
+        boolean shared = one.identifiers().stream()
+                .anyMatch(own -> other.identifiers().stream()
+                        .anyMatch(theirs -> own.key().equals(theirs.key())));
+        if (identity.has(IdentityReason.IDENTIFIER_SHARED)
+                || (shared && !identity.has(IdentityReason.FAMILY_IDENTIFIER_SHARED))) {
+            evidence.add(MatchEvidence.SAME_IDENTIFIER);
+        }
+        Set<String> systems = new HashSet<>(one.identifierSystems());
+        systems.retainAll(other.identifierSystems());
+        if (systems.stream().anyMatch(system -> differ(one.identifierValues(system), other.identifierValues(system)))) {
+            boolean similar = one.identifiers().stream()
+                    .anyMatch(own -> other.identifiers().stream().anyMatch(own::isTypingErrorOf));
+            evidence.add(similar ? MatchEvidence.SIMILAR_IDENTIFIER : MatchEvidence.DIFFERENT_IDENTIFIER);
+        }
+    }
+
+    private static boolean differ(Set<String> one, Set<String> other) {
+        return !one.isEmpty() && !other.isEmpty() && Collections.disjoint(one, other);
+    }
+}

@@ -1,0 +1,70 @@
+package health.countersign.member.api;
+
+import health.countersign.member.attachment.AttachmentFileService;
+import health.countersign.platform.http.ApiResponse;
+import health.countersign.store.content.Attachment;
+import health.countersign.store.content.Attachment.AttachmentField;
+import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.ext.web.RoutingContext;
+import java.util.Base64;
+import java.util.List;
+
+/**
+ * Streams a JSON response, and restores the inline {@code data} that was moved to attachment files. Only one chunk of
+ * one file is in memory at a time. If a file turns out to be damaged, the connection is closed.
+ *
+ * @param keepsReferences whether the file reference in {@code _data} is kept next to the restored {@code data}
+ */
+public record AttachmentInliningResponseWriter(AttachmentFileService files, boolean keepsReferences) {
+    private static final String MISSING =
+            "199 - \"Attachment data is missing because this service has not fetched the file yet\"";
+
+    /**
+     * Sends the response with its attachment data restored inline. Adds a {@code Warning} header if some data cannot be
+     * restored.
+     *
+     * @param all every reference to an attachment file in the response body, in order
+     * @param replaced the file references to rewrite. A reference in the JSON field {@code _data} is expanded to inline
+     *     {@code data}. A reference in the field {@code _url} is removed.
+     */
+    public Future<Void> send(
+            RoutingContext context, ApiResponse response, List<AttachmentField> all, List<AttachmentField> replaced) {
+        boolean complete = inlineCount(all) == inlineCount(replaced);
+        StreamedResponse output =
+                new StreamedResponse(context, complete ? response : response.with("warning", MISSING));
+        Buffer json = response.body();
+        Future<Void> sent = Future.succeededFuture();
+        int copied = 0;
+        for (AttachmentField attachmentField : replaced) {
+            Buffer before = json.slice(copied, attachmentField.begin());
+            sent = sent.compose(v -> attachmentField.inline()
+                    ? writeData(output.add(before), attachmentField.attachment())
+                    : Future.succeededFuture(output.add(before)).mapEmpty());
+            copied = resumeAt(attachmentField);
+        }
+        Buffer rest = json.slice(copied, json.length());
+        return output.end(sent.onSuccess(v -> output.add(rest)));
+    }
+
+    /**
+     * Returns the offset in the JSON body at which copying resumes after a file reference. If an {@code _url} field is
+     * removed, the comma after it is skipped too.
+     */
+    private int resumeAt(AttachmentField reference) {
+        if (!reference.inline()) {
+            return reference.end() + 1;
+        }
+        return keepsReferences ? reference.begin() : reference.end();
+    }
+
+    private static long inlineCount(List<AttachmentField> references) {
+        return references.stream().filter(AttachmentField::inline).count();
+    }
+
+    private Future<Void> writeData(StreamedResponse output, Attachment attachment) {
+        output.add(Buffer.buffer("\"data\":\""));
+        return files.read(attachment, chunk -> output.write(Base64.getEncoder().encode(chunk)))
+                .onSuccess(v -> output.add(Buffer.buffer(keepsReferences ? "\"," : "\"")));
+    }
+}

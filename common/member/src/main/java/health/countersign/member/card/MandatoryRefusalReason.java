@@ -1,0 +1,73 @@
+package health.countersign.member.card;
+
+import health.countersign.domain.ReviewFinding;
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
+
+/** Reasons for which every organization refuses a change, regardless of its own review rules. */
+public enum MandatoryRefusalReason {
+    CONSORTIUM_CHANGED("The change was created under a version of the consortium document that is not in force."),
+    POLICY_OTHER("The approval policy stated in the change differs from the policy in force for its section."),
+    AUTHOR_NOT_ENTITLED("The author is not allowed to write this section, or is not a party to the card."),
+    POLICY_UNSATISFIABLE("The card's parties cannot provide valid approvals for this section. Either they cannot"
+            + " satisfy its approval policy, or they could satisfy it without any approver being able to"
+            + " read the section."),
+    PARTIES_DIFFER("The parties listed in the change differ from the card's parties."),
+    HANDOVER_UNFIT("The card's parties cannot be changed as requested. Either a new party is not a consortium"
+            + " member, or the new parties could not approve further changes to the card."),
+    FORM_NOT_AGREED("The change uses a protocol feature that the consortium has not enabled."),
+    CONSENT_MISSING(
+            "An organization that is not a party to the card could read the change, but no Consent permits this."),
+    SECTION_ERASED("The card has been erased, or the change was written before its section was erased."),
+    MUST_KEEP("The data cannot be erased yet, because the refusing organization must retain it."
+            + " The 'pointer' field gives the retention date."),
+    CARD_NOT_OPEN("The card does not exist yet, and the change does not create it."),
+    CARD_ALREADY_OPEN("The change tries to create a card that already exists."),
+    SECTION_WITHOUT_KEYS("The section has no encryption keys yet, and the change does not provide them."),
+    DEADLINE_TOO_FAR("The change's deadline is more than 30 days in the future."),
+    DEADLINE_PASSED("The change's deadline had already passed when it was appended to the event log."),
+    UNKNOWN_REQUIREMENT("The change depends on another change that had not been submitted before it."),
+    REQUIREMENT_REJECTED("The change depends on another change that was rejected or has expired."),
+    STALE_BASE("The change is based on an outdated version of an entry or other data that it modifies."),
+    UNKNOWN_BASE("The change is based on an unknown version of an entry or other data that it modifies."),
+    KEY_UNUSABLE("The section keys that the change provides are unusable."),
+    CONTENT_UNREADABLE(
+            "The change's content is malformed, or cannot be decrypted with the key that the change specifies."),
+    COMMITMENT_DIFFERS("The change's content does not match the content hash in its header."),
+    TOUCHES_DIFFER("The change's header does not list the same entries and business events as its content."),
+    SECTION_OTHER("An entry belongs in a different section than the one that the change writes."),
+    TYPE_UNSUPPORTED("The entry's resource type is not supported in any section."),
+    CITATION_FALSE("A citation (proof of an entry in an earlier change) does not match that change, or refers to"
+            + " another card."),
+    CITATION_UNCONFIRMED("The change includes proof of an entry (a citation) from another change."
+            + " That other change is neither committed nor listed as a dependency."),
+    ATTACHMENT_UNREADABLE(
+            "An attachment file cannot be decrypted, or does not have the size and hash that its entry states."),
+    ATTACHMENT_NOT_KEPT("The reviewing organization has no storage configured for attachment files."),
+    REVIEW_FAILED("The review failed with an internal error, so the change is refused as a precaution.");
+
+    private final String code = name().toLowerCase(Locale.ROOT).replace('_', '-');
+    private final String description;
+
+    MandatoryRefusalReason(String description) {
+        this.description = description;
+    }
+
+    public ReviewFinding finding() {
+        return ReviewFinding.of(code);
+    }
+
+    public ReviewFinding at(String pointer) {
+        return new ReviewFinding(code, pointer);
+    }
+
+    /** Returns the description of each reason, keyed by its code. */
+    public static Map<String, String> catalog() {
+        Map<String, String> catalog = new LinkedHashMap<>();
+        for (MandatoryRefusalReason reason : values()) {
+            catalog.put(reason.code, reason.description);
+        }
+        return catalog;
+    }
+}

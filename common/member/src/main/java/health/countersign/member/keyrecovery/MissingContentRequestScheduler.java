@@ -1,0 +1,115 @@
+package health.countersign.member.keyrecovery;
+
+import health.countersign.consortium.keys.OrganizationKeys;
+import health.countersign.domain.Backoff;
+import health.countersign.domain.BoundedMap;
+import health.countersign.domain.ChangeId;
+import health.countersign.domain.Epoch;
+import health.countersign.domain.KeyRequest;
+import health.countersign.domain.Signature;
+import health.countersign.member.identity.LocalMember;
+import health.countersign.store.engine.SqlSession;
+import health.countersign.store.ledger.MissingContentTable;
+import health.countersign.store.ledger.MissingContentTable.MissingContent;
+import health.countersign.store.proposal.ContentState;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/**
+ * Decides when this organization requests missing keys and contents. It scans the changes with missing content page by
+ * page. A change is requested only if it is still missing at the next poll, because content often arrives without a
+ * request. Unsuccessful requests are repeated with exponential backoff.
+ */
+final class MissingContentRequestScheduler {
+    private static final int PAGE_SIZE = 1_000;
+    private static final Backoff RETRY_POLLS = Backoff.doubling(12, 3_072);
+    private static final int MAX_SECTIONS = 50_000;
+    private static final Signature UNSIGNED = Signature.of(new byte[64]);
+
+    /**
+     * The retry state of a request for a card section's missing data.
+     *
+     * @param attempts the number of unsuccessful requests so far
+     * @param nextPoll the number of the first polling cycle in which the request can be repeated
+     */
+    private record RetryState(int attempts, long nextPoll) {}
+
+    private final LocalMember self;
+    private final Map<KeyRequestKey, RetryState> retries = BoundedMap.lru(MAX_SECTIONS);
+    private List<MissingContent> candidates = List.of();
+    private Optional<ChangeId> last = Optional.empty();
+    private long poll;
+    private long version = 1;
+
+    MissingContentRequestScheduler(LocalMember self) {
+        this.self = self;
+    }
+
+    /** Returns the requests that are due. Only one thread calls it at a time. */
+    synchronized List<KeyRequest> dueRequests(SqlSession session) {
+        poll++;
+        Epoch epoch = self.epoch();
+        if (epoch.version() > version) {
+            version = epoch.version();
+            retries.clear(); // reset the backoff: requests made under an earlier consortium version get no response
+        }
+        Optional<OrganizationKeys> own = self.keys(epoch);
+        if (own.isEmpty()) {
+            return List.of();
+        }
+        MissingContentTable missing = new MissingContentTable(session);
+        Map<String, List<MissingContent>> sections = new TreeMap<>();
+        candidates.stream()
+                .filter(candidate -> candidate.reason() != ContentState.DAMAGED)
+                .filter(candidate -> missing.contains(candidate.change()))
+                .forEach(candidate -> sections.computeIfAbsent(keyOf(candidate).key(), key -> new ArrayList<>())
+                        .add(candidate));
+        candidates = missing.after(last, PAGE_SIZE);
+        last = candidates.size() < PAGE_SIZE
+                ? Optional.empty()
+                : Optional.of(candidates.get(PAGE_SIZE - 1).change());
+        return sections.values().stream()
+                .map(ofSection -> request(ofSection, epoch, own.get()))
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    /** Resets the backoff of the card sections for which a request succeeded, because more data may follow. */
+    synchronized void resetBackoff(Collection<KeyRequestKey> sections) {
+        retries.keySet().removeAll(sections);
+    }
+
+    private Optional<KeyRequest> request(List<MissingContent> ofSection, Epoch epoch, OrganizationKeys own) {
+        KeyRequestKey requestKey = keyOf(ofSection.get(0));
+        RetryState before = retries.getOrDefault(requestKey, new RetryState(0, poll));
+        if (poll < before.nextPoll()) {
+            return Optional.empty();
+        }
+        long backoff = RETRY_POLLS.delay(before.attempts());
+        retries.put(requestKey, new RetryState(before.attempts() + 1, poll + backoff));
+        List<ChangeId> contents = ofSection.stream()
+                .filter(missing -> missing.reason() == ContentState.UNAVAILABLE)
+                .map(MissingContent::change)
+                .sorted()
+                .limit(KeyRequest.MAX_CONTENTS)
+                .toList();
+        Function<Signature, KeyRequest> request = signature -> new KeyRequest(
+                epoch.document().version(),
+                requestKey.card(),
+                requestKey.section(),
+                requestKey.reader(),
+                contents,
+                before.attempts(),
+                signature);
+        return Optional.of(request.apply(self.sign(own, request.apply(UNSIGNED).signedBytes())));
+    }
+
+    private KeyRequestKey keyOf(MissingContent missing) {
+        return new KeyRequestKey(missing.card(), missing.section(), self.id());
+    }
+}

@@ -1,0 +1,239 @@
+package health.countersign.member.keyrecovery;
+
+import health.countersign.domain.ErasureReceipt;
+import health.countersign.domain.Event;
+import health.countersign.domain.Event.KeysAsked;
+import health.countersign.domain.Event.KeysGiven;
+import health.countersign.domain.KeyRequest;
+import health.countersign.domain.ReviewResponse;
+import health.countersign.member.identity.LocalMember;
+import health.countersign.member.reviewer.Reviewer;
+import health.countersign.member.runtime.MemberServiceDependencies;
+import health.countersign.platform.SequentialFutures;
+import health.countersign.platform.log.EventConsumer;
+import health.countersign.platform.log.EventLog;
+import health.countersign.platform.log.KafkaRecordEvents;
+import health.countersign.platform.log.PoisonException;
+import health.countersign.platform.log.RecordBatch;
+import health.countersign.platform.log.Topic;
+import io.vertx.core.Future;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Requests missing section keys and change contents from other organizations, and responds to their requests. */
+public final class MissingDataRecoveryService {
+    private static final long POLL_MILLIS = 5_000;
+    private static final int POLLS_PER_TOPIC_CHECK = 60;
+    /**
+     * The minimum delay in milliseconds before an organization responds to a request for missing keys. The delay gives
+     * it time to notice that another organization has already responded.
+     */
+    private static final long FIRST_TURN_MILLIS = 1_000;
+
+    private static final long TURN_MILLIS = 10_000;
+    private static final Logger LOG = LoggerFactory.getLogger(MissingDataRecoveryService.class);
+
+    private final LocalMember self;
+    private final MemberServiceDependencies memberContext;
+    private final EventLog log;
+    private final Reviewer reviewer;
+    private final Function<ErasureReceipt, Future<Void>> receipts;
+    private final MissingContentRequestScheduler keyRequests;
+    private final Map<KeyRequestKey, Long> responseTimers = new HashMap<>();
+    private String group;
+    private BooleanSupplier caughtUp;
+    private Future<?> polling = Future.succeededFuture();
+    private EventConsumer consumer;
+    private long polls;
+    private long timer;
+
+    /**
+     * Creates the service.
+     *
+     * @param receipts receives erasure receipts (signed confirmations of deletion), which share a Kafka topic with key
+     *     requests
+     */
+    public MissingDataRecoveryService(
+            LocalMember self,
+            MemberServiceDependencies memberContext,
+            Reviewer reviewer,
+            Function<ErasureReceipt, Future<Void>> receipts) {
+        this.receipts = receipts;
+        this.self = self;
+        this.memberContext = memberContext;
+        this.log = memberContext.log().optionalView();
+        this.reviewer = reviewer;
+        this.keyRequests = new MissingContentRequestScheduler(self);
+    }
+
+    /**
+     * Starts polling for missing data and responding to other organizations' requests.
+     *
+     * @param group a dedicated consumer group, so that problems with the key request topic do not affect other topics
+     * @param caughtUp whether the local database has caught up with Kafka and the ledger. Once it has, any data that is
+     *     still missing must be requested from other organizations.
+     */
+    public void start(String group, BooleanSupplier caughtUp) {
+        this.group = group;
+        this.caughtUp = caughtUp;
+        timer = memberContext.vertx().setPeriodic(0, POLL_MILLIS, tick -> poll());
+    }
+
+    public Future<Void> stop() {
+        memberContext.vertx().cancelTimer(timer);
+        responseTimers.values().forEach(memberContext.vertx()::cancelTimer);
+        return consumer == null ? Future.succeededFuture() : consumer.close();
+    }
+
+    private void poll() {
+        if (!polling.isComplete()) {
+            return;
+        }
+        polling = (consumer == null ? join() : sendRequest())
+                .onFailure(failure -> LOG.atInfo()
+                        .addKeyValue("failure", failure.getClass().getSimpleName())
+                        .log("failed to request missing keys; retrying later"));
+    }
+
+    private Future<?> join() {
+        boolean due = polls % POLLS_PER_TOPIC_CHECK == 0;
+        polls++;
+        return due ? log.canReadAndWrite(Topic.KEYS).compose(this::join) : Future.succeededFuture();
+    }
+
+    private Future<?> join(boolean usable) {
+        if (usable) {
+            return log.consume(group, Set.of(Topic.KEYS), this::handle).onSuccess(joined -> consumer = joined);
+        }
+        LOG.atWarn()
+                .addKeyValue("topic", Topic.KEYS.wire())
+                .log("cannot request or share missing encryption keys and change contents: their Kafka"
+                        + " topic does not exist, or this service lacks the ACLs to read and write it;"
+                        + " the operator must run './countersign topics create --rights'");
+        return Future.succeededFuture();
+    }
+
+    private Future<?> sendRequest() {
+        return caughtUp.getAsBoolean()
+                ? memberContext
+                        .store()
+                        .read(keyRequests::dueRequests)
+                        .compose(requests -> Future.join(
+                                requests.stream().map(this::sendRequest).toList()))
+                : Future.succeededFuture();
+    }
+
+    private Future<?> sendRequest(KeyRequest request) {
+        LOG.atInfo()
+                .addKeyValue("card", request.card())
+                .addKeyValue("section", request.section())
+                .addKeyValue("contents", request.contents().size())
+                .log("requesting missing encryption keys or change contents from other organizations");
+        return log.append(
+                Topic.KEYS,
+                self.lane(request.card()),
+                KeyRequestKey.of(request).key(),
+                List.of(new KeysAsked(request)));
+    }
+
+    private Future<Void> handle(RecordBatch poll) {
+        return SequentialFutures.each(
+                poll.records(),
+                record -> record.events().stream().allMatch(Topic.KEYS::accepts)
+                        ? handle(poll.lane(), record)
+                        : Future.failedFuture(new PoisonException(record.position(), "event-misplaced")));
+    }
+
+    private Future<Void> handle(int lane, KafkaRecordEvents record) {
+        for (Event event : record.events()) {
+            if (event instanceof KeysAsked asked) {
+                return memberContext
+                        .store()
+                        .read(session -> new MissingKeyAndContentProvider(self, session).responderRank(asked.request()))
+                        .onSuccess(turn -> turn.ifPresent(rank -> scheduleResponse(asked.request(), rank)))
+                        .mapEmpty();
+            } else if (event instanceof Event.ErasureConfirmed confirmed) {
+                return receipts.apply(confirmed.receipt());
+            } else if (event instanceof KeysGiven given) {
+                cancelResponse(KeyRequestKey.of(given));
+            }
+        }
+        return memberContext
+                .store()
+                .read(session -> new KeyRecoveryReceiver(self, session).hasMissingData(record.events()))
+                .compose(lacks -> lacks ? importRecord(lane, record) : Future.succeededFuture());
+    }
+
+    private Future<Void> importRecord(int lane, KafkaRecordEvents record) {
+        return memberContext
+                .store()
+                .write(session -> new KeyRecoveryReceiver(self, session).importData(record, reviewer))
+                .compose(importResult -> {
+                    keyRequests.resetBackoff(importResult.sections());
+                    importResult
+                            .sections()
+                            .forEach(requestKey -> memberContext.waiters().signal(requestKey.card()));
+                    List<Event> responses = importResult.responses().stream()
+                            .map(ReviewResponse::event)
+                            .toList();
+                    return responses.isEmpty()
+                            ? Future.succeededFuture()
+                            : memberContext
+                                    .log()
+                                    .appendAll(Topic.ANSWERS, lane, self.id().value(), responses);
+                });
+    }
+
+    /**
+     * Schedules this organization's response to a request for missing keys. A higher {@code rank} means a longer delay.
+     * One response is enough, so this organization stays silent if a lower-ranked organization has responded by then.
+     */
+    private void scheduleResponse(KeyRequest request, int rank) {
+        KeyRequestKey requestKey = KeyRequestKey.of(request);
+        cancelResponse(requestKey);
+        long delay = FIRST_TURN_MILLIS + rank * TURN_MILLIS;
+        responseTimers.put(requestKey, memberContext.vertx().setTimer(delay, fired -> {
+            responseTimers.remove(requestKey);
+            respond(request)
+                    .onFailure(failure -> LOG.atInfo()
+                            .addKeyValue("failure", failure.getClass().getSimpleName())
+                            .log("failed to send encryption keys to an organization that requested"
+                                    + " them; it will request them again"));
+        }));
+    }
+
+    private void cancelResponse(KeyRequestKey requestKey) {
+        Long waiting = responseTimers.remove(requestKey);
+        if (waiting != null) {
+            memberContext.vertx().cancelTimer(waiting);
+        }
+    }
+
+    private Future<?> respond(KeyRequest request) {
+        KeyRequestKey requestKey = KeyRequestKey.of(request);
+        int lane = self.lane(requestKey.card());
+        return memberContext
+                .store()
+                .read(session -> new MissingKeyAndContentProvider(self, session).respond(request))
+                .compose(payload -> {
+                    if (payload.isEmpty()) {
+                        return Future.succeededFuture();
+                    }
+                    List<Event> contents = payload.get().contents();
+                    List<List<Event>> keys = payload.get().keys();
+                    return Future.all(IntStream.range(0, keys.size())
+                                    .mapToObj(age -> log.append(Topic.KEYS, lane, requestKey.key(age), keys.get(age)))
+                                    .toList())
+                            .compose(given -> contents.isEmpty()
+                                    ? Future.succeededFuture()
+                                    : log.appendAll(Topic.KEYS, lane, requestKey.contentsKey(), contents));
+                });
+    }
+}

@@ -1,0 +1,137 @@
+package health.countersign.member.keyrecovery;
+
+import health.countersign.consortium.keys.KeyWrapper;
+import health.countersign.consortium.keys.OrganizationKeys;
+import health.countersign.domain.Bytes;
+import health.countersign.domain.CardId;
+import health.countersign.domain.ChangeId;
+import health.countersign.domain.Epoch;
+import health.countersign.domain.Event;
+import health.countersign.domain.Event.ContentGiven;
+import health.countersign.domain.Event.KeysGiven;
+import health.countersign.domain.KeyRequest;
+import health.countersign.domain.Organization;
+import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Proposal;
+import health.countersign.domain.Section;
+import health.countersign.domain.Wrap.Purpose;
+import health.countersign.member.card.ConsentAccessEvaluator;
+import health.countersign.member.card.HistoryAccessPolicy;
+import health.countersign.member.identity.LocalMember;
+import health.countersign.platform.operations.WallClock;
+import health.countersign.store.engine.SqlSession;
+import health.countersign.store.ledger.CardTable;
+import health.countersign.store.ledger.SectionKeyTable;
+import health.countersign.store.proposal.ProposalTable;
+import health.countersign.store.proposal.StoredProposal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+
+/** Provides keys and contents to readers that are missing them. */
+record MissingKeyAndContentProvider(LocalMember self, SqlSession session) {
+    private static final int MAX_BYTES = 4 * 1024 * 1024;
+
+    /**
+     * The response to another organization's request for missing keys or contents.
+     *
+     * @param keys one Kafka record for each generation of section keys, latest first. Each record includes the content
+     *     of the change that introduced the keys, so that the receiver can verify them.
+     */
+    record RecoveryPayload(List<List<Event>> keys, List<Event> contents) {}
+
+    /**
+     * Returns this organization's rank among the parties that can respond to a request for missing keys. Rank 0
+     * responds first. Returns empty if the requester is not entitled to read the section. Also returns empty if this
+     * organization is the requester, or is not a party that reads the section.
+     */
+    OptionalInt responderRank(KeyRequest request) {
+        List<OrganizationId> readers = new CardTable(session)
+                .parties(request.card())
+                .map(parties -> self.epoch().readers(request.section(), parties))
+                .orElse(List.of());
+        if (!readers.contains(self.id()) || !isEntitled(request, readers)) {
+            return OptionalInt.empty();
+        }
+        List<OrganizationId> others =
+                readers.stream().filter(id -> !id.equals(request.reader())).toList();
+        int index = others.indexOf(self.id());
+        int first = request.card().value().hashCode() + request.attempt();
+        return index < 0 ? OptionalInt.empty() : OptionalInt.of(Math.floorMod(index - first, others.size()));
+    }
+
+    private boolean isEntitled(KeyRequest request, List<OrganizationId> readers) {
+        return (readers.contains(request.reader()) || hasConsent(request))
+                && request.consortium().equals(self.document().version())
+                && self.document()
+                        .organization(request.reader())
+                        .filter(reader -> self.signatures()
+                                .verifies(reader.keys().approval(), request.signedBytes(), request.signature()))
+                        .isPresent();
+    }
+
+    private boolean hasConsent(KeyRequest request) {
+        return self.document().reads(request.reader(), request.section())
+                && new ConsentAccessEvaluator(self, session, request.card())
+                        .permitted(WallClock.system().instant())
+                        .containsKey(request.reader());
+    }
+
+    /**
+     * Builds the response to a request. Returns empty if this organization must not respond or is missing the keys too.
+     */
+    Optional<RecoveryPayload> respond(KeyRequest request) {
+        Epoch epoch = self.epoch();
+        Optional<OrganizationKeys> own = self.keys(epoch);
+        if (own.isEmpty() || responderRank(request).isEmpty()) {
+            // Do not respond to the key request. Responses are sent after a delay, during which this organization's
+            // keys or the access rights may have changed.
+            return Optional.empty();
+        }
+        KeyWrapper wrapper =
+                new KeyWrapper(epoch.document().version(), self.id(), own.get().approval());
+        Organization reader = epoch.document().organization(request.reader()).orElseThrow();
+        HistoryAccessPolicy historyAccess = new HistoryAccessPolicy(self, session, request.card());
+        List<List<Event>> keys = historyAccess.keyChanges(request.section()).stream()
+                .filter(keyChange -> historyAccess.grantsAccess(keyChange, request.reader()))
+                .flatMap(keyChange -> keyRecord(keyChange, wrapper, reader).stream())
+                .toList();
+        return keys.isEmpty() ? Optional.empty() : Optional.of(new RecoveryPayload(keys, contents(request)));
+    }
+
+    private Optional<List<Event>> keyRecord(Proposal keyChange, KeyWrapper wrapper, Organization reader) {
+        CardId card = keyChange.header().card();
+        Section section = keyChange.header().section();
+        return new SectionKeyTable(session)
+                .of(card, section, keyChange.id())
+                .map(row -> new KeysGiven(
+                        wrapper.wrap(card, section, row.keys(), Purpose.INDEX, reader),
+                        wrapper.wrap(card, section, row.keys(), Purpose.SECTION, reader)))
+                .flatMap(keys -> content(keyChange.id()).map(first -> List.of(keys, first)));
+    }
+
+    /** Returns the requested contents, up to a memory limit. A reader that needs more asks again. */
+    private List<Event> contents(KeyRequest request) {
+        List<Event> contents = new ArrayList<>();
+        int bytes = 0;
+        for (ChangeId change : request.contents()) {
+            if (bytes > MAX_BYTES) {
+                break;
+            }
+            Optional<ContentGiven> content = content(change);
+            content.ifPresent(contents::add);
+            bytes += content.map(given -> given.ciphertext().length()).orElse(0);
+        }
+        return contents;
+    }
+
+    /**
+     * Returns the stored ciphertext of a change. No permission is checked, because a requester without the keys learns
+     * nothing from the ciphertext.
+     */
+    private Optional<ContentGiven> content(ChangeId change) {
+        Optional<Bytes> ciphertext = new ProposalTable(session).find(change).flatMap(StoredProposal::ciphertext);
+        return ciphertext.map(bytes -> new ContentGiven(change, bytes));
+    }
+}

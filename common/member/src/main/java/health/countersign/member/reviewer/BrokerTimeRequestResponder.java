@@ -1,0 +1,48 @@
+package health.countersign.member.reviewer;
+
+import health.countersign.domain.Event.Ticked;
+import health.countersign.domain.Event.TimeAsked;
+import health.countersign.domain.OrganizationId;
+import health.countersign.platform.log.EventLog;
+import health.countersign.platform.log.RecordBatch;
+import health.countersign.platform.log.Topic;
+import io.vertx.core.Future;
+import java.time.Instant;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Responds when the validator asks for Kafka's current time. It appends a tick event, whose broker timestamp is that
+ * time. Ticks go to the topic for approvals and refusals, which only members can write. Duplicate ticks from several
+ * members are harmless.
+ */
+public record BrokerTimeRequestResponder(OrganizationId self, EventLog log) {
+    private static final int FIRST_LANE = 0;
+    private static final Logger LOG = LoggerFactory.getLogger(BrokerTimeRequestResponder.class);
+
+    /** Returns the event log's time, which is the append time of a newly written tick event. */
+    public Future<Instant> now() {
+        return log.appendTime(Topic.ANSWERS, FIRST_LANE, self.value(), List.of(new Ticked(FIRST_LANE)));
+    }
+
+    /**
+     * Appends one tick if a poll contains any time requests. Succeeds even if the append fails, because the validator
+     * asks again.
+     */
+    public Future<Void> onOutcomes(RecordBatch poll) {
+        if (poll.events().noneMatch(TimeAsked.class::isInstance)) {
+            return Future.succeededFuture();
+        }
+        return log.append(Topic.ANSWERS, poll.lane(), self.value(), List.of(new Ticked(poll.lane())))
+                .<Void>mapEmpty()
+                .recover(failure -> {
+                    LOG.atDebug()
+                            .addKeyValue("lane", poll.lane())
+                            .setCause(failure)
+                            .log("failed to answer the validator's request for the current Kafka time;"
+                                    + " the validator will ask again");
+                    return Future.succeededFuture();
+                });
+    }
+}

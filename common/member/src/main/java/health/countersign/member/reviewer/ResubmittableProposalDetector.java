@@ -1,0 +1,73 @@
+package health.countersign.member.reviewer;
+
+import health.countersign.domain.BatchValidityRule;
+import health.countersign.domain.Event.ProposalRejected;
+import health.countersign.domain.Rejection;
+import health.countersign.domain.Rejection.RequirementRejected;
+import health.countersign.member.card.CardHandoverApplier;
+import health.countersign.store.ProposalGroupFinder;
+import health.countersign.store.engine.SqlSession;
+import health.countersign.store.proposal.AutoResubmissionTable;
+import health.countersign.store.proposal.ProposalState;
+import health.countersign.store.proposal.ProposalTable;
+import health.countersign.store.proposal.StoredProposal;
+import java.util.Optional;
+
+/**
+ * Distinguishes proposals that failed without a verdict, for example by expiring, from proposals that a member refused.
+ */
+public final class ResubmittableProposalDetector {
+    private ResubmittableProposalDetector() {}
+
+    /**
+     * Returns whether a proposal of this organization failed without being refused, for example by expiring, and is
+     * still waiting to be resubmitted.
+     */
+    public static boolean awaitsResubmission(SqlSession session, StoredProposal proposal) {
+        return proposal.replacedBy().isEmpty()
+                && new AutoResubmissionTable(session)
+                        .find(new ProposalGroupFinder(session).last(proposal).change())
+                        .isPresent()
+                && endedUndecided(session, proposal);
+    }
+
+    /**
+     * Returns whether a proposal failed although no reviewer refused it. There are three such cases. The proposal
+     * expired. Or a new epoch or a change of the card's parties was committed first. Or one of the proposal's
+     * dependencies failed in one of these ways.
+     */
+    public static boolean endedUndecided(SqlSession session, StoredProposal proposal) {
+        Optional<StoredProposal> cause = Optional.of(proposal);
+        while (cause.isPresent() && cause.get().state() == ProposalState.REJECTED) {
+            Optional<Rejection> rejection = cause.get().outcome().map(event -> ((ProposalRejected) event).rejection());
+            if (rejection
+                            .filter(ResubmittableProposalDetector::reportsLedgerChange)
+                            .isPresent()
+                    && isOvertaken(session, cause.get())) {
+                return true;
+            }
+            cause = rejection
+                    .filter(RequirementRejected.class::isInstance)
+                    .flatMap(required ->
+                            new ProposalTable(session).find(((RequirementRejected) required).requirement()));
+        }
+        return cause.filter(last -> last.state() == ProposalState.EXPIRED).isPresent();
+    }
+
+    /**
+     * Returns whether the reason for a rejection is that a new epoch or a change of the card's parties reached the
+     * ledger first.
+     */
+    public static boolean reportsLedgerChange(Rejection rejection) {
+        return rejection instanceof Rejection.ConsortiumChanged
+                || (rejection instanceof Rejection.Unsealable unsealable
+                        && unsealable.condition() == BatchValidityRule.PARTIES);
+    }
+
+    private static boolean isOvertaken(SqlSession session, StoredProposal rejected) {
+        return CardHandoverApplier.hasOutdatedParties(session, rejected.header())
+                || rejected.outcome()
+                        .filter(event -> ((ProposalRejected) event).rejection() instanceof Rejection.ConsortiumChanged)
+                        .isPresent();
+    }
+}

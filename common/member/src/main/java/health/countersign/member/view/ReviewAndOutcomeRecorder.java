@@ -1,0 +1,130 @@
+package health.countersign.member.view;
+
+import health.countersign.domain.ChangeId;
+import health.countersign.domain.Event;
+import health.countersign.domain.Event.ApprovalGiven;
+import health.countersign.domain.Event.ApprovalRefused;
+import health.countersign.domain.Event.ProposalEndorsed;
+import health.countersign.domain.Event.ProposalExpired;
+import health.countersign.domain.Event.ProposalRejected;
+import health.countersign.domain.ReviewResponse;
+import health.countersign.member.reviewer.ResubmittableProposalDetector;
+import health.countersign.member.runtime.ChangeUpdateNotifier;
+import health.countersign.member.runtime.LedgerCatchUpTrigger;
+import health.countersign.member.runtime.StoreExecutor;
+import health.countersign.member.submit.Resubmitter;
+import health.countersign.member.submit.Submitter;
+import health.countersign.platform.log.RecordBatch;
+import health.countersign.store.engine.SqlSession;
+import health.countersign.store.proposal.Outbox.OutboxRecord;
+import health.countersign.store.proposal.ProposalTable;
+import health.countersign.store.proposal.ReviewResponseTable;
+import io.vertx.core.Future;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * Stores other organizations' approvals and refusals, and the validator's decisions on proposals, as they arrive from
+ * Kafka. If they disagree with the ledger, the ledger prevails.
+ */
+public record ReviewAndOutcomeRecorder(
+        StoreExecutor store,
+        ChangeUpdateNotifier waiters,
+        Resubmitter resubmitter,
+        Submitter submitter,
+        LedgerCatchUpTrigger ledger) {
+    /**
+     * The effects of the validator's decisions: the changes with enough approvals, the rejected or expired changes, and
+     * the resubmissions.
+     */
+    private record OutcomeEffects(List<ChangeId> endorsed, List<ChangeId> ended, List<OutboxRecord> resubmissions) {}
+
+    /** An approval or refusal, with the time at which Kafka appended it. */
+    private record ReceivedResponse(ReviewResponse response, Instant appended) {}
+
+    /** Stores the approvals and refusals from one Kafka poll. */
+    public Future<Void> onResponses(RecordBatch poll) {
+        List<ReceivedResponse> responses = poll.records().stream()
+                .flatMap(loggedEvents -> loggedEvents.events().stream()
+                        .flatMap(event -> toResponse(event).stream())
+                        .map(response -> new ReceivedResponse(response, loggedEvents.appendTime())))
+                .toList();
+        if (responses.isEmpty()) {
+            return Future.succeededFuture();
+        }
+        return store.updateDeferred(session -> responses.forEach(
+                        received -> new ReviewResponseTable(session).add(received.response(), received.appended())))
+                .mapEmpty();
+    }
+
+    private static Optional<ReviewResponse> toResponse(Event event) {
+        if (event instanceof ApprovalGiven given) {
+            return Optional.of(given.approval());
+        }
+        return event instanceof ApprovalRefused refused ? Optional.of(refused.refusal()) : Optional.empty();
+    }
+
+    /**
+     * Stores the validator's decisions from one Kafka poll. Resubmits proposals that failed only because of a
+     * concurrent change. Events that only report enough approvals for a proposal are stored with lower priority.
+     * Callers do not wait for those events, only for the final outcome.
+     */
+    public Future<Void> onOutcomes(RecordBatch poll) {
+        List<Event> events = poll.events()
+                .filter(ReviewAndOutcomeRecorder::isProposalOutcome)
+                .toList();
+        if (events.isEmpty()) {
+            return Future.succeededFuture();
+        }
+        // Check whether a proposal was rejected because of a new epoch or new parties. If so, catch up with the ledger
+        // first, because the immediate resubmission must use the new epoch or parties.
+        boolean overtaken = events.stream()
+                .anyMatch(event -> event instanceof ProposalRejected rejected
+                        && ResubmittableProposalDetector.reportsLedgerChange(rejected.rejection()));
+        return overtaken ? ledger.catchUp(poll.lane()).compose(v -> apply(events)) : apply(events);
+    }
+
+    private Future<Void> apply(List<Event> events) {
+        Function<SqlSession, OutcomeEffects> update = session -> apply(session, events);
+        boolean onlyEndorsed = events.stream().allMatch(ProposalEndorsed.class::isInstance);
+        return (onlyEndorsed ? store.writeDeferred(update) : store.write(update)).compose(effects -> {
+            effects.endorsed().forEach(waiters::signal);
+            effects.ended().forEach(waiters::signalDecided);
+            return Future.join(effects.resubmissions().stream()
+                            .map(submitter::send)
+                            .toList())
+                    .mapEmpty();
+        });
+    }
+
+    /**
+     * Returns whether an event is the outcome of a proposal. Outcomes of batches are ignored, because the ledger
+     * reports them too.
+     */
+    private static boolean isProposalOutcome(Event event) {
+        return event instanceof ProposalEndorsed
+                || event instanceof ProposalRejected
+                || event instanceof ProposalExpired;
+    }
+
+    private OutcomeEffects apply(SqlSession session, List<Event> events) {
+        OutcomeEffects effects = new OutcomeEffects(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+        events.forEach(event -> apply(session, event, effects));
+        return effects;
+    }
+
+    private void apply(SqlSession session, Event event, OutcomeEffects effects) {
+        ProposalTable proposals = new ProposalTable(session);
+        if (event instanceof ProposalEndorsed endorsed) {
+            proposals.markEndorsed(endorsed.subject().change());
+            effects.endorsed().add(endorsed.subject().change());
+        } else if (event instanceof ProposalRejected || event instanceof ProposalExpired) {
+            ChangeId ended = proposals.recordOutcome(event);
+            effects.ended().add(ended);
+            effects.resubmissions().addAll(resubmitter.resubmit(session, ended));
+        }
+    }
+}

@@ -1,0 +1,90 @@
+package health.countersign.platform.access;
+
+import health.countersign.platform.log.Topic;
+import java.util.Collection;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.resource.ResourcePattern;
+
+/**
+ * Examines the brokers' current Kafka ACLs, to tell ACLs that an operator revoked from those that were never granted.
+ */
+public final class RevokedAclDetector {
+    private final Set<String> principals;
+    private final Set<ResourcePattern> resources;
+    private final Set<String> amendmentWriters;
+
+    RevokedAclDetector(Collection<AclBinding> current) {
+        Set<AclBinding> ours = current.stream()
+                .filter(binding -> Principal.of(binding.entry().principal()).isPresent())
+                .collect(Collectors.toSet());
+        this.principals =
+                ours.stream().map(binding -> binding.entry().principal()).collect(Collectors.toSet());
+        this.resources = ours.stream()
+                .filter(binding -> !isReservation(binding))
+                .map(RevokedAclDetector::genericPattern)
+                .collect(Collectors.toSet());
+        this.amendmentWriters = ours.stream()
+                .filter(binding ->
+                        isOnAmendmentsTopic(binding) && binding.entry().operation() == AclOperation.WRITE)
+                .filter(binding -> binding.entry().permissionType() == AclPermissionType.ALLOW)
+                .map(RevokedAclDetector::organization)
+                .collect(Collectors.toUnmodifiableSet());
+    }
+
+    /**
+     * Returns whether an ACL might be a placeholder from an older Countersign release. A placeholder is on the Kafka
+     * topic for consortium updates, and grants neither read nor write. Older releases did not use that topic, and
+     * granted only the Describe operation on it.
+     */
+    private static boolean isReservation(AclBinding binding) {
+        AclOperation operation = binding.entry().operation();
+        return isOnAmendmentsTopic(binding) && operation != AclOperation.READ && operation != AclOperation.WRITE;
+    }
+
+    private static boolean isOnAmendmentsTopic(AclBinding binding) {
+        return binding.pattern().name().equals(Topic.CONSORTIUM.wire());
+    }
+
+    /** Returns whether the brokers have any ACL for the organization. */
+    public boolean hasAclsFor(String organization) {
+        return AccessPlan.ofOrganization(organization).map(Principal::kafkaName).anyMatch(principals::contains);
+    }
+
+    /**
+     * Returns the organizations that were consortium members when the ACLs were last applied. They are recognized by
+     * their write access to the Kafka topic for amendments.
+     */
+    public Set<String> members() {
+        return amendmentWriters;
+    }
+
+    /**
+     * Returns whether a missing ACL was revoked by an operator, as opposed to never granted. All principals get their
+     * ACLs at the same time, so the existing ACLs show what was once granted. The ACL counts as revoked in two cases:
+     * its principal has no ACLs while other principals do, or its resource still has other ACLs. Resources that differ
+     * only in the organization's name count as one. A topic that is new in this release has no ACLs yet, so the second
+     * case does not apply to it.
+     */
+    boolean wasRevoked(AclBinding missing) {
+        return !principals.isEmpty()
+                && (!principals.contains(missing.entry().principal()) || resources.contains(genericPattern(missing)));
+    }
+
+    static String organization(AclBinding binding) {
+        return Principal.of(binding.entry().principal()).map(Principal::name).orElse("");
+    }
+
+    /**
+     * Returns the ACL's resource pattern with the organization's name replaced by a wildcard. This makes the consumer
+     * groups of different organizations comparable.
+     */
+    private static ResourcePattern genericPattern(AclBinding binding) {
+        ResourcePattern pattern = binding.pattern();
+        String name = pattern.name().replace("." + organization(binding) + ".", ".*.");
+        return new ResourcePattern(pattern.resourceType(), name, pattern.patternType());
+    }
+}

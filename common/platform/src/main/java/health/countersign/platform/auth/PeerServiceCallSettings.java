@@ -1,0 +1,71 @@
+package health.countersign.platform.auth;
+
+import health.countersign.domain.OrganizationId;
+import health.countersign.platform.settings.Default;
+import health.countersign.platform.settings.Secret;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Settings for calls to the services of other organizations.
+ *
+ * @param services the API URLs by organization, such as {@code https://records.hospital-a.example}
+ * @param audience the token audience if all services share one; by default it is the called organization's id
+ * @param oauth the organization's identity provider; an alternative to {@code local}
+ * @param local the token issuer on this machine
+ * @param timeout the time limit for one response
+ */
+public record PeerServiceCallSettings(
+        Map<String, URI> services,
+        Optional<String> audience,
+        Optional<Oauth> oauth,
+        Optional<Local> local,
+        @Default("3s") Duration timeout) {
+    public PeerServiceCallSettings {
+        services = Map.copyOf(services);
+        services.keySet().forEach(OrganizationId::new);
+        if (oauth.isPresent() == local.isPresent()) {
+            throw new IllegalArgumentException(
+                    "must set exactly one of 'oauth' and 'local' as the source of access tokens");
+        }
+    }
+
+    /**
+     * An identity provider that supports the client credentials grant (RFC 6749, 4.4).
+     *
+     * @param tokenUri its token endpoint
+     * @param scope template for the {@code scope} parameter of a token request. <code>{scope}</code> is replaced by the
+     *     scopes that the call needs, and <code>{audience}</code> by the audience of the called service.
+     */
+    public record Oauth(
+            URI tokenUri,
+            String clientId,
+            Secret clientSecret,
+            @Default(Oauth.SCOPE) String scope) {
+        private static final String SCOPE = "{scope}";
+        private static final String AUDIENCE = "{audience}";
+
+        public Oauth {
+            String literal = scope.replace(SCOPE, "").replace(AUDIENCE, "");
+            if (scope.isBlank() || literal.contains("{") || literal.contains("}")) {
+                throw new IllegalArgumentException(
+                        "has an invalid 'scope': it must not be blank, and its only allowed placeholders"
+                                + " are {scope} and {audience}");
+            }
+        }
+
+        String requestedScope(String neededScope, String audience) {
+            return scope.replace(SCOPE, neededScope).replace(AUDIENCE, audience);
+        }
+    }
+
+    /** The private key of a {@link LocalTokenIssuer}, and the {@code iss} of its tokens. */
+    public record Local(String issuer, Path key) {}
+
+    String audienceOf(OrganizationId service) {
+        return audience.orElse(service.value());
+    }
+}

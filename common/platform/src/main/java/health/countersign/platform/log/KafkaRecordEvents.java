@@ -1,0 +1,17 @@
+package health.countersign.platform.log;
+
+import health.countersign.domain.Event;
+import java.time.Instant;
+import java.util.List;
+
+/**
+ * The events of one Kafka record, with the record's position and append time.
+ *
+ * @param appendTime the time at which the broker stored the record, with millisecond precision. Decisions on a change's
+ *     outcome use this timestamp as the current time.
+ */
+public record KafkaRecordEvents(Position position, Instant appendTime, List<Event> events) {
+    public KafkaRecordEvents {
+        events = List.copyOf(events);
+    }
+}

@@ -1,0 +1,96 @@
+package health.countersign.restapi;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.domain.Digest;
+import health.countersign.domain.Event.BatchDrafted;
+import health.countersign.domain.Seal;
+import health.countersign.domain.Signature;
+import health.countersign.domain.StrictObjectReader;
+import health.countersign.member.amendment.SignedAmendmentActivator;
+import health.countersign.member.api.ApiScopes;
+import health.countersign.member.identity.LocalMember;
+import health.countersign.member.runtime.StoreExecutor;
+import health.countersign.platform.http.BearerAuthHandler;
+import health.countersign.platform.http.JsonBodyParser;
+import health.countersign.platform.http.ProblemException;
+import health.countersign.store.engine.SqlSession;
+import health.countersign.store.ledger.EpochTable;
+import io.vertx.ext.web.Router;
+import io.vertx.ext.web.RoutingContext;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/**
+ * The endpoints with which an operator seals the transaction that starts a new epoch. The seal is made with the
+ * organization's offline recovery key, which a service never has.
+ */
+record EpochStartSealApi(LocalMember self, StoreExecutor store, SignedAmendmentActivator amendments) {
+
+    void mount(Router router) {
+        router.get("/v1/consortium/epochs").handler(this::lanes);
+        router.post("/v1/consortium/epochs/seals").handler(this::seal);
+    }
+
+    private void lanes(RoutingContext context) {
+        BearerAuthHandler.ownCaller(context, ApiScopes.READ, self.id());
+        store.read(session -> IntStream.range(0, self.document().lanes())
+                        .mapToObj(new EpochTable(session)::version)
+                        .toList())
+                .compose(versions -> ReadApi.json(lanes(versions)).send(context))
+                .onFailure(context::fail);
+    }
+
+    private ObjectNode lanes(List<Long> versions) {
+        ObjectNode body = JsonNodeFactory.instance.objectNode();
+        ArrayNode lanes = body.putArray("lanes");
+        for (int lane = 0; lane < versions.size(); lane++) {
+            ObjectNode node = lanes.addObject().put("lane", lane).put("version", versions.get(lane));
+            amendments.epochDraft(lane).ifPresent(draft -> node.put("draft", draft.transaction()));
+        }
+        return body;
+    }
+
+    private void seal(RoutingContext context) {
+        BearerAuthHandler.ownCaller(context, ApiScopes.WRITE, self.id());
+        JsonBodyParser.fields(context)
+                .map(this::seal)
+                .compose(seal -> store.read(session -> verified(session, seal)))
+                .compose(amendments::publishSeal)
+                .compose(v -> context.response().setStatusCode(204).end())
+                .onFailure(context::fail);
+    }
+
+    private Seal seal(StrictObjectReader fields) {
+        int lane = fields.index("lane", self.document().lanes() - 1);
+        Digest message = fields.value("message", Digest::new);
+        Signature signature = fields.value("signature", Signature::new);
+        fields.end();
+        return amendments
+                .epochDraft(lane)
+                .map(BatchDrafted::batch)
+                .filter(draft -> draft.message().equals(message))
+                .map(draft -> new Seal(draft, self.id(), signature))
+                .orElseThrow(() -> new ProblemException(
+                        409,
+                        "draft-outdated",
+                        "No such pending epoch transaction",
+                        "The signature does not match any pending transaction that starts a new epoch on"
+                                + " this lane. Fetch the pending epoch transactions again."));
+    }
+
+    private Seal verified(SqlSession session, Seal seal) {
+        byte[] message = seal.batch().message().bytes();
+        return self.epochContext(session, seal.batch().lane())
+                .document()
+                .organization(self.id())
+                .filter(own -> self.signatures().verifies(own.keys().recovery(), message, seal.signature()))
+                .map(own -> seal)
+                .orElseThrow(() -> new ProblemException(
+                        422,
+                        "seal-invalid",
+                        "Invalid seal",
+                        "The signature does not match this organization's current recovery key for this lane."));
+    }
+}

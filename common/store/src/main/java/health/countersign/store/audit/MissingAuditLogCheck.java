@@ -1,0 +1,167 @@
+package health.countersign.store.audit;
+
+import health.countersign.domain.EndorsedChange;
+import health.countersign.domain.OrganizationId;
+import health.countersign.store.engine.JsonColumnCodec;
+import health.countersign.store.engine.PostgresConnections;
+import health.countersign.store.engine.PostgresSettings;
+import health.countersign.store.engine.ReadModelDatabaseSettings;
+import health.countersign.store.engine.SqlSession;
+import health.countersign.store.engine.StoreException;
+import health.countersign.store.engine.StoreMetadata;
+import java.nio.file.Path;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Detects that an organization's access audit log has gone missing, as when a service starts with a different disk,
+ * path or database. Unlike the read model, the audit log cannot be rebuilt. The service is therefore not allowed to
+ * start a new log unless its settings permit this.
+ */
+public record MissingAuditLogCheck(SqlSession session) {
+    /**
+     * The metadata key that marks a new audit log as a possible replacement for a lost one. The key is removed once the
+     * ledger shows that the organization had no earlier activity, and therefore no earlier log.
+     */
+    private static final String UNCONFIRMED_KEY = "record of reads may not be the first";
+
+    /**
+     * The name of a table that serves as a version marker. If it exists, the database was written by a release that
+     * stores the audit log separately from the read model.
+     */
+    private static final String MARKER_TABLE = "repeats";
+
+    /**
+     * The number of committed changes to search for earlier activity of this organization. An active member is assumed
+     * to be an author or approver of at least one change in a sample of this size.
+     */
+    private static final int SAMPLE_SIZE = 5_000;
+
+    /**
+     * The parts of an organization's database that exist before the service opens it.
+     *
+     * @param hasReadModel whether a read model exists
+     * @param hadSeparateLog whether the read model was written by a release that stores the audit log separately
+     * @param hasAuditLog whether an audit log exists
+     * @param location the actual or expected location of the audit log
+     */
+    public record StoreState(boolean hasReadModel, boolean hadSeparateLog, boolean hasAuditLog, String location) {}
+
+    /**
+     * Inspects the store. Call this before anything is created.
+     *
+     * @throws StoreException if the read model's audit log is missing and the settings do not allow a new one
+     */
+    public static StoreState inspect(ReadModelDatabaseSettings settings, Duration lockTimeout) throws SQLException {
+        StoreState state = settings.sqlite().isPresent()
+                ? readState(settings.sqlite().get())
+                : readState(settings.postgres().orElseThrow(), lockTimeout);
+        if (state.hadSeparateLog() && !state.hasAuditLog() && !settings.allowsNewAuditLog()) {
+            throw missingLogError(state.location());
+        }
+        return state;
+    }
+
+    private static StoreState readState(ReadModelDatabaseSettings.File settings) throws SQLException {
+        Path auditFile = settings.auditLogFile();
+        boolean hasAuditLog = isNonEmpty(auditFile);
+        if (!isNonEmpty(settings.file())) {
+            return new StoreState(false, false, hasAuditLog, auditFile.toString());
+        }
+        try (SqlSession hasReadModel = new SqlSession(DriverManager.getConnection("jdbc:sqlite:" + settings.file()))) {
+            return new StoreState(
+                    hasReadModel.hasTable("meta"),
+                    hasReadModel.hasTable(MARKER_TABLE),
+                    hasAuditLog,
+                    auditFile.toString());
+        }
+    }
+
+    private static boolean isNonEmpty(Path file) {
+        return file.toFile().length() > 0;
+    }
+
+    private static StoreState readState(PostgresSettings settings, Duration lockTimeout) throws SQLException {
+        PostgresConnections connections = new PostgresConnections(settings, lockTimeout);
+        connections.awaitServer();
+        try (SqlSession server = new SqlSession(connections.migrator().getConnection())) {
+            return new StoreState(
+                    hasTable(server, settings.schema(), "meta"),
+                    hasTable(server, settings.schema(), MARKER_TABLE),
+                    hasTable(server, settings.auditSchema(), "read_records"),
+                    "the schema " + settings.auditSchema());
+        }
+    }
+
+    private static boolean hasTable(SqlSession server, String schema, String table) {
+        return server.exists("SELECT 1 FROM pg_tables WHERE schemaname = ? AND tablename = ?", schema, table);
+    }
+
+    /**
+     * Flags a new audit log as a possible replacement for a lost one, if the read model is new too. Two new databases
+     * mean that the organization is either new or has lost its data. {@link #confirm} later determines which.
+     *
+     * @param allowNewLog whether the settings explicitly allow a new audit log; if true, the flag is removed instead
+     */
+    public void begin(StoreState state, boolean allowNewLog) {
+        if (allowNewLog) {
+            new StoreMetadata(session).remove(UNCONFIRMED_KEY);
+        } else if (!state.hasReadModel() && !state.hasAuditLog()) {
+            new StoreMetadata(session).put(UNCONFIRMED_KEY, state.location());
+        }
+    }
+
+    /**
+     * Checks that the organization had no earlier audit log that is now lost. Call this when the read model has caught
+     * up with the ledger, and before this organization seals or writes anything more.
+     *
+     * @return an error if the organization was active before its current audit log was started; the service must then
+     *     stop working
+     */
+    public Optional<StoreException> confirm(OrganizationId self) {
+        Optional<String> location = new StoreMetadata(session).get(UNCONFIRMED_KEY);
+        if (location.isPresent() && (hasSealed(self) || hasWritten(self))) {
+            return location.map(MissingAuditLogCheck::missingLogError);
+        }
+        new StoreMetadata(session).remove(UNCONFIRMED_KEY);
+        return Optional.empty();
+    }
+
+    /** Returns whether the audit log is new and {@link #confirm} has not yet ruled out that an earlier log existed. */
+    public boolean isUnconfirmed() {
+        return new StoreMetadata(session).get(UNCONFIRMED_KEY).isPresent();
+    }
+
+    private boolean hasSealed(OrganizationId self) {
+        return session.list("SELECT DISTINCT sealed_by FROM transactions", row -> row.getBytes(1)).stream()
+                .anyMatch(organizations -> ((List<?>) JsonColumnCodec.read(organizations)).contains(self.value()));
+    }
+
+    /**
+     * Returns whether the organization authored or approved any change in a sample of the committed changes. This
+     * detects past activity even if the ledger has no seal from the organization. An active member can lack seals if
+     * other members always sealed the batches first.
+     */
+    private boolean hasWritten(OrganizationId self) {
+        return session
+                .list(
+                        "SELECT evidence FROM changes ORDER BY change_id LIMIT ?",
+                        row -> EndorsedChange.of(JsonColumnCodec.read(row.getBytes(1))),
+                        SAMPLE_SIZE)
+                .stream()
+                .anyMatch(change -> change.header().author().equals(self)
+                        || change.approvals().stream()
+                                .anyMatch(approval -> approval.organization().equals(self)));
+    }
+
+    private static StoreException missingLogError(String location) {
+        return new StoreException(
+                "the access audit log is missing: this organization had one, but it was not found in " + location
+                        + ". Restore it, or correct the store settings. Only if it is permanently lost, set"
+                        + " 'store.new-record' to today's date to start a new audit log",
+                null);
+    }
+}

@@ -1,0 +1,32 @@
+package health.countersign.store.engine;
+
+import java.util.Optional;
+import java.util.UUID;
+
+/**
+ * A database row that shows whether an SQL COMMIT succeeded. The writer thread updates the row in every transaction. If
+ * the database's response to a COMMIT is lost, the writer reads the row to learn the result. The row is not cleaned up
+ * if the process is killed.
+ */
+final class SqlCommitMarkerRow {
+    private final String name = "writer " + UUID.randomUUID();
+    private long transactions;
+
+    /** Writes the marker. Call this as the last statement of a transaction. */
+    void write(SqlSession writer) {
+        new StoreMetadata(writer).put(name, ++transactions);
+    }
+
+    /**
+     * Returns whether the last transaction was committed. Call this only when that transaction can no longer be in
+     * progress.
+     */
+    boolean isCommitted(SqlSession session) {
+        return new StoreMetadata(session).get(name).equals(Optional.of(String.valueOf(transactions)));
+    }
+
+    /** Deletes the marker when it is no longer needed. */
+    void remove(SqlSession writer) {
+        new StoreMetadata(writer).remove(name);
+    }
+}

@@ -1,0 +1,81 @@
+package health.countersign.store.erased;
+
+import health.countersign.domain.Bytes;
+import health.countersign.domain.CardId;
+import health.countersign.store.engine.SqlSession;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.util.Collection;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
+
+/**
+ * Stores fingerprints of erased data as HMAC-SHA-256 values, each with the card that it was erased from. The key is
+ * random and never leaves this organization's database. An instance is valid for one transaction.
+ */
+final class ErasedDataFingerprintTable {
+    private static final String ALGORITHM = "HmacSHA256";
+    private static final int KEY_BYTES = 32;
+
+    private final SqlSession session;
+    private final Mac mac;
+
+    private ErasedDataFingerprintTable(SqlSession session, byte[] key) {
+        this.session = session;
+        try {
+            mac = Mac.getInstance(ALGORITHM);
+            mac.init(new SecretKeySpec(key, ALGORITHM));
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("this JVM does not provide " + ALGORITHM, e);
+        }
+    }
+
+    /** Opens the table, or returns empty if nothing was ever erased here. */
+    static Optional<ErasedDataFingerprintTable> open(SqlSession session) {
+        return session.oneCached("SELECT secret FROM tombstone_key", row -> row.getBytes(1))
+                .map(key -> new ErasedDataFingerprintTable(session, key));
+    }
+
+    /** Opens the table, and creates its key if this is the first erasure. */
+    static ErasedDataFingerprintTable openOrCreate(SqlSession session) {
+        return open(session).orElseGet(() -> {
+            byte[] key = Bytes.random(KEY_BYTES).array();
+            session.updateAuditLog(
+                    "INSERT INTO tombstone_key (id, secret) VALUES (1, ?)", List.<Object[]>of(new Object[] {key}));
+            return new ErasedDataFingerprintTable(session, key);
+        });
+    }
+
+    void add(CardId card, Collection<String> fingerprints) {
+        session.updateAuditLog(
+                "INSERT INTO tombstones (hash, card) VALUES (?, ?) ON CONFLICT DO NOTHING",
+                fingerprints.stream()
+                        .map(fingerprint -> new Object[] {hash(fingerprint), card.value()})
+                        .toList());
+    }
+
+    /** Returns the cards from which data with any of these fingerprints was erased. */
+    Set<CardId> cardsWith(Collection<String> fingerprints) {
+        return fingerprints.stream()
+                .flatMap(fingerprint -> session
+                        .list(
+                                "SELECT card FROM tombstones WHERE hash = ?",
+                                row -> new CardId(row.getString(1)),
+                                hash(fingerprint))
+                        .stream())
+                .collect(Collectors.toSet());
+    }
+
+    boolean contains(String fingerprint) {
+        return session.exists("SELECT 1 FROM tombstones WHERE hash = ?", hash(fingerprint));
+    }
+
+    private String hash(String fingerprint) {
+        return HexFormat.of().formatHex(mac.doFinal(fingerprint.getBytes(StandardCharsets.UTF_8)));
+    }
+}

@@ -1,0 +1,82 @@
+package health.countersign.store.proposal;
+
+import health.countersign.domain.ChangeId;
+import health.countersign.store.engine.SqlSession;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** Tracks which of this organization's proposals are resubmitted automatically after a rejection or expiry. */
+public record AutoResubmissionTable(SqlSession session) {
+    private static final String ORD = "(SELECT ord FROM proposals WHERE change_id = ?)";
+
+    /**
+     * Registers a proposal for automatic resubmission.
+     *
+     * @param reviewPeriod how long reviewers have to respond to each attempt
+     */
+    public void add(ChangeId change, Duration reviewPeriod) {
+        session.update(
+                "INSERT INTO repeats (ord, millis) VALUES (" + ORD + ", ?)", change.hex(), reviewPeriod.toMillis());
+    }
+
+    /**
+     * Returns how long reviewers have to respond to each attempt, or empty if the proposal is not registered for
+     * resubmission.
+     */
+    public Optional<Duration> find(ChangeId change) {
+        return session.one(
+                "SELECT millis FROM repeats WHERE ord = " + ORD,
+                row -> Duration.ofMillis(row.getLong(1)),
+                change.hex());
+    }
+
+    /**
+     * A proposal that was rejected or expired and has not been resubmitted yet.
+     *
+     * @param resubmissions the number of earlier resubmissions
+     * @param reviewPeriod how long reviewers had to respond
+     */
+    public record FailedProposal(ChangeId change, int resubmissions, Duration reviewPeriod) {}
+
+    /**
+     * Returns the registered proposals that were rejected or expired and have not been resubmitted yet, oldest first.
+     */
+    public List<FailedProposal> ended() {
+        return session.list(
+                "SELECT p.change_id, r.times, r.millis FROM repeats r JOIN proposals p ON p.ord = r.ord"
+                        + " WHERE p.state IN ('expired', 'rejected') ORDER BY r.ord",
+                row -> new FailedProposal(
+                        new ChangeId(row.getString(1)), row.getInt(2), Duration.ofMillis(row.getLong(3))));
+    }
+
+    /** Returns whether the proposal is registered for resubmission and is not itself a resubmission. */
+    public boolean isFirstAttempt(ChangeId change) {
+        return session.exists("SELECT 1 FROM repeats WHERE times = 0 AND ord = " + ORD, change.hex());
+    }
+
+    /**
+     * Moves the registration for automatic resubmission from a rejected or expired proposal to its replacement. Does
+     * nothing if the failed proposal is not registered.
+     */
+    public void replace(ChangeId ended, ChangeId replacement) {
+        session.update(
+                "UPDATE repeats SET times = times + 1, ord = " + ORD + " WHERE ord = " + ORD,
+                replacement.hex(),
+                ended.hex());
+    }
+
+    public boolean anyCommitted() {
+        return session.exists("SELECT 1 FROM repeats r JOIN proposals p ON p.ord = r.ord WHERE p.state = 'committed'");
+    }
+
+    public void remove(ChangeId change) {
+        session.update("DELETE FROM repeats WHERE ord = " + ORD, change.hex());
+    }
+
+    /** Removes the proposals that have been committed. */
+    public void removeCommitted() {
+        session.update("DELETE FROM repeats WHERE ord IN (SELECT r.ord FROM repeats r JOIN proposals p ON p.ord = r.ord"
+                + " WHERE p.state = 'committed')");
+    }
+}

@@ -1,0 +1,58 @@
+package health.countersign.store.proposal;
+
+import health.countersign.domain.ChangeId;
+import health.countersign.domain.OrganizationId;
+import health.countersign.store.engine.SqlSession;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** Finds when each organization was last active in the event log. */
+public record OrganizationLastActivityTable(SqlSession session) {
+    /**
+     * The number of recent proposals to search. The limit keeps the query fast for an organization that has never been
+     * active.
+     */
+    private static final int MAX_SCANNED = 200_000;
+
+    /**
+     * An organization's latest activity: a proposal that it authored, approved or refused.
+     *
+     * @param ord the proposal's sequence number, in order of arrival at this store
+     * @param at the time at which the organization's proposal or response was appended to Kafka
+     */
+    public record LastSeen(long ord, Instant at) {}
+
+    public Optional<LastSeen> last(OrganizationId organization) {
+        return session.one(
+                "SELECT p.ord, p.appended, a.appended FROM proposals p"
+                        + " LEFT JOIN answers a ON a.change_id = p.change_id AND a.organization = ?"
+                        + " WHERE p.ord > (SELECT MAX(ord) FROM proposals) - ? AND p.appended > 0"
+                        + " AND (p.author = ? OR a.change_id IS NOT NULL) ORDER BY p.ord DESC LIMIT 1",
+                row -> new LastSeen(row.getLong(1), Instant.ofEpochMilli(Math.max(row.getLong(2), row.getLong(3)))),
+                organization.value(),
+                MAX_SCANNED,
+                organization.value());
+    }
+
+    /**
+     * Returns up to {@code limit} proposals that were appended to Kafka between the two times, in arrival order. The
+     * list starts after the proposal with the ordinal {@code ord}.
+     */
+    public List<ChangeId> after(long ord, Instant from, Instant until, int limit) {
+        return session.list(
+                "SELECT change_id FROM proposals WHERE ord > ? AND appended > ? AND appended < ? ORDER BY ord LIMIT ?",
+                row -> new ChangeId(row.getString(1)),
+                ord,
+                from.toEpochMilli(),
+                until.toEpochMilli(),
+                limit);
+    }
+
+    /** Returns the Kafka append time of the first proposal in this store. */
+    public Optional<Instant> firstAppendTime() {
+        return session.one(
+                "SELECT appended FROM proposals WHERE appended > 0 ORDER BY ord LIMIT 1",
+                row -> Instant.ofEpochMilli(row.getLong(1)));
+    }
+}

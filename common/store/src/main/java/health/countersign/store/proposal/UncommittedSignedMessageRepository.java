@@ -1,0 +1,127 @@
+package health.countersign.store.proposal;
+
+import health.countersign.domain.Bytes;
+import health.countersign.domain.CardId;
+import health.countersign.domain.ChangeId;
+import health.countersign.domain.Event;
+import health.countersign.domain.Event.BatchObjected;
+import health.countersign.domain.Event.BatchSealed;
+import health.countersign.domain.EventSerializer;
+import health.countersign.domain.OrganizationId;
+import health.countersign.platform.log.EventCodec;
+import health.countersign.platform.log.Topic;
+import health.countersign.store.engine.JsonColumnCodec;
+import health.countersign.store.engine.SqlSession;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.ToIntFunction;
+
+/**
+ * Lists the messages that this organization has signed and that are not known to be on the ledger. These are proposals,
+ * approvals and refusals of changes, seals, and refusals to seal a batch.
+ */
+public record UncommittedSignedMessageRepository(SqlSession session) {
+
+    /**
+     * A message that this organization signed and may have to resend.
+     *
+     * @param topic the Kafka topic to which the message is sent
+     * @param card the card, if the message is a proposal
+     * @param id the change id, or the hash of the batch to be signed
+     * @param settled whether the change is already committed, rejected or expired. A settled message is resent only if
+     *     Kafka loses records.
+     */
+    public record SignedMessage(Topic topic, int lane, Optional<CardId> card, String id, boolean settled) {}
+
+    /**
+     * Stores this organization's response to a lane's next batch, replacing the previous response. The response is
+     * either a seal or an objection, which is a signed statement that the batch is invalid.
+     */
+    public void putBatchEvent(Event event) {
+        var batch = event instanceof BatchSealed sealed
+                ? sealed.seal().batch()
+                : ((BatchObjected) event).objection().batch();
+        session.update(
+                "INSERT INTO said_of_batches (lane, seq, message, event) VALUES (?, ?, ?, ?) ON CONFLICT (lane)"
+                        + " DO UPDATE SET seq = excluded.seq, message = excluded.message, event = excluded.event",
+                batch.lane(),
+                batch.seq(),
+                batch.message().hex(),
+                JsonColumnCodec.bytes(EventSerializer.of(event)));
+    }
+
+    /**
+     * Returns all signed messages that may have to be resent. A message always precedes the messages that depend on it.
+     */
+    public List<SignedMessage> all(ToIntFunction<CardId> lane) {
+        List<SignedMessage> messages = new ArrayList<>(session.list(
+                "SELECT o.lane, o.card, o.change_id, p.state FROM outbox o LEFT JOIN proposals p ON p.change_id ="
+                        + " o.change_id ORDER BY o.ord",
+                row -> new SignedMessage(
+                        Topic.PROPOSALS,
+                        row.getInt(1),
+                        Optional.of(new CardId(row.getString(2))),
+                        row.getString(3),
+                        row.getString(4) != null
+                                && ProposalState.of(row.getString(4)).isFinal())));
+        messages.addAll(session.list(
+                "SELECT p.card, p.change_id FROM proposals p JOIN signed_proposals s ON s.ord = p.ord"
+                        + " WHERE p.ord IN (SELECT ord FROM pending_touches) AND p.state IN ('pending', 'endorsed')"
+                        + " AND s.own_answer IS NOT NULL ORDER BY p.ord",
+                row -> new SignedMessage(
+                        Topic.ANSWERS,
+                        lane.applyAsInt(new CardId(row.getString(1))),
+                        Optional.empty(),
+                        row.getString(2),
+                        false)));
+        messages.addAll(session.list(
+                "SELECT s.lane, s.message FROM said_of_batches s JOIN lanes l ON l.lane = s.lane WHERE s.seq > l.seq",
+                row -> new SignedMessage(Topic.SEALS, row.getInt(1), Optional.empty(), row.getString(2), false)));
+        return messages;
+    }
+
+    /**
+     * Returns the messages with which this organization withdrew its own proposals. They may need resending: if Kafka
+     * lost a withdrawal, other organizations could still approve the proposal.
+     *
+     * @param since the earliest Kafka append time to include; older proposals can no longer be approved
+     */
+    public List<SignedMessage> withdrawn(OrganizationId self, Instant since, ToIntFunction<CardId> lane) {
+        return session.list(
+                "SELECT p.card, p.change_id FROM proposals p JOIN signed_proposals s ON s.ord = p.ord"
+                        + " WHERE p.state IN ('expired', 'rejected') AND p.author = ? AND p.appended > ?"
+                        + " AND s.own_answer IS NOT NULL ORDER BY p.ord",
+                row -> new SignedMessage(
+                        Topic.ANSWERS,
+                        lane.applyAsInt(new CardId(row.getString(1))),
+                        Optional.empty(),
+                        row.getString(2),
+                        true),
+                self.value(),
+                since.toEpochMilli());
+    }
+
+    /** Returns the exact bytes of the record in which the message was sent, or empty if it is no longer stored. */
+    public Optional<Bytes> record(SignedMessage message) {
+        return switch (message.topic()) {
+            case PROPOSALS ->
+                new Outbox(session).find(new ChangeId(message.id())).map(Outbox.OutboxRecord::record);
+            case ANSWERS ->
+                new ReviewResponseTable(session)
+                        .own(new ChangeId(message.id()))
+                        .map(response -> record(response.event()));
+            default ->
+                session.one(
+                        "SELECT event FROM said_of_batches WHERE lane = ? AND message = ?",
+                        row -> record(EventSerializer.read(JsonColumnCodec.read(row.getBytes(1)))),
+                        message.lane(),
+                        message.id());
+        };
+    }
+
+    private static Bytes record(Event event) {
+        return Bytes.of(EventCodec.encode(List.of(event)));
+    }
+}

@@ -1,0 +1,193 @@
+package health.countersign.app.command.card;
+
+import health.countersign.app.command.option.CallerOptions;
+import health.countersign.app.command.option.ConsortiumApiClient;
+import health.countersign.app.command.option.ConsortiumStatusFormatter;
+import health.countersign.app.console.CommandFailure;
+import health.countersign.app.console.Console;
+import health.countersign.app.console.ExitCode;
+import health.countersign.client.Response;
+import health.countersign.domain.ConsortiumDocument;
+import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Section;
+import health.countersign.gateway.http.GatewayAddressFile;
+import health.countersign.gateway.x12.syntax.NormalizedInterchange;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/**
+ * Sends X12 837 files to a gateway and prints the outcome of each claim.
+ *
+ * @param responseDir the directory in which to save the 999, 277CA and 835 responses
+ */
+record X12ClaimFileSubmitter(Console console, CallerOptions caller, Duration timeout, Optional<Path> responseDir) {
+    private static final int FIRST_BYTES = 512;
+    private static final long MAX_BYTES = 10_000_000;
+    private static final Set<String> PENDING_STATES = Set.of("queued", "waiting");
+
+    private record Gateway(URI address, Supplier<String> token) {}
+
+    /** Returns whether the file is an X12 file, based on its extension or its first bytes. */
+    static boolean isX12(Path file) {
+        if (!Files.isRegularFile(file)) {
+            return false;
+        }
+        try (InputStream bytes = Files.newInputStream(file)) {
+            return file.toString().matches("(?i).*\\.(837[pi]?|x12|edi)")
+                    || NormalizedInterchange.looksLikeX12(bytes.readNBytes(FIRST_BYTES));
+        } catch (IOException unreadable) {
+            return false;
+        }
+    }
+
+    /**
+     * Sends the files and returns the exit code.
+     *
+     * @param explicitOrg whether the user specified the organization to act as
+     */
+    int send(List<Path> files, boolean explicitOrg) {
+        Gateway gateway = gateway(explicitOrg);
+        List<Integer> exits = files.stream().map(file -> send(gateway, file)).toList();
+        if (exits.contains(ExitCode.NO)) {
+            return ExitCode.NO;
+        }
+        return exits.contains(ExitCode.NOT_YET) && !timeout.isZero() ? ExitCode.NOT_YET : ExitCode.OK;
+    }
+
+    private int send(Gateway gateway, Path file) {
+        Response reply = postAndAwait(gateway, read(file));
+        if (reply.status() == 404) {
+            throw CommandFailure.usage(
+                    gateway.address + " does not accept claims; --url must be the address of a gateway");
+        }
+        console.line(file.toString());
+        if (!reply.isSuccess()) {
+            console.line("  " + reply.problem());
+            return ExitCode.NO;
+        }
+        JsonObject report = reply.json();
+        report.getJsonArray("problems").forEach(problem -> console.line("  rejected: " + problem));
+        List<JsonObject> claims = claims(report);
+        for (JsonObject claim : claims) {
+            console.line("  claim %s  %s  %s"
+                    .formatted(
+                            claim.getString("number"),
+                            claim.getString("state"),
+                            claim.getString("reason", claim.getString("claim", "")))
+                    .stripTrailing());
+        }
+        responseDir.ifPresent(folder -> saveResponses(folder, file, report.getJsonObject("answers")));
+        List<String> undelivered = claims.stream()
+                .map(claim -> claim.getString("state"))
+                .filter(state -> !state.equals("delivered"))
+                .toList();
+        if (!report.getJsonArray("problems").isEmpty() || !PENDING_STATES.containsAll(undelivered)) {
+            return ExitCode.NO;
+        }
+        return undelivered.isEmpty() ? ExitCode.OK : ExitCode.NOT_YET;
+    }
+
+    /**
+     * Posts the claim file, and polls for the result by posting it again. Polling stops when the gateway has tried to
+     * deliver every claim, or on timeout. Reposting is safe, because the gateway ignores claims that it has already
+     * received.
+     */
+    private Response postAndAwait(Gateway gateway, Buffer file) {
+        long deadline = System.nanoTime() + timeout.toNanos();
+        Response reply;
+        do {
+            long left = Math.max(
+                    0,
+                    Duration.ofNanos(deadline - System.nanoTime())
+                            .plusMillis(999)
+                            .toSeconds());
+            reply = CallerOptions.send(
+                    gateway.address,
+                    vertx -> CallerOptions.client(vertx, gateway.address, gateway.token)
+                            .post(
+                                    "/v1/claims?remittance=" + responseDir.isPresent(),
+                                    file,
+                                    Map.of("prefer", "wait=" + left)));
+        } while (reply.isSuccess()
+                && claims(reply.json()).stream()
+                        .anyMatch(claim -> claim.getString("state").equals("queued"))
+                && System.nanoTime() < deadline);
+        return reply;
+    }
+
+    private static List<JsonObject> claims(JsonObject report) {
+        return ConsortiumStatusFormatter.objects(report.getJsonArray("claims"));
+    }
+
+    private static Buffer read(Path file) {
+        try {
+            if (Files.size(file) > MAX_BYTES) {
+                throw CommandFailure.usage(file + " exceeds the limit of 10 MB; split it into smaller files");
+            }
+            return Buffer.buffer(Files.readAllBytes(file));
+        } catch (IOException unreadable) {
+            throw CommandFailure.usage("cannot read the file " + file, unreadable);
+        }
+    }
+
+    private void saveResponses(Path folder, Path file, JsonObject texts) {
+        for (String kind : texts.fieldNames()) {
+            Path target = folder.resolve(file.getFileName() + "." + kind);
+            try {
+                Files.createDirectories(folder);
+                Files.writeString(target, texts.getString(kind));
+            } catch (IOException unwritable) {
+                throw CommandFailure.usage(
+                        "the claims were sent, but the response file " + target + " could not be written", unwritable);
+            }
+            console.line("  wrote " + target);
+        }
+    }
+
+    private Gateway gateway(boolean explicitOrg) {
+        return new Gateway(
+                caller.url().orElseGet(() -> address(organization(explicitOrg))),
+                caller.tokenFor(() -> organization(explicitOrg)));
+    }
+
+    /**
+     * Chooses the organization whose gateway receives the claims. The first choice is the organization given with
+     * {@code --as}. The second choice is the only organization that has a folder in the local consortium directory. The
+     * last choice is the first member that is allowed to write the billing section.
+     */
+    private OrganizationId organization(boolean explicitOrg) {
+        if (explicitOrg || caller.directory().soleOrganization().isPresent()) {
+            return caller.organization();
+        }
+        ConsortiumDocument document = new ConsortiumApiClient(caller).founded().document();
+        return document.organizations().stream()
+                .map(organization -> organization.id())
+                .filter(id -> document.writes(id, Section.BILLING))
+                .findFirst()
+                .orElseGet(caller::organization);
+    }
+
+    private URI address(OrganizationId organization) {
+        Path folder = caller.directory().files().organization(organization).resolve("gateway");
+        try {
+            return new GatewayAddressFile(folder).read();
+        } catch (IOException | IllegalArgumentException failure) {
+            throw CommandFailure.unreachable(
+                    ("X12 claims must be sent to a gateway, but none was started in %s;"
+                                    + " specify a gateway's address with --url")
+                            .formatted(folder),
+                    failure);
+        }
+    }
+}

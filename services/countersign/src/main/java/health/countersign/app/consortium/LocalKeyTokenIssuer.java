@@ -1,0 +1,95 @@
+package health.countersign.app.consortium;
+
+import health.countersign.app.console.CommandFailure;
+import health.countersign.domain.OrganizationId;
+import health.countersign.platform.auth.LocalTokenIssuer;
+import health.countersign.platform.operations.WallClock;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * Issues access tokens with a key from the local consortium directory. Anyone who can read that directory can issue
+ * tokens for its organizations.
+ */
+public final class LocalKeyTokenIssuer {
+    static final String ISSUER = "countersign-laptop";
+
+    private final ConsortiumDirectoryLayout files;
+    private final LocalTokenIssuer issuer;
+
+    private LocalKeyTokenIssuer(ConsortiumDirectoryLayout files, LocalTokenIssuer issuer) {
+        this.files = files;
+        this.issuer = issuer;
+    }
+
+    /**
+     * Loads the token issuer's private key, or generates one if there is none. Then writes the public key to the file
+     * that services read.
+     */
+    static void publish(ConsortiumDirectoryLayout files) throws IOException {
+        LocalTokenIssuer.loadOrCreate(files.issuerKey(), ISSUER, WallClock.system())
+                .publish(files.issuerKeys());
+    }
+
+    /** Returns the issuer of the consortium that was started in the given directory. */
+    public static LocalKeyTokenIssuer of(ConsortiumDirectoryLayout files) {
+        if (!Files.exists(files.issuerKey())) {
+            throw CommandFailure.unreachable(
+                    "no token issuer found in %s; start the consortium there first, or use --token"
+                            .formatted(files.directory()),
+                    null);
+        }
+        try {
+            return new LocalKeyTokenIssuer(
+                    files, LocalTokenIssuer.loadOrCreate(files.issuerKey(), ISSUER, WallClock.system()));
+        } catch (IOException unreadable) {
+            throw CommandFailure.unreachable(unreadable.getMessage(), unreadable);
+        }
+    }
+
+    /**
+     * Issues a ten-minute access token that the organization's own programs accept. If all organizations share one
+     * notification service, that service accepts it too.
+     */
+    public String token(OrganizationId organization, String subject, Set<String> scopes) {
+        TokenAudiences audiences = audiences();
+        Set<String> accepted = new TreeSet<>(Set.of(audiences.service(organization)));
+        if (audiences.notification().equals(TokenAudiences.COMMON)) {
+            accepted.add(TokenAudiences.COMMON);
+        }
+        return issuer.issue(accepted, organization, subject, scopes);
+    }
+
+    /**
+     * Issues a ten-minute access token for calling the service of one organization, {@code service}. No other service
+     * accepts the token. The caller belongs to {@code organization}, which can be a different organization.
+     */
+    public String tokenAt(OrganizationId service, OrganizationId organization, String subject, Set<String> scopes) {
+        return issuer.issue(Set.of(audiences().service(service)), organization, subject, scopes);
+    }
+
+    /** Issues a ten-minute token for the notification service that users of this machine connect to. */
+    public String notificationToken(OrganizationId organization, String subject, Set<String> scopes) {
+        return issuer.issue(Set.of(audiences().notification()), organization, subject, scopes);
+    }
+
+    /**
+     * Issues a token with which a patient reads their own record at an organization. The patient is identified by the
+     * id of the Patient resource.
+     */
+    public String patientToken(OrganizationId organization, String patient) {
+        return issuer.issueToPatient(audiences().service(organization), organization, patient);
+    }
+
+    private TokenAudiences audiences() {
+        try {
+            return Files.exists(files.addresses())
+                    ? ProgramAddresses.read(files.addresses()).audiences()
+                    : TokenAudiences.ofOneMachine();
+        } catch (IOException damaged) {
+            throw CommandFailure.unreachable(damaged.getMessage(), damaged);
+        }
+    }
+}

@@ -1,0 +1,43 @@
+package health.countersign.gateway.delivery;
+
+import health.countersign.gateway.journal.JournalEntry;
+import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
+
+/** A message format that the gateway accepts: how its messages are parsed, acknowledged and converted to FHIR. */
+public interface MessageFormatHandler {
+    /**
+     * Returns the name of this format, such as {@code x12}. Messages are stored under this name and HTTP clients
+     * specify it, so it must never change.
+     */
+    String name();
+
+    /** Returns the media type of this format's messages and acknowledgments. */
+    String mediaType();
+
+    /**
+     * Returns the maximum number of messages in this format that are delivered concurrently. The gateway's overall
+     * limit also applies.
+     */
+    default int maxConcurrency() {
+        return Integer.MAX_VALUE;
+    }
+
+    /**
+     * Parses a payload that a sender transmitted or an operator corrected. It runs on a worker thread, makes no remote
+     * calls and never throws. An invalid message is still stored; its error is reported in the acknowledgment and in
+     * {@link IncomingMessage#rejection}.
+     */
+    ParseResult read(Buffer sent);
+
+    /**
+     * Converts a message to FHIR requests and executes them. It runs on the event loop. Several messages can be in
+     * progress at once, but never two about the same patient. A delivery is repeated after a crash, a failure or a
+     * result that asks for a retry. Resource ids must therefore be derived from the message.
+     *
+     * @param content the bytes of one {@link IncomingMessage}
+     * @return the result of the attempt. If the future fails with {@link UnavailableException}, the message is retried
+     *     later. Any other failure marks it as refused.
+     */
+    Future<DeliveryResult> deliver(JournalEntry message, Buffer content, FhirServer fhir);
+}

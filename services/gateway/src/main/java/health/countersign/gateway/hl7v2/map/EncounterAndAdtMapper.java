@@ -1,0 +1,153 @@
+package health.countersign.gateway.hl7v2.map;
+
+import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.gateway.hl7v2.wire.Hl7Error;
+import health.countersign.gateway.hl7v2.wire.Segment;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/**
+ * Translates the PV1 segment into an Encounter. Also translates an ADT message's relatives, allergies, diagnoses,
+ * procedures and observations.
+ */
+final class EncounterAndAdtMapper {
+    private static final String TYPE = "Encounter";
+    private static final String END = "period.end";
+    private static final String STATUS = "status";
+    private static final Set<String> EVENTS_REQUIRING_VISIT = Set.of("A01", "A02", "A03", "A11", "A13");
+
+    private EncounterAndAdtMapper() {}
+
+    /**
+     * Returns a stub for the Encounter that an HL7 v2 message refers to. The Encounter is identified by the visit
+     * number (PV1-19) or, if that is missing, by the account number (PID-18).
+     */
+    static Optional<ResourceUpdate> referenced(MappingContext context, SegmentGroup group) {
+        return group.value("PV1", 19)
+                .map(identifier -> context.identifiers().fromCx(identifier, "VN"))
+                .filter(identifier -> !identifier.isEmpty())
+                .or(() -> group.first("PV1")
+                        .flatMap(visit -> group.value("PID", 18))
+                        .map(identifier -> context.identifiers().fromCx(identifier, "AN")))
+                .filter(identifier -> !identifier.isEmpty())
+                .map(identifier ->
+                        new ResourceUpdate(TYPE, identifier.path("value").asText(), List.of(identifier)));
+    }
+
+    /**
+     * Returns the Encounter update for an ADT message. A visit without a visit number is identified by its admission
+     * time.
+     */
+    static Optional<ResourceUpdate> updated(MappingContext context, SegmentGroup group) {
+        String event = context.message().event();
+        Optional<ResourceUpdate> visit = referenced(context, group)
+                .or(() -> group.value("PV1", 44)
+                        .flatMap(context.types()::dateTime)
+                        .map(time -> new ResourceUpdate(TYPE, "admitted " + time)))
+                .filter(found -> !event.equals("A31"));
+        if (visit.isEmpty() && EVENTS_REQUIRING_VISIT.contains(event)) {
+            context.types()
+                    .warn(
+                            Hl7Error.Code.MISSING,
+                            "PV1^1^19",
+                            "The visit was omitted because it has neither a visit number nor an admission time.");
+        }
+        Optional<String> eventTime =
+                group.value("EVN", 6).or(() -> group.value("EVN", 2)).flatMap(context.types()::dateTime);
+        return visit.map(entry -> context.fill(entry.addIdentifiers(entry.identifiers()), group)
+                .set("subject", ResourceUpdate.patient())
+                .setIfAbsent(
+                        "class",
+                        FhirJsonBuilder.object("system", CodeMappingTables.HL7 + "v3-NullFlavor", "code", "UNK"))
+                .setIfAbsent(
+                        "period.start",
+                        eventTime.filter(time ->
+                                event.equals("A01") && group.value("PV1", 45).isEmpty()))
+                .setIfAbsent(END, eventTime.filter(time -> event.equals("A03")))
+                .edit(encounter ->
+                        updateStatus(encounter, event, group.text("PV1", 2).equals("P"))));
+    }
+
+    /**
+     * Sets the Encounter's status from the ADT trigger event. A finished Encounter is reopened only by A13 (cancel
+     * discharge). A canceled Encounter stays canceled when an update event arrives.
+     */
+    private static void updateStatus(ObjectNode encounter, String event, boolean planned) {
+        if (event.equals("A13")) {
+            FhirJsonBuilder.set(encounter, END, MissingNode.getInstance());
+            FhirJsonBuilder.set(encounter, "hospitalization.dischargeDisposition", MissingNode.getInstance());
+        }
+        String status = CodeMappingTables.fhir("visit-status", event)
+                .filter(mapped -> !mapped.equals("planned")
+                        || !encounter.path(STATUS).asText().equals("in-progress"))
+                .orElse(encounter.path(STATUS).asText("unknown"));
+        if (!status.equals("cancelled") && !FhirJsonBuilder.get(encounter, END).isMissingNode()) {
+            status = "finished";
+        }
+        encounter.put(STATUS, planned && status.equals("in-progress") ? "planned" : status);
+    }
+
+    /** Maps the relatives, allergies, diagnoses, procedures and observations of an ADT message. */
+    static List<ResourceUpdate> relatedEntries(
+            MappingContext context, SegmentGroup group, Optional<ResourceUpdate> visit) {
+        Optional<ObjectNode> encounter = visit.map(ResourceUpdate::reference);
+        String visitKey = visit.map(ResourceUpdate::key).orElse("");
+        List<ResourceUpdate> entries = new ArrayList<>();
+        mapSegments(
+                        context,
+                        group.all("NK1"),
+                        "RelatedPerson",
+                        2,
+                        nk1 -> nk1.first(2).text(2) + "|" + nk1.text(3))
+                .forEach(relative -> entries.add(relative.set("patient", ResourceUpdate.patient())));
+        mapSegments(context, group.all("AL1"), "AllergyIntolerance", 3, al1 -> "")
+                .forEach(allergy -> entries.add(allergy.set("patient", ResourceUpdate.patient())
+                        .setIfAbsent(
+                                "clinicalStatus",
+                                FhirJsonBuilder.concept(
+                                        CodeMappingTables.HL7 + "allergyintolerance-clinical", "active"))));
+        mapSegments(context, group.all("DG1"), "Condition", 3, dg1 -> visitKey)
+                .forEach(diagnosis -> entries.add(
+                        diagnosis.set("subject", ResourceUpdate.patient()).set("encounter", encounter)));
+        mapSegments(context, group.all("PR1"), "Procedure", 3, pr1 -> visitKey + "|" + pr1.text(5))
+                .forEach(procedure -> entries.add(procedure
+                        .set("subject", ResourceUpdate.patient())
+                        .set("encounter", encounter)
+                        .setIfAbsent(STATUS, "completed")));
+        entries.addAll(OruMapper.of(context, encounter).standaloneObservations(group, visitKey));
+        return entries;
+    }
+
+    /**
+     * Returns one FHIR resource update for each segment that has a code in the given field. DG1 and PR1 segments need
+     * no code if they have a description, which is in the field after the code.
+     */
+    private static List<ResourceUpdate> mapSegments(
+            MappingContext context,
+            List<Segment> segments,
+            String type,
+            int field,
+            Function<Segment, String> keySuffix) {
+        List<ResourceUpdate> entries = new ArrayList<>();
+        for (Segment segment : segments) {
+            String code = MappingContext.code(segment.values(field).stream().findFirst());
+            String label = code.isEmpty() && (segment.is("DG1") || segment.is("PR1")) ? segment.text(field + 1) : code;
+            if (!label.isEmpty()) {
+                ResourceUpdate entry = context.fill(
+                        new ResourceUpdate(type, label + "|" + keySuffix.apply(segment)), SegmentGroup.of(segment));
+                if (segment.is("DG1") && segment.text(21).equals("D")) {
+                    entry.set(
+                            "verificationStatus",
+                            FhirJsonBuilder.concept(
+                                    CodeMappingTables.HL7 + "condition-ver-status", "entered-in-error"));
+                }
+                entries.add(entry);
+            }
+        }
+        return entries;
+    }
+}

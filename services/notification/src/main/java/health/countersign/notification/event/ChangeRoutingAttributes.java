@@ -1,0 +1,52 @@
+package health.countersign.notification.event;
+
+import health.countersign.domain.ChangeRef;
+import health.countersign.domain.Epoch;
+import health.countersign.domain.Handover;
+import health.countersign.domain.Header;
+import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Parties;
+import health.countersign.domain.Proposal;
+import health.countersign.domain.UnsatisfiablePolicyException;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The fixed attributes of a change that determine who is notified about it.
+ *
+ * @param parties the card's parties before the change, as an explicit list
+ * @param named the change's reviewers according to the section's approval policy, in ascending order
+ * @param handover the card's new parties, if the change replaces them
+ * @param readers the organizations that the patient's consent allows to read the card; they are notified although they
+ *     are not parties
+ */
+public record ChangeRoutingAttributes(
+        ChangeRef subject,
+        Parties parties,
+        List<OrganizationId> named,
+        Optional<Handover> handover,
+        List<OrganizationId> readers) {
+    /**
+     * Returns the attributes of a proposed change that determine who is notified. The given epoch must be the
+     * consortium version stated in the proposal.
+     */
+    public static ChangeRoutingAttributes of(Proposal proposal, Epoch epoch) {
+        Header header = proposal.header();
+        return new ChangeRoutingAttributes(
+                ChangeRef.of(proposal),
+                epoch.explicitParties(header.parties()),
+                named(header, epoch),
+                header.handover(),
+                header.readers());
+    }
+
+    private static List<OrganizationId> named(Header header, Epoch epoch) {
+        try {
+            return epoch.resolve(header).organizations().stream().sorted().toList();
+        } catch (UnsatisfiablePolicyException unsatisfiable) {
+            // The approval policy cannot be satisfied, so there are no reviewers. The author is still notified of the
+            // rejection.
+            return List.of();
+        }
+    }
+}

@@ -1,0 +1,19 @@
+package health.countersign.validator.lane;
+
+import java.util.Optional;
+import java.util.function.BiConsumer;
+
+/** A key-ordered store of JSON trees. Each lane has one. */
+public interface LaneStateKeyValueStore {
+    Optional<Object> get(String key);
+
+    void put(String key, Object tree);
+
+    void remove(String key);
+
+    /**
+     * Visits every entry whose key starts with the prefix, in ascending order. The table must not be modified during
+     * the scan.
+     */
+    void scan(String prefix, BiConsumer<String, Object> each);
+}

@@ -1,0 +1,170 @@
+package health.countersign.validator.writer;
+
+import health.countersign.domain.Event;
+import health.countersign.domain.Event.BatchCommitted;
+import health.countersign.domain.LaneState;
+import health.countersign.ledger.Transaction;
+import health.countersign.platform.log.OffsetRange;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+
+/**
+ * Verifies the committed transactions of one lane and tracks which of them have been reported to Kafka. Callers can
+ * wait for the lane to reach a position. Confined to one Vert.x context, except that verification runs on worker
+ * threads, one transaction at a time.
+ */
+final class LaneCommitTracker {
+    /**
+     * The number of published commit events that are kept in memory for republishing after a Kafka log truncation. It
+     * exceeds the number of events that one lane can lose in a truncation.
+     */
+    private static final int RETAINED_EVENTS = 1_000;
+
+    private final Vertx vertx;
+    private final VerifiedLane verifiedLane;
+    private final Map<String, BatchCommitted> reported = new HashMap<>();
+    /**
+     * The events that report commits to Kafka. The key is a transaction's position in the lane. The value is the events
+     * for that transaction. The map holds both unpublished and recently published events.
+     */
+    private final NavigableMap<Long, List<Event>> events = new TreeMap<>();
+
+    private final NavigableMap<Long, List<Promise<Void>>> waiting = new TreeMap<>();
+    /** For each position in the lane, the Kafka offset of the event that reported its commit. */
+    private final NavigableMap<Long, Long> offsets = new TreeMap<>();
+
+    private final String head;
+    private boolean sameLog;
+    private long seq;
+    private long reportedUpTo;
+    private long settled;
+    private int size;
+
+    LaneCommitTracker(Vertx vertx, VerifiedLane verifiedLane) {
+        this.vertx = vertx;
+        this.verifiedLane = verifiedLane;
+        this.head = verifiedLane.snapshot().head();
+        this.seq = verifiedLane.snapshot().seq();
+        this.reportedUpTo = seq;
+        this.settled = seq;
+    }
+
+    /** Returns the lane state as far as it is verified. Safe to call from any thread. */
+    LaneState state() {
+        return verifiedLane.verifiedState();
+    }
+
+    /** Returns the id of the transaction after which reading the lane from the ledger resumes. */
+    String head() {
+        return head;
+    }
+
+    /**
+     * Returns the offset at which to resume reading the lane's partition of the {@code outcomes} topic, given the
+     * partition's offset range.
+     */
+    long startOffset(OffsetRange outcomes) {
+        long last = verifiedLane.snapshot().reportedOffset();
+        sameLog = seq == 0 || (last < outcomes.oldest() && outcomes.oldest() > 0);
+        return last <= outcomes.end() ? Math.max(last, outcomes.oldest()) : outcomes.oldest();
+    }
+
+    /**
+     * Returns whether the {@code outcomes} topic is still the one against which the lane snapshot on disk was saved.
+     * This is the case if the event for the snapshot's last commit is still in the topic or has expired from it.
+     * Otherwise the topic was recreated, and all commits must be reported again.
+     */
+    boolean isSameLog() {
+        return sameLog;
+    }
+
+    /** Records that Kafka contains this commit event at this offset. */
+    void onReported(BatchCommitted committed, long offset) {
+        long at = committed.position().seq();
+        sameLog |= committed.position().transaction().equals(head);
+        if (at > seq) {
+            reported.put(committed.position().transaction(), committed);
+        }
+        offsets.putIfAbsent(at, offset);
+        reportedUpTo = Math.max(reportedUpTo, at);
+    }
+
+    /** Records that the event log has lost its records from this offset on. */
+    void onTruncated(long from) {
+        offsets.values().removeIf(offset -> offset >= from);
+        reportedUpTo = Math.min(reportedUpTo, offsets.isEmpty() ? settled : offsets.lastKey());
+    }
+
+    /**
+     * Drops the oldest published commit events from memory. Returns the lane position of the newest transaction whose
+     * events were dropped. The events up to that position are too old to be lost in a Kafka log truncation.
+     */
+    private long settle() {
+        while (size > RETAINED_EVENTS && events.firstKey() <= reportedUpTo) {
+            Map.Entry<Long, List<Event>> oldest = events.pollFirstEntry();
+            settled = oldest.getKey();
+            size -= oldest.getValue().size();
+        }
+        offsets.headMap(settled).clear();
+        return settled;
+    }
+
+    /** Verifies the next committed transaction of the lane and queues its outcome events. */
+    Future<Void> committed(Transaction tx, long height) {
+        BatchCommitted outcome = reported.remove(tx.id());
+        long position = size > 2 * RETAINED_EVENTS ? settle() : settled;
+        long offset = offsets.getOrDefault(position, LaneSnapshot.NO_OFFSET);
+        Future<List<Event>> outcomeEvents = vertx.executeBlocking(
+                () -> {
+                    verifiedLane.persistUpTo(position, offset);
+                    // Verify the transaction fully, unless Kafka already has a commit event that lists its valid
+                    // changes. The list is empty if the transaction starts an epoch, or if the validator that published
+                    // the event could not read the batch.
+                    return outcome == null || outcome.changes().isEmpty()
+                            ? verifiedLane.verifyAndApply(tx, height)
+                            : verifiedLane.replay(tx, outcome);
+                },
+                false);
+        return outcomeEvents.map(verified -> {
+            seq++;
+            events.put(seq, verified);
+            size += verified.size();
+            List<Promise<Void>> settled = new ArrayList<>();
+            NavigableMap<Long, List<Promise<Void>>> reached = waiting.headMap(seq, true);
+            reached.values().forEach(settled::addAll);
+            reached.clear();
+            settled.forEach(Promise::tryComplete);
+            return null;
+        });
+    }
+
+    /**
+     * Returns how many transactions of the lane have been read from the ledger, not counting the lane's first (genesis)
+     * transaction.
+     */
+    long seq() {
+        return seq;
+    }
+
+    /** Returns a future that succeeds when the ledger holds a transaction at this position of the lane. */
+    Future<Void> reached(long position) {
+        if (seq >= position) {
+            return Future.succeededFuture();
+        }
+        Promise<Void> promise = Promise.promise();
+        waiting.computeIfAbsent(position, key -> new ArrayList<>()).add(promise);
+        return promise.future();
+    }
+
+    /** Returns the events that have not been reported to the event log yet, oldest first. */
+    List<List<Event>> unreported() {
+        return List.copyOf(events.tailMap(reportedUpTo, false).values());
+    }
+}
