@@ -60,7 +60,7 @@ class AttachmentsIT extends MemberApiTestBase {
     @Test
     void largeAttachmentRequiresAmendment() {
         expect(422, beforeTheAmendment);
-        assertThat(beforeTheAmendment.bodyAsString()).contains("amendment-missing", "attachments");
+        assertThat(beforeTheAmendment.bodyAsString()).contains("amendment-missing", "Attachments are not enabled");
     }
 
     @Test
