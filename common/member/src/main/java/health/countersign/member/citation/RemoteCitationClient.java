@@ -142,7 +142,7 @@ final class RemoteCitationClient {
         } catch (MalformedJsonException | MalformedException | IllegalArgumentException e) {
             return CitationResponse.unavailable(
                     owner,
-                    ("the organization's service returned HTTP status %d without the requested proof of the entry")
+                    "the organization's service returned HTTP status %d without the requested proof of the entry"
                             .formatted(reply.status()));
         }
     }

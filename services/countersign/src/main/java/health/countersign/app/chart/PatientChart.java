@@ -143,7 +143,7 @@ public final class PatientChart {
 
     /**
      * Returns the display names of the organizations as one string. Each element is either an organization id or a JSON
-     * object with an {@code organization} field.
+     * object with an "organization" field.
      */
     String names(Iterable<JsonNode> organizations) {
         List<String> names = new ArrayList<>();
