@@ -121,6 +121,7 @@ class X12ClaimsIT {
 
     @AfterAll
     static void stop() {
+        CLIENTS.clear(); // Failsafe retries a failed test in the same JVM.
         vertx.close().await();
         cli.close();
     }
