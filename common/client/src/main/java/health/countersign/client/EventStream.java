@@ -200,10 +200,14 @@ public final class EventStream implements AutoCloseable {
     }
 
     /**
-     * Handles the service's refusal of a subscription. There are three cases. If the events at the requested position
-     * (cursor) were already deleted, the listener is told that it missed events; the refusal gives the oldest available
-     * position, and the service closes the connection. A transient error causes a reconnect. Any other error ends the
-     * stream.
+     * Handles the service's refusal of a subscription. There are three cases:
+     *
+     * <ul>
+     *   <li>The requested events have already been deleted. The listener is told that it missed events, and the cursor
+     *       moves to the oldest available event. The service then closes the connection.
+     *   <li>The error is transient. The stream reconnects.
+     *   <li>The error is permanent. The stream ends.
+     * </ul>
      */
     private void refused(JsonObject message) {
         if (message.containsKey("cursor")) {

@@ -10,13 +10,14 @@ import java.util.List;
  * @param services the URLs of the notification services. After an interruption, the stream resumes on the next service.
  *     A cursor (stream position) from one service must therefore be valid on all of them
  * @param filter a JSON object that can restrict the events with the lists {@code types}, {@code sections}, {@code
- *     organizations} and {@code cards}, and with the field {@code own}; an empty object selects all events
+ *     organizations} and {@code cards}. Its boolean field {@code own} selects the changes that the caller's
+ *     organization submitted. An empty object selects all events
  * @param cursor the start position: the cursor of the last processed event, {@link #NOW} or {@link #START}
  */
 public record Subscription(List<URI> services, JsonObject filter, String cursor) {
-    /** The cursor that starts with the next new event. */
+    /** The cursor for receiving only the events that occur from now on. */
     public static final String NOW = "now";
-    /** The cursor that starts with the oldest available event. */
+    /** The cursor for receiving all events, starting with the oldest that is still available. */
     public static final String START = "start";
 
     /**

@@ -3,7 +3,7 @@ package health.countersign.domain;
 /**
  * Identifies one draft of a batch, that is, one attempt to build the transaction at a position in a lane.
  *
- * @param message the ledger's 32-byte signing message for the transaction (SHA3-256), which every seal signs
+ * @param message the 32-byte SHA3-256 digest that an organization signs to seal the transaction
  */
 public record BatchDraftId(int lane, long seq, int attempt, Digest message) {
     public BatchDraftId {

@@ -9,7 +9,7 @@ import java.util.Optional;
  */
 public record BatchSealRefusal(
         BatchDraftId batch, OrganizationId organization, List<Violation> violations, Signature signature) {
-    /** The maximum number of violations in an objection. */
+    /** The maximum number of violations that one refusal can list. */
     public static final int MAX_VIOLATIONS = 64;
 
     public BatchSealRefusal {

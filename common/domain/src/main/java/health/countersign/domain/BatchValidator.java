@@ -185,9 +185,9 @@ public final class BatchValidator {
     }
 
     /**
-     * Returns whether a change is allowed to replace the parties of its card (a handover). The change must refer to the
-     * earlier change that set the current parties. Two concurrent handovers thus refer to the same change, and are
-     * detected as a conflict.
+     * Returns whether a change is a valid handover, that is, allowed to replace the parties of its card. A handover
+     * must name the earlier change that set the current parties. This makes concurrent handovers detectable: they name
+     * the same earlier change, and therefore conflict.
      */
     public boolean mayHandOver(Header header) {
         return epoch.allows(ProtocolFeature.HANDOVER)
@@ -277,8 +277,9 @@ public final class BatchValidator {
     }
 
     /**
-     * Returns whether an approval or refusal is validly signed with the key that its organization has in this epoch.
-     * The signed bytes include a consortium version number. The current version and all earlier versions are accepted.
+     * Verifies the signature of an approval or refusal, using the key that the responding organization has in this
+     * epoch. The signature also covers a version number of the consortium document. It is accepted if it was made for
+     * the current version or for any earlier one.
      */
     public boolean hasValidSignature(ReviewResponse response) {
         List<Epoch> all = epoch.all();

@@ -10,7 +10,8 @@ import java.util.Set;
  * verified against these nodes' keys.
  *
  * @param chain the chain id, as in Tendermint's genesis file
- * @param validators all Tendermint validators, sorted by address, which is the order in which blocks hash them
+ * @param validators all Tendermint validators, sorted by address, because Tendermint uses that order to compute the
+ *     validator hash in a block
  */
 public record BlockchainTrustAnchor(String chain, List<Validator> validators) {
     private static final int MAX_CHAIN_ID_LENGTH = 50;
@@ -58,12 +59,12 @@ public record BlockchainTrustAnchor(String chain, List<Validator> validators) {
         return validators.stream().mapToLong(Validator::power).sum();
     }
 
-    /** Returns this chain as the JSON tree that is stored in the consortium file and in amendments. */
+    /** Returns this trust anchor as the JSON tree that is stored in the consortium file and in amendments. */
     public Map<String, Object> tree() {
         return JsonTrees.object("chain", chain, "validators", JsonTrees.list(validators, Validator::tree));
     }
 
-    /** Parses a chain strictly. */
+    /** Parses a trust anchor strictly from its JSON tree. */
     public static BlockchainTrustAnchor of(Object tree) {
         return StrictObjectReader.read(
                 tree,

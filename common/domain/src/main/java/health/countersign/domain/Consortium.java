@@ -12,7 +12,8 @@ import java.util.Set;
  * the first transaction of each lane, and can also identify the ledger's blockchain.
  *
  * @param lanes the ids of the lanes' genesis transactions, indexed by lane
- * @param chain the blockchain whose nodes commit the lanes; empty if the ledger provides no proofs of commitment
+ * @param chain the id of the blockchain, and the nodes that sign its blocks; empty if the ledger cannot prove that a
+ *     transaction was committed
  * @param signatures each member's signature over the document, made with its approval key
  * @param annexSignatures each member's signature over the annex, made with its approval key
  */
@@ -47,8 +48,9 @@ public record Consortium(
     }
 
     /**
-     * Returns the bytes that members sign to bind the consortium document to its lanes and blockchain. This signed
-     * statement is called the annex. Its format version is 2 if a blockchain is given, and 1 otherwise.
+     * Returns the bytes of the annex, for members to sign. The annex is a supplement to the consortium document that
+     * identifies the first transaction of each lane and, optionally, the blockchain. Its format version is 2 if a
+     * blockchain is given, and 1 otherwise.
      */
     public static byte[] annexBytes(
             ConsortiumDocument document, List<String> lanes, Optional<BlockchainTrustAnchor> chain) {
@@ -59,8 +61,8 @@ public record Consortium(
     }
 
     /**
-     * Returns whether every member has validly signed both the consortium document and its annex (the ids of the lanes
-     * and the chain).
+     * Returns whether every member has validly signed both the consortium document and its annex. The annex is the
+     * supplement that identifies the lanes and the blockchain.
      */
     public boolean signedByAll(SignatureVerifier verifier) {
         return signedByAll(verifier, document.signedBytes(), signatures)

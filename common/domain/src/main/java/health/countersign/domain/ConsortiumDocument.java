@@ -23,8 +23,8 @@ import java.util.stream.Collectors;
  * @param lanes the number of lanes, from 1 to 256; it never changes
  * @param sealPolicy the policy that defines which organizations must seal a batch
  * @param ledger the name of the ledger's chain
- * @param partners the key is a member, and the value lists the other parties of the cards that it creates, in ascending
- *     order. If the map is empty, all members become parties
+ * @param partners for each member, the organizations with which it shares its new cards, in ascending order. If the map
+ *     is empty, new cards are shared with all members
  */
 public record ConsortiumDocument(
         ConsortiumVersion version,

@@ -4,9 +4,11 @@ import java.util.List;
 
 /**
  * Computes the commitment, the hash that binds a change's header to its content. The hash input is the root of the
- * content's Merkle tree and the number of leaves. The number of leaves is included because a Merkle path could
- * otherwise also be valid at another position in a larger tree. An attacker could then pass off a leaf as a different
- * field, or as part of a different resource.
+ * content's Merkle tree and the number of leaves.
+ *
+ * <p>A leaf's position determines which field of which resource it holds. A Merkle proof establishes that position only
+ * if the size of the tree is known. Without the number of leaves, an attacker could claim a larger tree and pass off
+ * one field as another.
  */
 public final class ContentCommitment {
     private ContentCommitment() {}

@@ -25,8 +25,8 @@ public sealed interface EndorsementPolicy {
      *
      * @param roles the key is a party of the card, and the value is its roles
      * @param author the organization to exclude; empty when resolving who must seal a batch, which has no author
-     * @throws UnsatisfiablePolicyException if no party has a required role, or a list has too few elements left to
-     *     reach its threshold
+     * @throws UnsatisfiablePolicyException if no party has a required role, or too few organizations remain to reach a
+     *     quorum such as "2 of"
      */
     ResolvedPolicy resolve(Map<OrganizationId, Set<Role>> roles, Optional<OrganizationId> author);
 

@@ -123,7 +123,7 @@ public final class Epoch {
         return found;
     }
 
-    /** Returns the value of {@code Parties} that shares a new card with all current members. */
+    /** Returns the parties to give a new card so that it is shared with all current members. */
     public Parties allMemberParties() {
         return members().stream().allMatch(founders::include) ? Parties.ALL : Parties.of(members());
     }
@@ -256,8 +256,8 @@ public final class Epoch {
     }
 
     /**
-     * Returns whether the given parties can write to the section. At least one of them must have write permission, and
-     * the others must be able to approve its changes.
+     * Returns whether a card with the given parties could ever get a change to this section approved. This requires one
+     * party that is allowed to write the section, and enough other parties to approve that party's changes.
      */
     public boolean canBeWritten(Section section, Parties parties) {
         return members(parties).stream()
@@ -265,10 +265,15 @@ public final class Epoch {
     }
 
     /**
-     * Returns whether a change has become invalid because the consortium was amended after the change was created. This
-     * happens in four cases. First, the author has a new key or is no longer allowed to write to the section. Second,
-     * the section's approval policy has changed or can no longer be satisfied. Third, a party has gained or lost read
-     * access to the section. Fourth, the change creates section keys, and their recipients have changed.
+     * Returns whether a change has become invalid because the consortium was amended after the change was created. It
+     * is invalid if an amendment had any of these effects:
+     *
+     * <ul>
+     *   <li>The author has a new key or is no longer allowed to write to the section.
+     *   <li>The section's approval policy is different or can no longer be satisfied.
+     *   <li>A party has gained or lost read access to the section.
+     *   <li>Section keys that the change creates would now have to be wrapped for different recipients.
+     * </ul>
      */
     public boolean invalidates(Header header) {
         return at(header.consortium())

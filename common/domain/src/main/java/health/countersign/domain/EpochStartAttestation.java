@@ -3,8 +3,8 @@ package health.countersign.domain;
 import java.util.Map;
 
 /**
- * A member's signed statement that it has seen a new epoch start on a lane. Consumers that read only Kafka, and not the
- * ledger, learn of the epoch from these statements.
+ * A member's signed statement that it has seen a lane start a new epoch, that is, switch to a new version of the
+ * consortium document. Consumers that read only Kafka, and not the ledger, learn of the epoch from these statements.
  *
  * @param amendment the fingerprint of the amendment that started the epoch
  * @param signature made with the member's approval key of the new epoch

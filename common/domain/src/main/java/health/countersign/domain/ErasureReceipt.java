@@ -16,8 +16,8 @@ public record ErasureReceipt(ChangeId change, OrganizationId organization, Signa
     }
 
     /**
-     * Returns whether this deletion confirmation has a valid signature. It can be signed with the approval key that the
-     * organization has in the given epoch, or had in any earlier one.
+     * Returns whether this deletion confirmation has a valid signature. The organization's approval key in the given
+     * epoch is accepted, and so are all its earlier approval keys.
      */
     public boolean verifies(Epoch epoch, SignatureVerifier verifier) {
         byte[] bytes = signedBytes(change, organization);

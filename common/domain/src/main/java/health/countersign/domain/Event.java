@@ -36,8 +36,8 @@ public sealed interface Event {
     }
 
     /**
-     * An organization proposed a change. The content is encrypted, and the wraps give readers the keys of a new
-     * section.
+     * An organization proposed a change. The content is encrypted. If the change starts a new section of the card, the
+     * wraps deliver that section's keys to its readers.
      */
     record ProposalSubmitted(Proposal proposal, Bytes ciphertext, List<Wrap> wraps) implements Event {
         public ProposalSubmitted {
@@ -52,9 +52,11 @@ public sealed interface Event {
     record ApprovalRefused(Refusal refusal) implements Event {}
 
     /**
-     * The validator's request for a clock tick on an idle lane. The validator takes the time from Kafka timestamps, so
-     * it needs a new record to see whether a change's deadline has passed. A member responds by writing {@link Ticked}
-     * to the Kafka topic of approvals and refusals. The validator does not write to that topic itself.
+     * The validator service asks for a clock tick on an idle lane. Its only clock is the timestamps of the Kafka
+     * records that it reads, so without a new record it cannot notice that a deadline has passed.
+     *
+     * <p>The tick must arrive on the topic of approvals and refusals, to which the validator does not write. A member
+     * therefore responds by writing {@link Ticked} to that topic.
      */
     record TimeAsked(int lane) implements Event {}
 
@@ -130,17 +132,20 @@ public sealed interface Event {
     record KeysGiven(Wrap index, Wrap section) implements Event {}
 
     /**
-     * Supplies the ciphertext of a committed change to readers that lack it. It can be verified against the change's
-     * header.
+     * An organization sends the encrypted content of a committed change to readers that lack it. They can verify the
+     * content against the hash in the change's header.
      */
     record ContentGiven(ChangeId change, Bytes ciphertext) implements Event {}
 
-    /** A member signed an amendment. Other copies of the amendment may carry different signatures. */
+    /**
+     * A member signed an amendment to the consortium document. The event carries that member's copy of the amendment,
+     * which may lack signatures that other members have added to their own copies.
+     */
     record AmendmentSigned(Amendment amendment) implements Event {}
 
     /**
-     * A member asks the validator to start a new epoch on a lane. The event carries the fully signed amendment (new
-     * consortium version) that defines the epoch.
+     * A member asks the validator service to start a new epoch, that is, to switch a lane to a new version of the
+     * consortium document. The event carries that version as a fully signed amendment.
      */
     record EpochAsked(Amendment amendment) implements Event {}
 

@@ -42,8 +42,8 @@ public record Header(
     public static final int MAX_TOUCHES = 256;
 
     /**
-     * The maximum time from now until a change's review deadline. When checking a deadline that another organization
-     * set, add a tolerance for clock skew.
+     * How far in the future a change's review deadline is allowed to be. When checking a deadline that another
+     * organization set, add a tolerance for clock skew.
      */
     public static final Duration MAX_DEADLINE = Duration.ofDays(30);
 
@@ -151,9 +151,9 @@ public record Header(
     }
 
     /**
-     * Returns this change's touch of a card-level item, or empty if the change does not modify that item. Card-level
-     * items include the card's parties ({@link TouchKey#CARD}) and a section's keys ({@link TouchKey#keys}). Only such
-     * names are supported, because their touch keys can be derived without a secret.
+     * Returns this change's touch of the named item, or empty if the change does not modify that item. The item must be
+     * a card-level one, such as the parties ({@link TouchKey#CARD}) or a section's keys ({@link TouchKey#keys}). A
+     * resource cannot be looked up this way, because computing its touch key requires a secret.
      */
     public Optional<Touch> structuralTouch(String name) {
         TouchKey key = TouchKey.structural(card, name);

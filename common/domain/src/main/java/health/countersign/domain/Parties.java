@@ -9,7 +9,10 @@ import java.util.Optional;
  * that joined later are then not parties.
  */
 public record Parties(Optional<List<OrganizationId>> listed) {
-    /** The parties of a card that lists none: all founding members of the consortium. */
+    /**
+     * The value for a card without an explicit list of parties. Such a card is shared by all founding members of the
+     * consortium.
+     */
     public static final Parties ALL = new Parties(Optional.empty());
 
     public Parties {
@@ -21,9 +24,10 @@ public record Parties(Optional<List<OrganizationId>> listed) {
     }
 
     /**
-     * Returns whether the organization is a party. Use it only for founding members of the consortium; otherwise use
-     * {@link Epoch#isParty}. A card without a list of parties is shared only by the founding members, but for such a
-     * card this method returns true for any organization.
+     * Returns whether a founding member of the consortium is a party.
+     *
+     * <p>For any other organization, use {@link Epoch#isParty}. If a card has no list of parties, this method always
+     * returns true, although only the founding members share such a card.
      */
     public boolean include(OrganizationId organization) {
         return listed.map(list -> Collections.binarySearch(list, organization) >= 0)

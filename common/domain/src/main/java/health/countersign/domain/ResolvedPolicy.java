@@ -9,8 +9,8 @@ import java.util.TreeSet;
 /** An {@link EndorsementPolicy} resolved for one card and author, so that it names only organizations and no roles. */
 public sealed interface ResolvedPolicy {
     /**
-     * The maximum number of signers in a policy. BigchainDB would reject a spending condition (the keys that must sign
-     * a transaction) with more keys.
+     * The maximum number of signers in a policy. BigchainDB rejects a transaction whose spending condition lists more
+     * keys than this.
      */
     int MAX_LEAVES = 64;
 

@@ -193,9 +193,9 @@ public sealed interface ReviewResponse {
         }
 
         /**
-         * Returns the JSON array that stores this refusal in a batch if the refusal is late. A refusal is late if the
-         * refused change is already in an earlier batch. Unlike {@link #tuple()}, the array therefore includes the
-         * change id.
+         * Encodes a late refusal as a JSON array for a batch. A refusal is late if the refused change is already in an
+         * earlier batch. It cannot be stored next to that change, so this array includes the change id, which {@link
+         * #tuple()} omits.
          */
         List<Object> lateTuple() {
             return List.of(

@@ -5,14 +5,14 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * An opaque identifier of something that a change touches: a resource, or a one-time event such as paying a claim. It
- * is 16 bytes, written as 32 lower-case hex digits. Two changes conflict if they modify the same version of the same
- * key, so conflicts can be detected without reading the content.
+ * An opaque identifier of an item that a change touches. An item is a resource, or a one-time event such as paying a
+ * claim. Two changes conflict if they modify the same version of the same item, so touch keys reveal a conflict without
+ * anyone reading the content. A touch key has 16 bytes and is written as 32 lower-case hex digits.
  */
 public record TouchKey(String hex) implements Comparable<TouchKey> {
     /**
-     * The string from which the touch key for a card's list of parties is derived. A change lists that key among its
-     * touches when it creates the card or replaces its parties.
+     * The item name for a card's list of parties. A change touches this item when it creates the card or replaces the
+     * parties. {@link #structural} converts the name to a touch key.
      */
     public static final String CARD = "card";
 
@@ -38,16 +38,16 @@ public record TouchKey(String hex) implements Comparable<TouchKey> {
     }
 
     /**
-     * Returns the string from which the touch key (identifier) for a section's encryption keys is derived. A change
-     * lists that identifier among its touches when it creates or rotates the encryption keys.
+     * Returns the item name for a section's encryption keys. A change touches this item when it creates or rotates
+     * those keys. {@link #structural} converts the name to a touch key.
      */
     public static String keys(Section section) {
         return "keys|" + section.wire();
     }
 
     /**
-     * Returns the string from which the touch key (identifier) for the erasure of a section is derived. For the erasure
-     * of a whole card, pass {@code Section.IDENTITY}.
+     * Returns the name of the item that a change touches when it erases the given section. If the whole card is erased,
+     * pass {@code Section.IDENTITY}. {@link #structural} converts the name to a touch key.
      */
     public static String erasure(Section section) {
         return "erasure|" + section.wire();

@@ -28,8 +28,8 @@ class EndorsementPolicyResolverTest {
     }
 
     /**
-     * Under the sample policies, every set of approvers already includes a reader of the section. The check for a
-     * reading approver therefore never invalidates a change that these policies endorsed.
+     * At least one approver of a change must be able to read its section. The sample policies already guarantee this,
+     * so enforcing the rule must not reject any change that they allow.
      */
     @ParameterizedTest
     @EnumSource(Section.class)

@@ -81,7 +81,10 @@ class EndorsementPolicyTest {
         assertThatThrownBy(() -> PolicyParser.parse("any(".repeat(1_000))).hasMessageContaining("3 levels deep");
     }
 
-    /** A policy without spaces can be within the length limit as input, but exceed it once it is formatted. */
+    /**
+     * Formatting a policy adds spaces. A policy that was written without spaces can therefore fit the length limit at
+     * first, but exceed it once formatted.
+     */
     @Test
     void rejectsPolicyThatIsTooLongWhenFormatted() {
         String dense =

@@ -41,7 +41,7 @@ record BinaryApi(
 
     /**
      * Returns whether the request uploads a raw file that can be streamed. A JSON upload is not streamed, because it
-     * could be a Binary resource.
+     * must be parsed to find out whether it is a Binary resource.
      */
     static boolean isStream(HttpServerRequest request) {
         String type = String.valueOf(request.getHeader("content-type")).toLowerCase(Locale.ROOT);

@@ -37,7 +37,10 @@ public final class FhirApi {
                 member.self().id(), settings, member.clock(), new AttachmentResponseWriter(member.files()));
     }
 
-    /** Returns how a request's body is read. Resources may contain base64 attachments, and a Binary may be streamed. */
+    /**
+     * Chooses how the HTTP server reads a request's body. A raw file upload is streamed. A body with FHIR resources
+     * gets a higher size limit, because it may contain base64 attachments.
+     */
     public static HttpServerFactory.Body body(HttpServerRequest request) {
         if (BinaryApi.isStream(request)) {
             return HttpServerFactory.Body.STREAM;

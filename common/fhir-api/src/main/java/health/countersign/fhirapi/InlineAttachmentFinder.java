@@ -31,8 +31,8 @@ final class InlineAttachmentFinder {
     record DataField(int begin, int end, Bytes bytes) {}
 
     /**
-     * Returns the inline {@code data} fields to move to separate files, in document order. A field is skipped if it
-     * could not be restored faithfully from the file.
+     * Returns the inline {@code data} fields to move to separate files, in document order. A field stays inline if
+     * moving it would lose information, for example because it is not valid base64.
      */
     static List<DataField> find(byte[] resource, JsonNode tree) {
         List<DataField> fields = new ArrayList<>();

@@ -33,8 +33,8 @@ record WriteResponseFilter(Caller caller) {
     }
 
     /**
-     * Returns whether the token's scopes allow reading a resource type at least as broadly as writing it. For example,
-     * a token that writes the type for all patients must also be able to read it for all patients.
+     * Returns whether the caller's token can read a resource type for every patient for whom it can write that type.
+     * For example, the result is false if the token can write Observations for all patients but read them for only one.
      */
     private boolean mayRead(String type) {
         FhirAccessLevel read = widest(type, Permission.READ, Permission.SEARCH);
@@ -49,9 +49,13 @@ record WriteResponseFilter(Caller caller) {
     }
 
     /**
-     * Returns whether the stored resource contains only data that the caller sent. This is false if the server did not
-     * store the sent resource; the response is then a 200 with an OperationOutcome. It is also false if the server
-     * added an identifier, which it does for each reference to another card.
+     * Returns whether the resource in the response contains only data that the caller sent. It can contain other data
+     * in two cases:
+     *
+     * <ul>
+     *   <li>The server wrote nothing and returns an existing resource, with status 200 and an OperationOutcome.
+     *   <li>The resource references another card, and the server added the target's identifier to that reference.
+     * </ul>
      */
     private static boolean isEcho(Entry request, ObjectNode response, JsonNode stored) {
         JsonNode result = response.path("response");

@@ -17,7 +17,10 @@ class BaseDefinitionValidatorTest {
     @AutoClose
     private static final Vertx VERTX = Vertx.vertx();
 
-    /** An Observation with both a value and a data-absent reason, which only an invariant forbids. */
+    /**
+     * An Observation with both a value and a data-absent reason. Its structure is valid, but it violates a FHIR
+     * invariant.
+     */
     private static final String CONTRADICTION = """
             {"resourceType": "Observation", "status": "final", "code": {"text": "Weight"}, "valueString": "72 kg",
              "dataAbsentReason": {"text": "not asked"}}""";

@@ -83,8 +83,14 @@ public final class BundleTestDriver implements AutoCloseable {
     }
 
     /**
-     * Sends a batch and returns one result per entry: {@code written}, {@code same} for a duplicate of another entry,
-     * {@code refused} with the reasons, or the status with its issue.
+     * Sends a batch Bundle and returns one result per entry. A result is one of:
+     *
+     * <ul>
+     *   <li>{@code written}
+     *   <li>{@code same}, if the entry duplicates another entry
+     *   <li>{@code refused}, followed by the reasons
+     *   <li>the HTTP status, followed by the OperationOutcome issue
+     * </ul>
      */
     public List<String> send(Sender sender, List<ObjectNode> entries) {
         BundlePlan plan = plan(sender, entries);
@@ -161,8 +167,8 @@ public final class BundleTestDriver implements AutoCloseable {
     }
 
     /**
-     * Describes every entry that an organization has stored: its type, its values at these JSON pointers, and its
-     * number of versions.
+     * Returns one line for each resource that an organization has stored. A line consists of the resource type, the
+     * values at the given JSON pointers, and the number of versions.
      */
     List<String> stored(String organization, String... pointers) {
         return all(organization, (resources, found) -> {
@@ -209,7 +215,10 @@ public final class BundleTestDriver implements AutoCloseable {
                 .card();
     }
 
-    /** Returns a Bundle entry that creates a resource, with the full URL that a file or server gives it. */
+    /**
+     * Returns a Bundle entry that creates a resource with POST. {@code fullUrl} is the resource's URL in the file or
+     * server that it comes from.
+     */
     static ObjectNode post(String fullUrl, JsonNode resource) {
         return request("POST", fullUrl, resource, resource.path("resourceType").asText());
     }

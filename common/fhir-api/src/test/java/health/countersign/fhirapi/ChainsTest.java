@@ -25,8 +25,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Tests chained searches. Ana has one visit with two weights, one of them old. Bob has an emergency visit and one
- * weight.
+ * Tests chained searches with two patients. Ana has one visit and two weight Observations, one of which is old. Bob has
+ * an emergency visit and one weight Observation.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ChainsTest {

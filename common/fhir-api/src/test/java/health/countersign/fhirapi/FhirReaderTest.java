@@ -50,7 +50,10 @@ class FhirReaderTest {
     private CardId card;
     private String patient;
 
-    /** Creates a patient of hospital-a with a visit and ten monthly weights, and a second patient with one weight. */
+    /**
+     * Creates a patient at hospital-a with a visit and ten monthly weight Observations, and a second patient with one
+     * weight Observation.
+     */
     @BeforeAll
     void createRecords() throws Exception {
         consortium = new InMemoryConsortium(directory);

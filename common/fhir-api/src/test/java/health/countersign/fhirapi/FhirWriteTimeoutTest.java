@@ -214,8 +214,8 @@ class FhirWriteTimeoutTest {
     }
 
     /**
-     * Keeps creating Patients, whose changes stay pending, until the server rejects one as overload. Returns that
-     * response.
+     * Overloads the server by creating Patients whose changes stay pending. Returns the first response that rejects a
+     * request.
      */
     private HttpResponse<Buffer> sendPatientsUntilOneIsRefused() throws Exception {
         HttpResponse<Buffer> httpResponse;

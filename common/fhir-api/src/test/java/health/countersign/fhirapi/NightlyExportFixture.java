@@ -12,7 +12,10 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Provides a hospital's exports of two days, in several id schemes, and a consortium to import them into. */
+/**
+ * Provides the records that a hospital exported on two different days, and a consortium to import them into. Tests can
+ * choose how the exported resources are identified; see {@link IdScheme}.
+ */
 public abstract class NightlyExportFixture {
     public static final String EHR = "https://ehr.example.org/r4/";
     public static final String A = "hospital-a";

@@ -21,8 +21,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests a hospital that sends its full records every night for a week. Only changed resources are signed, each as a new
- * version.
+ * Tests a hospital that sends its full records every night for a week. The server must sign a new version only for the
+ * resources that have changed.
  */
 @Tag("campaign")
 class NightlyExportTest {

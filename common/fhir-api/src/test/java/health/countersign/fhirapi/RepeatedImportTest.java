@@ -27,7 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests repeated imports of records from other systems against the results that users expect. */
+/** Imports the same records from other systems repeatedly, and checks that the results are what users expect. */
 @Tag("campaign")
 class RepeatedImportTest {
     private static final String A = "hospital-a";
@@ -150,8 +150,8 @@ class RepeatedImportTest {
     }
 
     /**
-     * An Appointment has participants instead of a subject. One for an unknown patient must not be assigned to the only
-     * Patient in the Bundle.
+     * An Appointment names its patient as a participant, not as a subject. If that patient is unknown, the server must
+     * not assume that the Bundle's only Patient is meant.
      */
     @Test
     void neverAssignsStrangersAppointmentToOnlyPatient() {

@@ -96,8 +96,8 @@ class SourceMatchingTest extends NightlyExportFixture {
     }
 
     /**
-     * Full URLs identify the same entry even if they differ in their version id or in the case of a UUID. A full URL
-     * that is not globally unique is valid only within its Bundle.
+     * Two {@code fullUrl} values identify the same entry even if they have different version ids, or if one writes a
+     * UUID in uppercase. A {@code fullUrl} that is not globally unique identifies an entry only within its own Bundle.
      */
     @ParameterizedTest
     @CsvSource({

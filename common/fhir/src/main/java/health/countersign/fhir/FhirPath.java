@@ -18,8 +18,8 @@ import java.util.regex.Pattern;
  * {@code [0]}, {@code first()}, {@code last()}, {@code ofType()}, {@code extension('url')}, and {@code where()}. A
  * {@code where()} clause supports {@code =}, {@code !=}, {@code exists()}, {@code empty()}, {@code and} and {@code or}.
  *
- * @param parent evaluates the path without its final element name; if the path does not end with a name, it evaluates
- *     the whole path
+ * @param parent evaluates the part before the final element name, such as {@code Patient.name} in {@code
+ *     Patient.name.family}. If the path does not end with a name, it evaluates the whole path
  * @param name the final element name; empty if the path does not end with a name
  */
 record FhirPath(UnaryOperator<List<FhirPathElement>> parent, Optional<String> name) {

@@ -9,8 +9,7 @@ import java.util.Set;
  * @param type the type of the value, or of each list item
  * @param list whether the field holds a list; a field is either always or never a list
  * @param codes the allowed codes, written as {@code system|code} for codings; null if any code is allowed
- * @param slot for a required or choice element, its bit in the mask with which validation tracks the elements that are
- *     present; 0 for other elements
+ * @param slot the bit that validation sets when it finds this element; 0 unless it is a required or choice element
  * @param counterpart the sibling field: {@code _given} for {@code given} and vice versa; null if there is none
  */
 record FieldDefinition(String element, Type type, boolean list, Set<String> codes, long slot, String counterpart) {

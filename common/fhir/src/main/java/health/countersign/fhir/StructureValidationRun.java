@@ -10,8 +10,8 @@ import java.util.regex.Pattern;
 final class StructureValidationRun {
     private static final int MAX_ISSUES = 100;
     /**
-     * The maximum nesting depth of elements. Real resources are far shallower, and validating to this depth cannot
-     * overflow the stack.
+     * The maximum nesting depth of elements. The limit keeps the recursive validation from overflowing the stack, and
+     * real resources stay far below it.
      */
     private static final int MAX_DEPTH = 200;
 
@@ -21,8 +21,8 @@ final class StructureValidationRun {
     private final Map<String, TypeDefinition> structures;
     /**
      * The FHIR type definition for JSON fields such as {@code _given}, which hold the id and extensions of a primitive
-     * value. Such an object is allowed to contain only an id, because the value itself is in the sibling field ({@code
-     * given}). Other objects with only an id are invalid.
+     * value. An object with nothing but an id is normally invalid. This type is the exception, because its value is in
+     * the sibling field, such as {@code given}.
      */
     private final TypeDefinition extensionsOfPrimitive;
 

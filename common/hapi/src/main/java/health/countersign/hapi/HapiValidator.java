@@ -24,8 +24,8 @@ final class HapiValidator {
     private static final int MAX_ISSUES = 100;
     private static final int ATTEMPTS = 3;
     /**
-     * Matches a conditional reference such as {@code Practitioner?identifier=a|b}, for which HAPI would need an HTTP
-     * client.
+     * Matches a conditional reference such as {@code Practitioner?identifier=a|b}. These references are replaced before
+     * validation, because HAPI would need an HTTP client to resolve them.
      */
     private static final Pattern CONDITIONAL_REFERENCE =
             Pattern.compile("\"reference\":\"([A-Za-z]{1,64})\\?(?:[^\"\\\\]|\\\\.)*+\"");

@@ -39,8 +39,8 @@ class MutationTest {
     }
 
     /**
-     * Returns sample resources with one random mistake each. The resource types take turns, because observations and
-     * claims would otherwise dominate.
+     * Returns sample resources with one random mistake each. It picks from each resource type in turn, because a purely
+     * random pick would yield mostly observations and claims.
      */
     private List<JsonNode> mutatedResources() throws IOException {
         List<List<JsonNode>> types = new ArrayList<>(FhirSampleResources.ofPatients().stream()
@@ -59,7 +59,7 @@ class MutationTest {
         try {
             return HapiValidator.r4().check(resource).stream().anyMatch(ValidationIssue::isError);
         } catch (ClassCastException e) {
-            // Count this as a rejection: HAPI throws it when it finds a list where it expects an object.
+            // HAPI throws this exception when it finds a list where it expects an object. Count that as a rejection.
             return true;
         }
     }

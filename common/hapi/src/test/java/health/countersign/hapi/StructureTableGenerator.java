@@ -127,8 +127,8 @@ final class StructureTableGenerator {
     }
 
     /**
-     * Returns each code of a value set as {@code system|code}, or empty if the codes are maintained externally, as
-     * currencies are.
+     * Returns each code of a value set as {@code system|code}. Returns empty if the codes are defined outside FHIR,
+     * such as currency codes.
      */
     private Optional<Stream<String>> codes(String valueSet) {
         if (!(definitions.fetchValueSet(valueSet) instanceof ValueSet set)) {

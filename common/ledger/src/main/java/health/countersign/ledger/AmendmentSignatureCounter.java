@@ -99,10 +99,14 @@ public final class AmendmentSignatureCounter {
     }
 
     /**
-     * Returns whether the given member has signed as required for this amendment (a new version of the consortium
-     * document). Every member must sign the consortium's first amendment. A joining member must sign with its new
-     * recovery key. A member that changes its keys must sign with both its old and its new recovery key. If it has lost
-     * the old key, all other members must sign in place of that key.
+     * Returns whether the amendment has all signatures that are mandatory for the given member. The rules are:
+     *
+     * <ul>
+     *   <li>If this is the consortium's first amendment, every member must sign.
+     *   <li>A joining member must sign with its new recovery key.
+     *   <li>A member that changes its keys must sign with both its old and its new recovery key. If the old key is
+     *       lost, the signatures of all other members can replace the missing signature.
+     * </ul>
      */
     private boolean hasRequiredSignatures(Organization member) {
         OrganizationId id = member.id();

@@ -56,7 +56,8 @@ public final class AmendmentBuilder {
 
     /**
      * Fails if the consortium has never been amended. Members and policies can be edited only from the second amendment
-     * on. The first amendment changes nothing: it only proves that all members have upgraded their software.
+     * on. The first amendment changes nothing. Every member must sign it, which proves that all of them have upgraded
+     * their software.
      */
     public void requireFirstAmendment() {
         if (before.amendment().isEmpty()) {
@@ -94,8 +95,8 @@ public final class AmendmentBuilder {
     }
 
     /**
-     * Gives a member the default partners if its current partners are too few to approve a new card. This is done for
-     * every member. A member's partners are the other parties of the cards that it creates.
+     * Assigns default partners to every member that has too few partners to get a new card approved. A member's
+     * partners are the organizations with which it shares the cards that it creates.
      */
     public void useDefaultPartners() {
         useDefaultPartners = true;
@@ -222,9 +223,11 @@ public final class AmendmentBuilder {
     }
 
     /**
-     * Returns the policy for who must seal a batch, for use when the administrator specifies none. This is normally the
-     * current policy. There is one exception: the current policy is a majority of all members, and there are at most
-     * {@code MAX_SIGNERS} members before this amendment. The policy is then recomputed for the new membership.
+     * Returns the policy for who must seal a batch, for use when the administrator specifies none.
+     *
+     * <p>If the current policy is "a majority of all members", it is recomputed for the new list of members. Any other
+     * policy stays unchanged. The policy also stays unchanged if the consortium already has more than {@code
+     * MAX_SIGNERS} members.
      */
     private EndorsementPolicy defaultSealPolicy() {
         EndorsementPolicy old = before.document().sealPolicy();

@@ -100,9 +100,9 @@ public record AmendmentFile(
     }
 
     /**
-     * Returns the service address and token verification keys of each member after the amendment, as far as they are
-     * known. The preferred source is the signed amendments. The fallback is the contact list in this file ({@link
-     * #introduction()}), which one member supplied.
+     * Returns the known service addresses and token verification keys of all organizations that are members after the
+     * amendment. A member's details are taken from the signed amendments if they appear there. Otherwise they come from
+     * {@link #introduction()}, a contact list that a single member added to this file.
      */
     public List<Contact> contacts() {
         Map<OrganizationId, Contact> all = new TreeMap<>();

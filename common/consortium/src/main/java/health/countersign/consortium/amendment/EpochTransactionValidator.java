@@ -10,9 +10,9 @@ import health.countersign.ledger.UnsignedTransaction;
 import java.util.Optional;
 
 /**
- * Validates the unsigned ledger transaction that starts a new epoch. An administrator needs this check before sealing
- * the transaction with the organization's offline recovery key. Recovery keys can authorize any transaction on any
- * lane. They must therefore sign only transactions that apply a valid amendment (update of the consortium).
+ * Checks a ledger transaction before an administrator seals it with the organization's offline recovery key. The
+ * transaction must do nothing but start a new epoch by applying a valid amendment to the consortium document. The check
+ * is needed because the ledger itself accepts recovery keys for any transaction on any lane.
  */
 public final class EpochTransactionValidator {
     private EpochTransactionValidator() {}

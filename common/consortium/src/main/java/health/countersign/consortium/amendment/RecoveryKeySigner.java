@@ -48,8 +48,8 @@ public final class RecoveryKeySigner {
 
     /**
      * Signs an amendment with this organization's offline recovery key. If the amendment replaces that key, both the
-     * old and the new key sign. If the old key is lost, only the new key signs. A key is not needed again if the file
-     * already contains its signature.
+     * old and the new key sign. If the old key is lost, only the new key signs. If the file already contains a key's
+     * signature, that key does not have to be available.
      */
     public AmendmentFile sign(AmendmentFile file) {
         ConsortiumDocument old = file.before().document();
@@ -93,8 +93,9 @@ public final class RecoveryKeySigner {
     }
 
     /**
-     * Seals the unsigned ledger transaction that starts a new epoch. It signs with the previous epoch's recovery key,
-     * because the ledger accepts only that epoch's keys until the transaction is committed.
+     * Seals the ledger transaction that switches a lane to a new epoch, that is, to a new version of the consortium
+     * document. The seal is made with the recovery key from the old version, because the ledger accepts the new keys
+     * only after this transaction is committed.
      */
     public Signature seal(Epoch before, UnsignedTransaction draft) {
         return keyFor(before.document()).orElseThrow(this::missingKeyError).sign(draft.message());
@@ -106,9 +107,9 @@ public final class RecoveryKeySigner {
     }
 
     /**
-     * Creates the error for an amendment that assigns this organization an unknown recovery key. A key is unknown if it
-     * is not in the organization's directory of offline keys. This may indicate an attack: someone who has stolen the
-     * service's keys could be trying to install their own recovery key.
+     * Creates the error for an amendment that gives this organization a new recovery key, although that key is not in
+     * its offline key directory. This may indicate an attack: someone who has stolen the service's keys could be trying
+     * to install their own recovery key.
      */
     private FoundingException unknownKeyError() {
         return new FoundingException(("the amendment gives %s a new recovery key that is not in %s;"

@@ -13,9 +13,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A signed list of all members' service addresses and token verification keys. One member signs the list and passes it
- * to a joining organization. It signs with its approval key, the key that also signs approvals of changes. The
- * signature is needed because no other signed document contains these details for the founding members.
+ * A signed list of all members' service addresses and token verification keys, for an organization that joins the
+ * consortium. The newcomer could not otherwise verify the founders' addresses and token keys, because they appear in no
+ * other signed document. One existing member signs the list, with the same key that it uses to approve changes.
  */
 public record SignedMemberContacts(OrganizationId by, List<Contact> contacts, Signature signature) {
     public SignedMemberContacts {

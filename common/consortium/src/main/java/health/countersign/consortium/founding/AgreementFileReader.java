@@ -63,8 +63,8 @@ public final class AgreementFileReader {
     }
 
     /**
-     * Parses an approval or seal policy. Unlike {@link StrictObjectReader}, it reports why a policy is invalid, along
-     * with the file and the JSON pointer.
+     * Parses an approval or seal policy. If the policy is invalid, the error gives the file, the JSON pointer and the
+     * reason. Parsing it through {@link StrictObjectReader} would lose the reason.
      */
     private EndorsementPolicy parsePolicy(String pointer, String text) {
         try {

@@ -87,8 +87,8 @@ public final class AgreementFormatter {
     }
 
     /**
-     * Formats one member's partners, the other parties of the cards that it creates. Also lists the sections that this
-     * member and its partners together cannot write or approve.
+     * Formats one member's partners, the organizations with which it shares its new cards. Also lists the sections that
+     * would be unusable on those cards for lack of a writer or of approvers.
      */
     public static String partners(
             DefaultCardPartiesAssigner partners, OrganizationId member, List<OrganizationId> others) {

@@ -22,8 +22,8 @@ import java.util.Map;
  * @param service the address at which the other services reach this organization's service
  * @param tokenKeys the JSON Web Key Set that verifies the access tokens that this organization's service sends to the
  *     others
- * @param signature made with the organization's approval key; needed because the consortium document contains neither
- *     the address nor the token keys
+ * @param signature a signature over these details, made with the organization's approval key. It protects the address
+ *     and the token keys, which are not part of the signed consortium document
  */
 public record MemberFile(Organization organization, URI service, Object tokenKeys, Signature signature) {
     private static final String KIND = "member";

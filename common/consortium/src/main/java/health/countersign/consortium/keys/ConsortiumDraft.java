@@ -126,10 +126,10 @@ public final class ConsortiumDraft {
     }
 
     /**
-     * Merges the signatures of another copy of the same draft.
+     * Returns this draft with the signatures from another copy of it added.
      *
-     * @throws IllegalArgumentException if the copies have conflicting signatures from one founder; the lanes'
-     *     transaction ids depend on these signatures
+     * @throws IllegalArgumentException if one founder has different first-round signatures in the two copies. The id of
+     *     each lane's first transaction is computed from those signatures, so the copies would produce different ids
      */
     public ConsortiumDraft merge(ConsortiumDraft other) {
         ConsortiumDraft merged = copy();

@@ -29,7 +29,7 @@ public final class DefaultCardPartiesAssigner {
 
     /**
      * Creates an assigner for the members and policies in a consortium document. It ignores the partners that the
-     * document already lists. A member's partners are the other parties of the cards that it creates.
+     * document already lists. A member's partners are the organizations with which it shares its new cards.
      */
     public DefaultCardPartiesAssigner(ConsortiumDocument document) {
         this.document = document;
@@ -43,10 +43,11 @@ public final class DefaultCardPartiesAssigner {
     }
 
     /**
-     * Chooses each member's default partners: the other parties of the cards that it creates. In the result, the key is
-     * a member that is allowed to create cards, and the value lists its partners. Each member gets a few partners,
-     * enough to write and approve every section. Members with the same roles take turns as partners, so that each
-     * shares about the same number of cards.
+     * Chooses default partners for each member that is allowed to create cards. A member's partners are the
+     * organizations with which it shares its new cards. The result maps each such member to its partners.
+     *
+     * <p>A member gets only a few partners, enough for every section to have a writer and sufficient approvers.
+     * Organizations with the same roles are chosen in rotation, so that each receives about the same number of cards.
      */
     public static Map<OrganizationId, List<OrganizationId>> defaults(ConsortiumDocument document) {
         DefaultCardPartiesAssigner partners = new DefaultCardPartiesAssigner(document);
@@ -76,10 +77,10 @@ public final class DefaultCardPartiesAssigner {
     }
 
     /**
-     * Chooses a minimal set of partners for the member {@code opener}. Its partners are the other parties of the cards
-     * that it creates. Candidates are taken from the lists in {@code queues} in turn, until the parties can write and
-     * approve every section. At worst, this adds all members. Partners that turn out to be unnecessary are then
-     * removed.
+     * Chooses a minimal set of partners with which the member {@code opener} shares its new cards.
+     *
+     * <p>Each round adds one candidate from each list in {@code queues}, until every section has a writer and enough
+     * approvers. At worst, this adds all members. A final pass removes the partners that are not needed.
      */
     private List<OrganizationId> minimalPartners(OrganizationId opener, List<List<OrganizationId>> queues) {
         Set<OrganizationId> chosen = document.sections().values().stream()
@@ -107,9 +108,9 @@ public final class DefaultCardPartiesAssigner {
     }
 
     /**
-     * Returns the sections that a card's parties could not write and approve. The parties are the card's creator
-     * ({@code opener}) and the organizations in {@code partners}. A section is not reported if it could not be written
-     * even with all members as parties.
+     * Returns the sections that would be unusable on a card that {@code opener} creates and shares with {@code
+     * partners}. A section is unusable if these organizations include no writer or too few approvers for it. Sections
+     * that would be unusable even on a card shared with all members are left out.
      */
     public List<Section> blockedSections(OrganizationId opener, Collection<OrganizationId> partners) {
         Parties parties = parties(opener, partners);
@@ -124,7 +125,7 @@ public final class DefaultCardPartiesAssigner {
      * Returns the members whose new cards could never get enough approvals, in ascending order. Only members that are
      * allowed to create cards are considered.
      *
-     * @param lists the key is a member, and the value lists the other parties of the cards that it creates
+     * @param lists for each member, the organizations with which it shares its new cards
      */
     public List<OrganizationId> blockedOpeners(Map<OrganizationId, List<OrganizationId>> lists) {
         return openers.stream()
@@ -138,12 +139,12 @@ public final class DefaultCardPartiesAssigner {
     }
 
     /**
-     * Returns a copy of the consortium document with the given partners. In the map, the key is a member and the value
-     * lists the other parties of the cards that it creates. The lists can be in any order. An empty list is the same as
-     * no list.
+     * Returns a copy of the consortium document with the given partner lists.
      *
-     * @throws IllegalArgumentException if a list contains its own member or a non-member, or if a member would be
-     *     unable to create any card
+     * @param lists for each member, the organizations with which it shares its new cards, in any order. An empty list
+     *     has the same effect as omitting the member
+     * @throws IllegalArgumentException if a member is listed as its own partner, a partner is not a member, or a member
+     *     would be unable to create any card
      */
     public ConsortiumDocument withPartners(Map<OrganizationId, List<OrganizationId>> lists) {
         Map<OrganizationId, List<OrganizationId>> sorted = new TreeMap<>();

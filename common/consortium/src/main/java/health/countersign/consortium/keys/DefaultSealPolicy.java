@@ -13,8 +13,8 @@ import java.util.Set;
 /** Chooses the default batch signature policy. */
 public final class DefaultSealPolicy {
     /**
-     * The maximum number of organizations that can sign batches. The ledger allows at most 64 keys in a lane's spending
-     * condition, and each organization has two there: its seal key and its recovery key.
+     * The maximum number of organizations that can sign batches. The ledger allows at most 64 keys to be authorized for
+     * a lane's next transaction. Each organization needs two of them: its seal key and its recovery key.
      */
     public static final int MAX_SIGNERS = 32;
 

@@ -28,9 +28,10 @@ import java.util.stream.Stream;
  * @param id the consortium's id
  * @param lanes the number of lanes, which can never be changed
  * @param ledger the name of the ledger's chain
- * @param partners the key is a member, and the value lists the other parties of the cards that it creates. An empty map
- *     makes all members parties of every new card. Without a map, a consortium of more than {@value
- *     #MAX_WITHOUT_PARTNERS} founders gets {@linkplain DefaultCardPartiesAssigner#defaults automatically chosen lists}
+ * @param partners for each member, the organizations with which it shares its new cards. An empty map shares every new
+ *     card with all members. If the {@code Optional} itself is empty and there are more than {@value
+ *     #MAX_WITHOUT_PARTNERS} founders, partners are {@linkplain DefaultCardPartiesAssigner#defaults chosen
+ *     automatically}
  */
 public record FoundingAgreement(
         String id,
@@ -42,9 +43,9 @@ public record FoundingAgreement(
         Optional<Map<OrganizationId, List<OrganizationId>>> partners) {
     private static final int MAX_WITHOUT_PARTNERS = 32;
     /**
-     * The maximum size of the consortium document, in bytes. It is 8 KiB below the 160 KiB limit for an amendment,
-     * which contains a new version of the document. The amendment needs those 8 KiB for the list of ledger nodes,
-     * service addresses and token verification keys.
+     * The maximum size of the consortium document, in bytes. To be changed later, the whole document must fit in an
+     * amendment, which is limited to 160 KiB. Of that, 8 KiB are reserved for the list of ledger nodes, service
+     * addresses and token verification keys.
      */
     private static final int MAX_BYTES = 152 * 1024;
 
@@ -64,7 +65,8 @@ public record FoundingAgreement(
     }
 
     /**
-     * Creates an agreement that does not specify which members share each member's new cards. The defaults then apply.
+     * Creates an agreement without partner lists, so the default rules decide with which organizations a new card is
+     * shared.
      */
     public FoundingAgreement(
             String id,
@@ -91,9 +93,9 @@ public record FoundingAgreement(
     }
 
     /**
-     * Returns the agreement for a single-machine trial of the given size. A fifth of the organizations are billing
-     * offices, a fifth are insurers, and the rest are hospitals. Regardless of the size, five organizations sign
-     * batches and each card has four parties.
+     * Returns the agreement for a trial consortium that runs the given number of organizations on one machine. A fifth
+     * of the organizations are billing offices, a fifth are insurers, and the rest are hospitals. Regardless of the
+     * size, five organizations sign batches and each card has four parties.
      *
      * @throws IllegalArgumentException if there are fewer than 5 or more than 400 organizations
      */
@@ -161,11 +163,18 @@ public record FoundingAgreement(
     }
 
     /**
-     * Creates the first version of the consortium document, once the founders have keys.
+     * Creates the first version of the consortium document, once the founders have keys. The agreement must meet these
+     * requirements:
      *
-     * @throws IllegalArgumentException in any of these cases: the founders cannot satisfy a policy; two founders have
-     *     the same id or key; a member would be unable to create any card; there are too many batch signers; the
-     *     document is too large to be amended later
+     * <ul>
+     *   <li>The founders must be able to satisfy every policy.
+     *   <li>No two founders may have the same id or key.
+     *   <li>No member may be left unable to create cards.
+     *   <li>The number of batch signers must be within the limit.
+     *   <li>The document must be small enough to fit in a later amendment.
+     * </ul>
+     *
+     * @throws IllegalArgumentException if a requirement is not met
      */
     public ConsortiumDocument document(List<Organization> organizations) {
         if (sections.isEmpty()) {

@@ -11,7 +11,7 @@ public record FoundingOrganization(OrganizationId id, String name, Set<Role> rol
         roles = Set.copyOf(roles);
     }
 
-    /** Returns the founder data of a member, without its keys. */
+    /** Copies a member's id, name and roles, leaving out its keys. */
     public static FoundingOrganization of(Organization member) {
         return new FoundingOrganization(member.id(), member.name(), member.roles());
     }

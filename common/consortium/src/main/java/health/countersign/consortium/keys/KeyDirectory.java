@@ -57,8 +57,8 @@ public record KeyDirectory(Path directory, Ed25519 ed25519) {
     private static final List<KeyPurpose> WORKING = List.of(KeyPurpose.APPROVAL, KeyPurpose.SEAL, KeyPurpose.WRAPPING);
 
     /**
-     * The content that overwrites the file of the organization's first wrapping key (the private key that decrypts
-     * wraps) when that key is destroyed. The file is not deleted, because deployments mount it by name.
+     * The marker that is left in the key file when the organization's original key for decrypting wraps is destroyed.
+     * The file is overwritten instead of deleted, because deployments mount it by name and need it to exist.
      */
     private static final Map<String, Object> DESTROYED = Map.of("v", 1L, "use", "wrapping", "destroyed", true);
 
@@ -98,8 +98,8 @@ public record KeyDirectory(Path directory, Ed25519 ed25519) {
 
     /**
      * Generates new approval, seal, recovery and wrapping keys, to be published in the next version of the consortium
-     * document. The recovery key is written to a separate directory. An organization that has lost its keys starts with
-     * empty directories.
+     * document. The recovery key is written to a separate directory. Both directories may be empty, so an organization
+     * that has lost its keys can use this method too.
      */
     public Organization.Keys rotate(Path offline) throws IOException {
         OwnerOnlyFileWriter.createDirectory(directory);
@@ -172,9 +172,10 @@ public record KeyDirectory(Path directory, Ed25519 ed25519) {
     }
 
     /**
-     * Overwrites and removes the private keys that match the given public wrapping keys. Wrapping keys are the key
-     * pairs that encrypt and decrypt wraps. All other keys are preserved, even if the operation is interrupted.
+     * Destroys private keys that decrypt wraps, by overwriting and removing them. All other keys are preserved, even if
+     * the operation is interrupted.
      *
+     * @param replaced the public halves of the wrapping keys to destroy
      * @throws IllegalArgumentException if no wrapping key would be left
      */
     public void destroyWrappingKeys(Collection<PublicKey> replaced) throws IOException {
@@ -289,8 +290,8 @@ public record KeyDirectory(Path directory, Ed25519 ed25519) {
     }
 
     /**
-     * Fails if any of the given key files already exists. Otherwise new keys could be mixed with old ones, leaving an
-     * unusable set in which they cannot be told apart.
+     * Fails if any of the given key files already exists. Generating only the missing files would leave an unusable mix
+     * of old and new keys, with no way to tell which are which.
      */
     private static void requireAbsent(Path... files) throws FileAlreadyExistsException {
         for (Path file : files) {

@@ -68,9 +68,8 @@ public record ReferenceCanonicalizer(
     }
 
     /**
-     * Returns the reference string to store if the target is on the same card as the referencing resource. Returns
-     * empty if the target is on another card. There is one exception: a subject reference can point to the Patient on
-     * another card of the same person. It is then redirected to this card's Patient.
+     * Returns a reference that stays within this card, or empty if the target is on another card. As an exception, a
+     * subject reference to the same person's Patient on a linked card is redirected to this card's own Patient.
      */
     private Optional<String> localReference(FoundReference found, Target target) {
         if (target.card().equals(card)) {

@@ -64,8 +64,8 @@ public final class SubjectCardResolver {
     }
 
     /**
-     * Rejects the given Patient if it does not match any Patient in the current request. The request's Patients are
-     * those that were passed to {@code add}.
+     * Throws an "unknown patient" error if the given Patient is a different person from all Patients that were
+     * registered with {@code add}.
      */
     public void requireCompatible(JsonNode patient) {
         if (!patientCandidates.isCompatible(patient)) {
@@ -203,8 +203,9 @@ public final class SubjectCardResolver {
     }
 
     /**
-     * Returns whether the resource type is Patient or Group, the types of subject that represent people. A Group can
-     * contain several people, so a resource about a Group is not assigned to one patient's card by default.
+     * Returns whether a subject of this type represents people, which is true for Patient and Group. Such a subject
+     * must be resolved explicitly. Otherwise a resource about a Group of several people could end up on one patient's
+     * card by default.
      */
     private static boolean isPerson(String type) {
         return type.equals(PATIENT) || type.equals("Group");

@@ -116,16 +116,20 @@ public final class SubjectPatientFinder {
     }
 
     /**
-     * Selects the card that was committed first among the cards of the matching Patients. Returns empty if the Patients
-     * are different people. One person can have two cards if two hospitals register that person at the same time. Until
-     * those cards are linked, every organization must choose the same one.
+     * Chooses one card for the Patients that a search found, or returns empty if they are different people.
+     *
+     * <p>One person can have two cards if two hospitals register that person at the same time. Until those cards are
+     * linked, every organization must choose the same one, so this method picks the card that was committed first.
      */
     Optional<CardId> selectCard(List<Candidate> found) {
         List<CardId> cards = found.stream().map(Candidate::card).distinct().toList();
         return cards.size() <= 1 || areSamePerson(found) ? resources.oldest(cards) : Optional.empty();
     }
 
-    /** Returns whether all candidates can be the same person, with no contradicting data. */
+    /**
+     * Returns whether all candidates are the same person. Candidates on different cards must be connected by a link or
+     * a shared identifier, and their data must not conflict.
+     */
     static boolean areSamePerson(List<Candidate> people) {
         return people.stream()
                 .allMatch(one -> people.stream()

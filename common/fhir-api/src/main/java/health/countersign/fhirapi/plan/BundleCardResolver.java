@@ -267,8 +267,11 @@ public final class BundleCardResolver {
     }
 
     /**
-     * Adds the cards of the Bundle entry {@code index} to those of the entry {@code target}, which it references. The
-     * target is then written to each of these cards. Returns whether {@code target} gained a card.
+     * Makes sure that a referenced Bundle entry is written to every card of the entry that references it.
+     *
+     * @param index the index of the referencing entry
+     * @param target the index of the referenced entry
+     * @return whether the referenced entry gained a card
      */
     private boolean addCopy(int index, int target) {
         if (failures.containsKey(target)) {

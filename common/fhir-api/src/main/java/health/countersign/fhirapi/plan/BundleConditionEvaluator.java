@@ -38,8 +38,8 @@ final class BundleConditionEvaluator {
     record Match(Optional<StoredResource> resource, Optional<Integer> twin) {}
 
     /**
-     * Returns the searches of conditional writes that found no match. The key is the index of the Bundle entry, and the
-     * value is its search. The entry's resource is created later, and only if the search still finds no match.
+     * Returns the conditional writes whose search found no match, as a map from Bundle entry index to search. Each
+     * search is repeated just before the resource is created, and must still find no match then.
      */
     Map<Integer, ConditionalWriteSearch> unmatched() {
         return unmatched;

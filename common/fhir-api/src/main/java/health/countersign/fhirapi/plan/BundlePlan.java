@@ -10,8 +10,8 @@ import java.util.Set;
  *
  * @param decisions the decision for each entry
  * @param writes the resources to write, by entry index
- * @param conditions the searches of conditional writes that must still find no match when the resource is created, by
- *     entry index
+ * @param conditions the searches of conditional writes, by entry index. Each is repeated before its resource is
+ *     created, and must still find no match
  * @param disclosedCards the cards whose existing data the responses reveal
  */
 public record BundlePlan(

@@ -122,8 +122,8 @@ final class BundlePlanningWorkspace {
     }
 
     /**
-     * Finds the stored resource that a reference points to. Ids in imported files are not always globally unique. Such
-     * an id is looked up only on the card that the import request specifies.
+     * Finds the stored resource that a reference points to. During a file import, an id that is not globally unique is
+     * looked up only on the card into which the file is imported.
      */
     Optional<StoredResource> findStored(FhirReference reference) {
         Sender sender = bundle.sender();

@@ -47,9 +47,10 @@ final class BundleReferenceResolver {
     }
 
     /**
-     * Finds the Bundle entry with the given {@code Type/id}. Entries that come from a different server than the
-     * referencing entry are ignored; the {@code fullUrl} identifies the server. Among the remaining matches, an entry
-     * without a {@code fullUrl} is preferred. If there is no such entry, the match must be unique.
+     * Finds the Bundle entry that a relative reference ({@code Type/id}) points to. An entry is ignored if its {@code
+     * fullUrl} shows that it comes from a different server than the referencing entry. If several entries still match,
+     * the first one without a {@code fullUrl} is chosen. If they all have one, the reference is ambiguous and the
+     * result is empty.
      */
     private Optional<Integer> byPath(Entry from, String path) {
         List<Integer> candidates = paths.getOrDefault(path, List.of()).stream()
@@ -83,7 +84,8 @@ final class BundleReferenceResolver {
 
     /**
      * Returns the string to store for a reference that could not be resolved. This is normally the unchanged reference.
-     * It is made absolute if it would otherwise point to an unrelated resource on this server.
+     * However, a relative reference from another server, such as {@code Patient/1}, could match an unrelated resource
+     * on this server. In that case it is converted to an absolute URL.
      */
     String unresolved(Entry from, String reference) {
         FhirReference local = FhirReference.of(reference);

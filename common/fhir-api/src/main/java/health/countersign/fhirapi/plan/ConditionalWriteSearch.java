@@ -42,7 +42,10 @@ public final class ConditionalWriteSearch {
         this.baseUrl = sender.baseUrl();
     }
 
-    /** Returns the search of a conditional create. Some clients put it in the URL instead of the header. */
+    /**
+     * Returns the search criteria of a conditional create. They are normally in the {@code If-None-Exist} header, but
+     * some clients put them in the URL.
+     */
     public static Optional<String> search(HttpServerRequest request) {
         return Optional.ofNullable(request.getHeader("if-none-exist"))
                 .or(() -> Optional.ofNullable(request.query())

@@ -80,8 +80,8 @@ final class EntryIdentityResolver {
     }
 
     /**
-     * Returns the searches of conditional writes that found no match. The key is the index of the Bundle entry, and the
-     * value is its search. The entry's resource is written later, and only if the search still finds no match.
+     * Returns the conditional writes whose search found no match, as a map from Bundle entry index to search. Each
+     * search is repeated just before the resource is written, and must still find no match then.
      */
     Map<Integer, ConditionalWriteSearch> unmatchedConditions() {
         return conditions.unmatched();
@@ -155,8 +155,8 @@ final class EntryIdentityResolver {
     }
 
     /**
-     * Finds a Bundle entry's card by checking whether this server already has the same resource. This works even for a
-     * Patient without an identifier.
+     * Checks whether this server already has a Bundle entry's resource, and if so assigns the entry to that resource's
+     * card. This works even for a Patient without an identifier.
      */
     private void recognize(EntryPlanState entryPlan) {
         if (entryPlan.known.isPresent()) {

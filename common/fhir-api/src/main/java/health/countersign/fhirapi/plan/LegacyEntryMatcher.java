@@ -13,9 +13,11 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Finds the stored resource that matches a Bundle entry, if an older release stored that resource. It compares content,
- * because a lookup by id is not possible. The current release derives ids from the resource's source URL or UUID. Older
- * releases used a random id, or the id from the imported file with a twelve-digit suffix if necessary.
+ * Matches Bundle entries to resources that an older Countersign release stored. It compares their content, because such
+ * resources cannot be looked up by id.
+ *
+ * <p>The current release derives a resource's id from its source URL or UUID. Older releases chose a random id, or kept
+ * the id from the imported file and added a twelve-digit suffix where needed.
  */
 final class LegacyEntryMatcher {
     private final Map<JsonNode, List<StoredResource>> byContent = new HashMap<>();
@@ -45,8 +47,14 @@ final class LegacyEntryMatcher {
     }
 
     /**
-     * Returns the stored resources that could be earlier versions of a Bundle entry. A resource qualifies if it has
-     * equal content, the same identifier and code, or the same id and date.
+     * Returns the stored resources that could be earlier versions of a Bundle entry. A resource qualifies if it shares
+     * any of the following with the entry:
+     *
+     * <ul>
+     *   <li>its content
+     *   <li>an identifier and its code
+     *   <li>its id and its date
+     * </ul>
      */
     Stream<StoredResource> candidates(SourceResourceIdentity source, JsonNode entry) {
         Stream<StoredResource> same =

@@ -54,8 +54,8 @@ public final class PatientCardFinder {
     private record KnownPatient(String id, JsonNode tree) {}
 
     /**
-     * Returns the existing card of a Patient, or empty for a new patient. A match on a business identifier alone is
-     * accepted only for a card whose Patient is not committed yet.
+     * Returns the existing card of a Patient, or empty for a new patient. Cards are searched by the Patient's resource
+     * id. If that finds nothing, the cards whose Patient is not committed yet are also searched by business identifier.
      *
      * @throws health.countersign.platform.http.ProblemException if the card cannot be determined yet
      */

@@ -68,7 +68,7 @@ final class PatientTokenWriteGuard {
         boolean byId = entry.isUpdate() && entry.condition().isEmpty();
         boolean exists = byId && isOwn(resources.find(entry.type(), entry.urlId()));
         // A patient who creates a resource is allowed to choose its id only if the id is a UUID. Otherwise the patient
-        // could probe guessable ids: a successful write would reveal that no other card uses the id.
+        // could try ids such as 123, and learn from the response whether another patient's resource has that id.
         boolean mayCreate = !entry.type().equals(PATIENT) && (!byId || FhirReference.isUuid(entry.urlId()));
         require((exists || mayCreate) && sender.card().map(ownCards::contains).orElse(true));
     }
@@ -164,8 +164,8 @@ final class PatientTokenWriteGuard {
 
     /**
      * Returns whether a reference certainly points to the calling patient's own data. Returns false for a reference
-     * that has only a display name or points to a contained Patient. Resolving such a reference would require a search
-     * of all patients.
+     * that has only a display name or points to a contained Patient, because the server would have to search all
+     * patients to find out who is meant.
      */
     private static boolean namesOwn(JsonNode reference, Predicate<String> isOwnTarget, Set<String> ownIdentifiers) {
         String text = reference.path(REFERENCE).asText();

@@ -54,8 +54,9 @@ final class ServerAssignedFieldRemover {
     }
 
     /**
-     * Returns a resource normalized for comparison. A reference can use an id that is unique only within the card. Such
-     * an id is replaced by the target's consortium-wide id, because some organizations know only that id.
+     * Returns a resource normalized for comparison. A reference can name its target by a card-local id or by a
+     * consortium-wide id, and some organizations know only the latter. Card-local ids are therefore converted to
+     * consortium-wide ids, so that both forms compare equal.
      */
     static ObjectNode onCard(CardId card, JsonNode resource) {
         ObjectNode content = of(resource).deepCopy();
@@ -83,8 +84,8 @@ final class ServerAssignedFieldRemover {
     }
 
     /**
-     * Removes {@code meta.source} before comparison. Older releases added that field to a resource when they changed
-     * its id.
+     * Removes {@code meta.source}, so that comparisons ignore it. Older Countersign releases added that field whenever
+     * they gave a resource a new id.
      */
     static JsonNode withoutSource(ObjectNode content) {
         if (content.get(META) instanceof ObjectNode meta && meta.remove("source") != null && meta.isEmpty()) {

@@ -17,9 +17,13 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Finds the stored resource that a Bundle entry updates. If the entry has a source URL or UUID, the resource's id on
- * this server is derived from it. Every organization can therefore find the resource without a stored mapping, even
- * after rebuilding its database. If the entry has only a plain id from an imported file, its content must match too.
+ * Finds the stored resource that a Bundle entry updates.
+ *
+ * <p>An entry with a source URL or UUID is looked up by an id that is computed from that URL or UUID. No mapping table
+ * is needed, so the lookup works at every organization, even after a database rebuild.
+ *
+ * <p>An entry from an imported file may have only a plain id such as {@code 123}. It matches the stored resource with
+ * that id only if their content matches too.
  */
 final class StoredResourceMatcher {
     private static final String PATIENT = "Patient";
@@ -64,8 +68,8 @@ final class StoredResourceMatcher {
     }
 
     /**
-     * Returns where a Bundle entry is stored on a card, given the resource id that clients see. It is used when a
-     * request is retried, because the first attempt has already assigned that id.
+     * Locates a Bundle entry on a card by the resource id that FHIR clients see. A retried request uses this method to
+     * keep the id that its first attempt assigned.
      */
     EntryLocation locateById(CardId card, String type, String name) {
         Optional<StoredResource> known =
@@ -118,9 +122,13 @@ final class StoredResourceMatcher {
     }
 
     /**
-     * Returns whether a new resource can be stored under {@code id}, the id that it had in an imported file. The result
-     * is false if a pending change uses {@code id} for a different resource. It is also false if this resource is
-     * already stored under {@code next}, the next fallback id to try.
+     * Returns whether an imported resource can take {@code id}, which no committed resource on the card uses. It cannot
+     * in two cases:
+     *
+     * <ul>
+     *   <li>A pending change uses {@code id} for a different resource.
+     *   <li>The imported resource is already stored under the fallback id {@code next}, so it would be stored twice.
+     * </ul>
      */
     private boolean isFree(
             CardId card, SourceResourceIdentity source, EntryPlanState entryPlan, String id, String next) {
@@ -152,8 +160,10 @@ final class StoredResourceMatcher {
 
     /**
      * Returns whether a received resource is a version of the given stored resource. Normally a likely match is enough.
-     * A stricter test applies if this organization is allowed to write the resource type but has never written the
-     * stored resource. The two must then be equal, apart from references and {@code meta.source}.
+     *
+     * <p>The test is stricter if this organization could overwrite another organization's data: it is allowed to write
+     * the resource type, but only others have written the stored resource. The two resources must then be equal, apart
+     * from references and {@code meta.source}.
      */
     private boolean isSame(SourceResourceIdentity source, JsonNode sent, StoredResource stored) {
         JsonNode known = resources.tree(stored);

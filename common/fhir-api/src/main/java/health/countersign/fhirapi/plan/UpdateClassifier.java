@@ -21,8 +21,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Classifies an update to a stored entry as a change, a no-op, or a conflict with another organization's change. Source
- * systems send full exports every night, which may include versions older than those that they sent before.
+ * Classifies an update to a stored entry as a change, a no-op, or a conflict with another organization's change. No-ops
+ * occur because source systems resend all their data every night, sometimes even in an older version than they sent
+ * before.
  */
 final class UpdateClassifier {
     private static final Pattern ZONE = Pattern.compile("(Z|[+-]\\d\\d:\\d\\d)$");

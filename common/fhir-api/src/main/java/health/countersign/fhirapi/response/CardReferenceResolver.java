@@ -49,8 +49,8 @@ public final class CardReferenceResolver {
                                 ? resources.find(reference.type().orElseThrow(), reference.id())
                                 : Optional.empty());
             case CONDITIONAL -> identifier(text).flatMap(value -> byIdentifier(reference.type(), value));
-            // Treat an absolute Patient URL as a reference to the Patient with that id on this card. This is safe,
-            // because the reviewers accepted the URL as this card's patient when they approved the entry.
+            // Treat an absolute Patient URL as a reference to the Patient with that id on this card. This is safe: by
+            // approving the entry, the reviewing organizations confirmed that the URL refers to this card's patient.
             case EXTERNAL -> {
                 Matcher matcher = PATIENT_AT_SERVER.matcher(text);
                 yield matcher.matches()

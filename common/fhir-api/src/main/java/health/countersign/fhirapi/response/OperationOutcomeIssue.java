@@ -82,8 +82,8 @@ public record OperationOutcomeIssue(
     }
 
     /**
-     * Returns a copy of the problem for one entry of a change. The copy has only the issues that apply to the entry at
-     * the given index.
+     * Returns a copy of the problem that keeps only the issues that apply to one entry of a change. {@code index} is
+     * the position of that entry in the change.
      */
     public static Problem forEntry(Problem problem, int index) {
         return problem(
@@ -94,8 +94,8 @@ public record OperationOutcomeIssue(
     }
 
     /**
-     * Returns a copy of the problem in which each issue is located by its entry in the request Bundle. The original
-     * issues are located by their entry in the rejected change.
+     * Returns a copy of the problem whose issues point into the client's Bundle, as in {@code Bundle.entry[3]}. The
+     * original issues use positions within the rejected change, which can differ from the positions in the Bundle.
      *
      * @param indexes for each entry of the change, its index in the Bundle
      */

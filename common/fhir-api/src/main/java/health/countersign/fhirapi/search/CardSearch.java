@@ -52,8 +52,8 @@ record CardSearch(ResourceRepository resources, String type) {
 
     /**
      * Returns the resources of one page, sorted by a date parameter. One extra resource is fetched to detect whether
-     * another page follows. Resources that have no value for the date parameter are not returned by this method; they
-     * sort after all others.
+     * another page follows. This method finds only resources that have a value for the parameter. Those without a value
+     * belong at the end of the search results.
      */
     private List<StoredResource> sorted(Range range, boolean descending, SortOrder order, PageRequest page) {
         int limit = page.count() + 1;

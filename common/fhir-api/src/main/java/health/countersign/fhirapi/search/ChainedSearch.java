@@ -30,8 +30,8 @@ import java.util.stream.Stream;
  */
 final class ChainedSearch {
     /**
-     * The maximum number of examined cards that a chained search records as read in the access audit log. If the search
-     * examines more cards, they are not listed individually.
+     * The maximum number of cards that the access audit log lists for one chained search. If the search examines more
+     * cards than this, the log does not list them individually.
      */
     private static final int MAX_TRACKED_CARDS = 100;
 

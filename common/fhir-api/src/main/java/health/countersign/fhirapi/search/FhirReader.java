@@ -30,7 +30,8 @@ import java.util.stream.Stream;
 /** Runs FHIR reads and searches for one caller against one snapshot of the store. */
 public final class FhirReader {
     /**
-     * The total length of resources, in characters, at which a page ends. The last resource on a page may exceed it.
+     * The size limit of a page, in characters. Resources are added until their total length reaches this limit, so the
+     * last resource can take the page over it.
      */
     private static final long MAX_PAGE_LENGTH = 16_000_000;
 
@@ -57,8 +58,8 @@ public final class FhirReader {
      * One page of results, with the data to record about it in the access audit log.
      *
      * @param cards the cards about which the Bundle discloses information
-     * @param auditText the description for the access audit log. It includes the search query when the list of cards
-     *     alone would not show which information was disclosed.
+     * @param auditText the description for the access audit log. It includes the search query if an auditor could not
+     *     tell from the list of cards alone what the caller learned.
      * @param warningsFor warnings that the Bundle may be incomplete
      */
     public record Page(ObjectNode bundle, Set<CardId> cards, String auditText, List<SearchWarning> warningsFor) {}

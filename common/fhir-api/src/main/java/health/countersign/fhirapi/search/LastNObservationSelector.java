@@ -27,7 +27,8 @@ final class LastNObservationSelector {
 
     /**
      * Returns the latest {@code max} Observations for each code. Observations that share any coding are grouped
-     * together. Those with the same date as the last selected one are included too.
+     * together. If several Observations tie for the last place because they have the same date, all of them are
+     * returned.
      */
     List<StoredResource> select(List<StoredResource> all, int max) {
         Map<String, String> sameAs = new HashMap<>();

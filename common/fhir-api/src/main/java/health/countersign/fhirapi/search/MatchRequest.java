@@ -11,7 +11,7 @@ import java.util.Map;
  * The parameters of {@code Patient/$match} (FHIR R4, section 8.1.18.1).
  *
  * @param count the maximum number of people to return
- * @param onlyCertainMatches whether to return a person only if that person is the only certain match
+ * @param onlyCertainMatches if true, the result is empty unless exactly one person matches with certainty
  */
 public record MatchRequest(NormalizedPatientProfile wanted, int count, boolean onlyCertainMatches) {
     private static final int DEFAULT_COUNT = 10;

@@ -19,7 +19,7 @@ import java.util.function.UnaryOperator;
  */
 public record OrganizationReadStatus(
         Predicate<Section> reads, boolean behind, boolean left, UnaryOperator<String> names) {
-    /** Unrestricted visibility, for reading back data that the caller has just written. */
+    /** A status that allows reading every section. It is used to read back data that the caller has just written. */
     public static final OrganizationReadStatus ALL =
             new OrganizationReadStatus(section -> true, false, false, id -> id);
 
@@ -37,8 +37,8 @@ public record OrganizationReadStatus(
     }
 
     /**
-     * Throws a 403 error if this organization is not allowed to read the section that holds a resource type. An empty
-     * search result would wrongly suggest that no such resources exist.
+     * Throws a 403 error if this organization is not allowed to read the section that holds a resource type. Returning
+     * an empty search result instead would wrongly suggest that no such resources exist.
      */
     void require(String type) {
         if (!reads(type)) {

@@ -71,9 +71,10 @@ public record ResourceSearch(
     }
 
     /**
-     * The cards and conditions of a search.
+     * Describes which cards a search covered and which conditions it applied.
      *
-     * @param cards the cards that the search names; empty if it names no known card
+     * @param cards the cards to which the search is limited, for example by a {@code patient} parameter; empty if the
+     *     search identifies no known card
      */
     record Scope(Set<CardId> cards, Predicate<StoredResource> filters, ChainedSearch.ChainResult chainResult) {
         Scope(Set<CardId> cards, Predicate<StoredResource> filters) {

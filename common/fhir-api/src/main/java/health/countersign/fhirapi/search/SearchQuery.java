@@ -39,8 +39,8 @@ public record SearchQuery(
     static final String CURSOR = "_cursor";
 
     /**
-     * The parameters that are accepted but ignored. JSON is the only format, and resources keep the formatting with
-     * which they were signed.
+     * The parameters that are accepted but ignored. {@code _format} has no effect because JSON is the only format.
+     * {@code _pretty} has none because resources keep the formatting with which they were signed.
      */
     private static final Set<String> IGNORED = Set.of("_format", "_pretty");
 

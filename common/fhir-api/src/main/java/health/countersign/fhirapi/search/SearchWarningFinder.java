@@ -34,7 +34,10 @@ import java.util.stream.Stream;
  */
 record SearchWarningFinder(SqlSession session, OrganizationReadStatus visibility) {
     private static final String PATIENT = "Patient";
-    /** The maximum number of changes that are examined when a search names no patient. */
+    /**
+     * The maximum number of changes to check for data that may be missing from the results, when a search is not
+     * limited to one patient.
+     */
     private static final int MAX_EXAMINED = 200;
 
     /**
@@ -70,8 +73,8 @@ record SearchWarningFinder(SqlSession session, OrganizationReadStatus visibility
     }
 
     /**
-     * Adds warnings if the response might omit another card of the same patient. It also warns if this organization
-     * cannot read a change in the identity section of one of the given cards. Such a change might link the card to
+     * Adds warnings if the patient might have another card that the response omits. This includes the case that this
+     * organization cannot read a change to a card's identity section, because that change might contain a link to
      * another card.
      */
     private void collectIdentity(SearchWarningCollector collector, Set<CardId> cards) {
@@ -205,8 +208,9 @@ record SearchWarningFinder(SqlSession session, OrganizationReadStatus visibility
     }
 
     /**
-     * Collects the warnings for a search across all cards. A reference parameter in the search might name a Patient
-     * that is not stored yet. Pending and unreadable changes to Patients are therefore checked too.
+     * Collects the warnings for a search across all cards. A search such as {@code Observation?patient=123} may find
+     * nothing only because that Patient is not stored yet. This method therefore also warns about pending or unreadable
+     * changes that might contain the Patient.
      */
     private void collectForAllCards(
             SearchWarningCollector collector, SearchQuery query, Predicate<StoredResource> filter) {
@@ -232,8 +236,9 @@ record SearchWarningFinder(SqlSession session, OrganizationReadStatus visibility
     }
 
     /**
-     * Returns the pending entries that might match a search. The list {@code changes} was loaded with a size limit. If
-     * it has reached that limit, all its entries are returned, because a matching entry might have been cut off.
+     * Returns the pending entries that might match a search, so that the client can be warned about them. If {@code
+     * changes} was truncated at {@code MAX_EXAMINED} entries, a match could be among those that were not loaded. The
+     * whole list is then returned, so that the client still gets a warning.
      */
     private static Stream<PendingEntry> possibleMatches(List<PendingEntry> changes, Predicate<StoredResource> filter) {
         return changes.stream()

@@ -97,8 +97,8 @@ final class BatchBundleWriter {
     }
 
     /**
-     * Waits for the outcome of a concurrent request's change, and then resubmits this request's Bundle entry. This is
-     * needed when both requests are conditional writes with the same search criteria.
+     * Waits for the outcome of a concurrent request's change, and then resubmits this request's Bundle entry. This
+     * keeps two conditional writes with the same search criteria from both creating the resource.
      */
     private Future<Void> submitAfter(ChangeId other, List<Integer> group, List<SubmittedGroup> sent) {
         return writer.follow(other, bundle.sender().deadline()).compose(outcome -> {

@@ -57,8 +57,8 @@ final class DuplicateCardFinder {
     }
 
     /**
-     * Finds other cards that belong to the same people as the given Patients, and returns the links to propose between
-     * those cards. Two cards are linked only if this organization created the newer card.
+     * Finds duplicate cards for the given Patients, and returns the links that this organization should propose to join
+     * them. A pair of cards is included only if this organization created the newer of the two.
      */
     List<Link> links(List<StoredResource> patients) {
         List<Link> links = new ArrayList<>();
@@ -95,8 +95,9 @@ final class DuplicateCardFinder {
     }
 
     /**
-     * Returns whether a pending change on the card already links to the given Patient. Merging two patients proposes
-     * one link on each of their cards. One of these links can still be pending after the other is committed.
+     * Returns whether a pending change on the card already links to the given Patient. Linking two cards takes two
+     * changes, one on each card. One of them can still be pending after the other is committed, and must not be
+     * proposed again.
      */
     private boolean hasPendingLink(CardId card, StoredResource patient) {
         String name = PATIENT + "/" + ResourceIndex.globalId(patient.card(), PATIENT, patient.id());

@@ -18,8 +18,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Links duplicate cards, which arise when two organizations register the same patient concurrently. The organization
- * that created the second card proposes the link on both cards. It proposes the link only once, so a removed link stays
- * removed. This class runs as a periodic task, which also keeps the Consents of linked cards in sync.
+ * that created the second card proposes the link on both cards. If someone later removes the link, it is not proposed
+ * again. This class runs as a periodic task, which also keeps the Consents of linked cards in sync.
  */
 public record DuplicateCardLinker(LocalMember self, StoreExecutor store, Submitter submitter, ConsentCopier consents) {
     private static final int BATCH_SIZE = 200;

@@ -116,9 +116,9 @@ final class EntryResponseCollector {
     }
 
     /**
-     * Returns the resource version that was written for a Bundle entry. If the request wrote a single resource, that
-     * version is returned without checking its id. The check is skipped because an older Countersign release might have
-     * stored the resource under a different id.
+     * Returns the resource version that was written for a Bundle entry. The version is normally looked up by type and
+     * id. A single-resource request simply takes the only version, because an older Countersign release might have
+     * stored the resource under an id other than the expected one.
      */
     private WrittenVersion version(int index, Map<String, WrittenVersion> all) {
         return isSingle()

@@ -15,7 +15,7 @@ import java.util.Set;
  * An idempotency key that the server derives for a FHIR write. It lets a retried request reuse the change that is
  * already in progress. The key is valid until the client has received its response.
  *
- * @param undecidedOnly whether the key also stops being valid as soon as its change is no longer pending
+ * @param undecidedOnly if true, the key is valid only while its change is pending
  */
 public record FhirIdempotencyKey(IdempotencyKeyTable.Key key, boolean undecidedOnly) {
     /** Returns the key of a request, derived from the caller and the full request text. */
@@ -23,7 +23,10 @@ public record FhirIdempotencyKey(IdempotencyKeyTable.Key key, boolean undecidedO
         return new FhirIdempotencyKey(key(caller.organization().value(), caller.subject(), text), false);
     }
 
-    /** Returns the key of a conditional create ({@code If-None-Exist}), which all callers of the organization share. */
+    /**
+     * Returns the idempotency key for a conditional create. All callers in one organization get the same key if they
+     * send the same {@code If-None-Exist} search.
+     */
     static FhirIdempotencyKey condition(ConditionalWriteSearch condition) {
         String organization = condition.caller().organization().value();
         return new FhirIdempotencyKey(key(organization, "", "unless " + condition.search()), true);

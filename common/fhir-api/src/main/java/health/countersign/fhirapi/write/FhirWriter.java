@@ -63,9 +63,8 @@ public final class FhirWriter {
     /**
      * The deadlines of a submission, in epoch milliseconds.
      *
-     * @param until the time until which to wait if the server is too busy to accept the change; after this time, the
-     *     change is rejected
-     * @param referenceDeadline the time until which to wait for referenced entries to arrive from other organizations
+     * @param until when to give up and reject the change, if the server is still too busy to accept it
+     * @param referenceDeadline when to stop waiting for referenced entries to arrive from other organizations
      */
     record Deadlines(long until, long referenceDeadline) {}
 

@@ -24,8 +24,9 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Submits the entries of one Bundle so that repeating the request creates no second change. Each change holds
- * idempotency keys until the client has its response. Confined to one event loop.
+ * Submits the entries of one Bundle so that repeating the request creates no second change. A repeated request is
+ * recognized by idempotency keys, which are stored until the client has received its response. Confined to one event
+ * loop.
  */
 final class IdempotentSubmitter {
     private static final Bytes EMPTY = Bytes.of(new byte[0]);
@@ -33,8 +34,8 @@ final class IdempotentSubmitter {
     private final PlannedBundle bundle;
     private final FhirWriter writer;
     /**
-     * The deadlines that all changes of the Bundle share. Separate timeouts per change would add up, so a large Bundle
-     * with many unresolvable references would wait too long.
+     * The deadlines that all changes of the Bundle share. A change can wait for referenced entries that never arrive.
+     * If each change had its own timeout, these waits would add up and a large Bundle would take too long.
      */
     private final Deadlines deadlines;
 
@@ -77,8 +78,8 @@ final class IdempotentSubmitter {
      * request has already submitted the entries, that request's change is returned instead. The future fails only for
      * an internal error.
      *
-     * @param round the number of times that the server has already resubmitted entries of this request. It
-     *     distinguishes a resubmission by the server from a retry by the client.
+     * @param round the number of times that the server has already resubmitted entries of this request. It is part of
+     *     the idempotency key, so that such a resubmission is not mistaken for a retry by the client.
      */
     Future<SubmitResult> submit(List<List<Integer>> groups, int round) {
         List<Integer> indexes = groups.stream().flatMap(List::stream).toList();
@@ -170,8 +171,9 @@ final class IdempotentSubmitter {
     }
 
     /**
-     * Reuses the change that an identical request created. This requires the other request's write plan, which maps the
-     * change to Bundle entries. If that plan was not loaded, the result tells the caller to plan the Bundle again.
+     * Reuses the change that an identical request created. Only that request's write plan shows which Bundle entries
+     * the change contains. If this request has not loaded that plan, the method returns {@code PlanObsolete}, so that
+     * the caller starts over.
      */
     private SubmitResult join(ChangeId change) {
         return planStored ? new SubmitResult.Submitted(change) : new SubmitResult.PlanObsolete();

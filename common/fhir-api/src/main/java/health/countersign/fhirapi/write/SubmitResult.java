@@ -21,8 +21,8 @@ sealed interface SubmitResult {
     record ResourceExists(StoredResource resource) implements SubmitResult {}
 
     /**
-     * A conditional write has to wait for another request. That request's pending change is about to create a resource
-     * that matches the condition.
+     * A conditional write has to wait, because another request is about to create a resource that matches its search.
+     * {@code change} is the other request's pending change.
      */
     record ResourcePending(ChangeId change) implements SubmitResult {}
 

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Checks that partial, paged reads from the store add up to the contents of the whole card. */
+/** Checks that reading a card from the database page by page gives the same resources as reading the whole card. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class CardSearchTest {
     private static final String OBSERVATION = "Observation";
@@ -40,8 +40,8 @@ class CardSearchTest {
     private String patient;
 
     /**
-     * Creates nine Observations of two kinds, some with equal times and some without a time, plus those of another
-     * patient.
+     * Creates nine Observations of two kinds for one patient. Some have the same time, and some have no time. Also
+     * creates three Observations for a second patient.
      */
     @BeforeAll
     void createRecords() throws Exception {

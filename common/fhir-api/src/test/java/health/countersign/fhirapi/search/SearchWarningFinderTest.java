@@ -30,7 +30,10 @@ import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Checks that data that cannot be shown causes a warning and is never reported as "none". */
+/**
+ * Checks that a response carries a warning when the server cannot show some data, so that clients do not conclude that
+ * the data does not exist.
+ */
 class SearchWarningFinderTest extends InMemoryConsortiumTestBase {
     private static final String BASE = "https://records.example.org/fhir";
     private static final String A = "hospital-a";

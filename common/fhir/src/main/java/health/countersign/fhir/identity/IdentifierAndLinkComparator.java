@@ -106,8 +106,9 @@ final class IdentifierAndLinkComparator {
     }
 
     /**
-     * Returns whether the reference points to the given Patient. Resource ids are unique only within one server. An
-     * absolute reference must therefore name the server in the Patient's {@code meta.source}, if that field names one.
+     * Returns whether the reference points to the given Patient. Two servers can use the same id for different
+     * Patients. If both the reference and the Patient's {@code meta.source} name a server, it must therefore be the
+     * same server.
      */
     private static boolean refersTo(String reference, JsonNode patient, Set<String> references) {
         Matcher url = PATIENT_URL.matcher(reference);
@@ -123,8 +124,8 @@ final class IdentifierAndLinkComparator {
     }
 
     /**
-     * Returns all reference strings that identify this Patient: by id, by identifier, and the targets of its {@code
-     * Patient.link} elements.
+     * Returns all strings that a reference to this Patient could contain. They are built from the Patient's id, its
+     * identifiers, and the targets of its {@code Patient.link} elements.
      */
     private static Set<String> references(JsonNode patient) {
         Stream<String> byId = Stream.of(patient.path("id").asText(""))

@@ -77,8 +77,8 @@ public record IdentityDecision(IdentityGrade grade, List<IdentityReason> reasons
 
     /**
      * Returns whether the Patients are the same person, as confirmed by a {@code Patient.link} or a shared identifier.
-     * Name and birth date alone are not enough to choose a patient's card, because many patients of a large hospital
-     * share both.
+     * Name and birth date alone are not enough to choose a patient's card, because a large hospital often has different
+     * patients with the same name and birth date.
      */
     public boolean isSameByIdentifier() {
         return isSame() && has(LINKED, IDENTIFIER_SHARED, FAMILY_IDENTIFIER_SHARED);
@@ -87,8 +87,8 @@ public record IdentityDecision(IdentityGrade grade, List<IdentityReason> reasons
     /**
      * Returns whether the patient in an incoming message is similar enough to the stored patient with the same
      * identifier. If so, the message can be added to that patient's record. One typing error or a placeholder name is
-     * tolerated, because the sender has already chosen the patient. A different family name is tolerated only if the
-     * birth date agrees.
+     * tolerated, because the identifier already says which patient the sender means. A different family name is
+     * tolerated only if the birth date agrees.
      */
     public boolean confirmsAddressee() {
         return !contradicts()
@@ -122,8 +122,8 @@ public record IdentityDecision(IdentityGrade grade, List<IdentityReason> reasons
 
     /**
      * Returns whether the identifier that two Patients have in common is reliable enough to select the stored patient.
-     * An identifier that relatives can share, such as an insurance number, also requires the names to agree. A
-     * placeholder identifier, such as 000000000, requires both the names and the birth dates to agree.
+     * Relatives can share an identifier such as an insurance number, so it is reliable only if the names agree too. A
+     * placeholder such as 000000000 is reliable only if both the names and the birth dates agree.
      */
     boolean isAddressReliable() {
         if (has(IDENTIFIER_SHARED) || !has(FAMILY_IDENTIFIER_SHARED, PLACEHOLDER_IDENTIFIER)) {

@@ -126,8 +126,9 @@ record NameComparison(List<PersonName> names, List<PersonName> otherNames, boole
     }
 
     /**
-     * Returns whether the first given name of {@code name} is one of the words of {@code other}. An initial is compared
-     * only with the first given name of {@code other}, because it could match another word by chance.
+     * Returns whether the first given name of {@code name} appears in {@code other}. If it is only an initial, such as
+     * "J", it must match the first given name of {@code other}. A single letter would match the remaining words too
+     * easily by chance.
      */
     private static boolean occurs(PersonName name, PersonName other, BiPredicate<String, String> matches) {
         String first = name.given().get(0);

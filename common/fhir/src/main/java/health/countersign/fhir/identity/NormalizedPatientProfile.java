@@ -45,8 +45,8 @@ public final class NormalizedPatientProfile {
             Pattern.compile("|(\\d)\\1{4,}|unknown|unk|none|na|homeless|nofixedabode|nofixedaddress|generaldelivery");
     private static final Set<String> GENERATIONS = Set.of("jr", "sr", "ii", "iii", "iv", "v");
     /**
-     * Generic address words, such as "street" and "apt". Many unrelated addresses share them, and senders abbreviate
-     * them differently.
+     * Generic words, such as "street" and "apt", that are ignored when addresses are compared. Many unrelated addresses
+     * share them, and senders abbreviate them differently.
      */
     private static final Set<String> STREET_WORDS = Set.of(("street st avenue ave road rd drive dr lane ln boulevard"
                     + " blvd court ct place pl way parkway pkwy apartment apt suite ste unit po box")
@@ -63,8 +63,8 @@ public final class NormalizedPatientProfile {
     /** An identifier whose value has no punctuation. The system may be empty. */
     record Identifier(String system, String value) {
         /**
-         * The minimum length of an identifier value that can match an equal value from a different identifier system.
-         * Senders use different names for the same system, and long values are rarely equal by chance.
+         * The minimum length at which an identifier value is compared without its system. Senders often use different
+         * names for the same system, and values this long are rarely equal by chance.
          */
         private static final int MIN_LENGTH_WITHOUT_SYSTEM = 9;
 
@@ -108,8 +108,8 @@ public final class NormalizedPatientProfile {
     }
 
     /**
-     * Returns whether the Patient has enough data for matching. The test is whether the Patient would match an exact
-     * copy of itself.
+     * Returns whether the Patient has enough data for matching. A Patient with too little data scores too low to match
+     * even an exact copy of itself.
      */
     public boolean isSufficient() {
         return PatientSimilarityScorer.compare(this, this).grade() != MatchGrade.CERTAINLY_NOT;
@@ -146,7 +146,10 @@ public final class NormalizedPatientProfile {
                 .filter(word -> word.length() > 1 && !NameVariantMatcher.isParticle(word)));
     }
 
-    /** Returns the generational suffixes, such as {@code jr}. Academic suffixes say nothing about identity. */
+    /**
+     * Returns the generational name suffixes, such as {@code jr}. Academic suffixes such as PhD are ignored, because
+     * they do not help to tell people apart.
+     */
     Set<String> suffixes() {
         return limited(elements(demographics.path("name"))
                 .flatMap(name -> elements(name.path("suffix")))

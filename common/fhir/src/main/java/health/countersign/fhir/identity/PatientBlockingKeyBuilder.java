@@ -32,8 +32,8 @@ public final class PatientBlockingKeyBuilder {
         patient.postalCodes().forEach(code -> names.forEach(name -> keys.add("postal " + code + " " + name)));
         patient.birthDate().ifPresent(date -> {
             keys.add("born " + date);
-            // Also add a key that combines the birth date with each name. Some dates, such as January 1, are too common
-            // to be useful alone.
+            // Also add a key that combines the birth date with each name. A common date such as January 1 matches too
+            // many patients on its own.
             names.forEach(name -> keys.add("born " + date + " " + name));
         });
         return keys;

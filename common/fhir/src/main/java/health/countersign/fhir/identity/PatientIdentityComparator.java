@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Decides whether two FHIR Patient resources describe the same person. Every interface and every reviewer uses these
- * rules. A second person on a card is worse than a second card, so doubt never yields {@link IdentityGrade#SAME}.
+ * Decides whether two FHIR Patients are the same person. Every interface and every reviewer uses these rules. When in
+ * doubt, it never returns {@link IdentityGrade#SAME}, because mixing up two patients is worse than a duplicate card.
  *
  * <pre>{@code
  * IdentityDecision decision = PatientIdentityComparator.compare(stored, incoming);
@@ -62,7 +62,7 @@ public final class PatientIdentityComparator {
         return PersonName.of(patient).stream().anyMatch(name -> name.isMeantBy(words));
     }
 
-    /** Returns whether two Patients have the same name and no differences in their other demographics. */
+    /** Returns whether two Patients have the same name, and none of their other demographics differ. */
     public static boolean isNamesake(JsonNode patient, JsonNode other) {
         return PersonName.of(other).stream().anyMatch(name -> hasName(patient, String.join(" ", name.words())))
                 && compare(patient, other).discrepancies().findAny().isEmpty();

@@ -62,10 +62,16 @@ public final class PatientUpdatePolicy {
     }
 
     /**
-     * Returns whether an incoming Patient is allowed to update the stored Patient with the same identifier. Only
-     * routine corrections are allowed, because a mistyped identifier could select the wrong patient. An update can name
-     * an unidentified patient or a newborn, or change the family name. Alternatively, it can keep the name and correct
-     * one other field: birth date, sex or birth order. A placeholder never replaces a real name.
+     * Returns whether an incoming Patient is allowed to update the stored Patient with the same identifier. A mistyped
+     * identifier could select the wrong patient, so only these routine corrections are allowed:
+     *
+     * <ul>
+     *   <li>giving a real name to an unidentified patient or a newborn
+     *   <li>changing the family name
+     *   <li>correcting one of birth date, sex and birth order, while the name stays the same
+     * </ul>
+     *
+     * <p>A placeholder name never replaces a real name.
      */
     public static boolean isCorrection(JsonNode stored, JsonNode update) {
         IdentityDecision decision = PatientIdentityComparator.compare(stored, update);
@@ -80,8 +86,8 @@ public final class PatientUpdatePolicy {
 
     /**
      * Returns whether a Patient is a newer version of a previously imported Patient with the same id. The id alone is
-     * not enough, because separate exports reuse ids. The Patients must also share an identifier, or both name and
-     * birth date.
+     * not enough, because two exports can use the same id for different people. The Patients must also share an
+     * identifier, or both name and birth date.
      */
     public static boolean isSameExportedPatient(JsonNode earlier, JsonNode later) {
         IdentityDecision decision = PatientIdentityComparator.compare(earlier, later);
@@ -95,7 +101,8 @@ public final class PatientUpdatePolicy {
 
     /**
      * Returns whether an update is allowed to give a real identity to a previously unidentified patient. The sex must
-     * agree, because staff could observe it. The birth date can differ, because the earlier one was only an estimate.
+     * stay the same, because staff can determine it without knowing who the patient is. The birth date can change,
+     * because it was only an estimate.
      */
     private static boolean isIdentification(JsonNode earlier, IdentityDecision decision) {
         return PatientIdentityComparator.isUnidentified(earlier) && !decision.has(SEX_DIFFERS);

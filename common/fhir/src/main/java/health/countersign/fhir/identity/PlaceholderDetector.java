@@ -15,8 +15,8 @@ public final class PlaceholderDetector {
             words("unknown unidentified unk anonymous anonym noname trauma disaster casualty unbekannt inconnu inconnue"
                     + " desconocido desconocida onbekend");
     /**
-     * The NATO alphabet words that are used in placeholder names, as in "Unknown Delta". Words that are also common
-     * real names are left out.
+     * The NATO alphabet words that are used in placeholder names, as in "Unknown Delta". The list omits those words of
+     * the alphabet that are also common real names.
      */
     private static final Set<String> CODE_WORDS =
             words("alpha alfa bravo delta echo foxtrot golf hotel kilo november papa quebec tango uniform whiskey"
@@ -44,10 +44,10 @@ public final class PlaceholderDetector {
     }
 
     /**
-     * Returns whether an identifier is a filler such as {@code 000000000} or {@code 999-99-9999}.
+     * Returns whether an identifier is a placeholder such as {@code 000000000} or {@code 999-99-9999}.
      *
-     * @param system the identifier's system, or an empty string. {@code 123-45-6789} is a filler only as a Social
-     *     Security number.
+     * @param system the identifier's system, or an empty string. Some values, such as {@code 123-45-6789}, count as
+     *     placeholders only if the system is that of Social Security numbers.
      */
     public static boolean isIdentifier(String system, String value) {
         String compact = SEPARATORS.matcher(value.toLowerCase(Locale.ROOT)).replaceAll("");

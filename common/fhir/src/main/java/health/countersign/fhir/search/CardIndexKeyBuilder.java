@@ -48,8 +48,8 @@ public final class CardIndexKeyBuilder {
     }
 
     /**
-     * Returns the key range that lists a card's resources in the order of this date parameter, or empty if the
-     * parameter is not indexed.
+     * Returns the range of index keys to scan in order to read a card's resources sorted by the given date parameter.
+     * Returns empty if the parameter is not indexed.
      */
     public static Optional<Range> sortRange(String card, String type, SearchParameter parameter) {
         return parameter.kind() == SearchParamType.DATE && !parameter.isCommon()

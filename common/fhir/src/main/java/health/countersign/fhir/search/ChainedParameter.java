@@ -28,7 +28,7 @@ public record ChainedParameter(SearchParameter reference, boolean reverse, Map<S
     /**
      * Parses a plain, chained or reverse-chained parameter.
      *
-     * @param links the number of references followed to reach this type
+     * @param links how many steps of the chain have already been parsed
      */
     static Optional<SearchFilter> parse(String type, String key, String value, int links) {
         boolean reverse = key.equals(HAS) || key.startsWith(HAS + ":");

@@ -116,7 +116,10 @@ public record Criterion(SearchParameter parameter, String modifier, List<String>
         };
     }
 
-    /** Returns a copy with other values, such as references in their stored form. */
+    /**
+     * Returns a copy of this criterion that searches for the given values instead. For example, a caller can replace
+     * references with the form in which they are stored.
+     */
     public Criterion withValues(List<String> others) {
         return new Criterion(parameter, modifier, others);
     }

@@ -8,9 +8,14 @@ import java.util.regex.Pattern;
 
 /**
  * The path at which a search parameter finds values in a resource. It consists of field names joined by dots, and it
- * visits every item of a list. {@code value:Quantity} selects one type of a choice element, and {@code value} selects
- * all of its types. {@code actor?Patient} selects only references to Patients. {@code telecom?phone} selects only
- * contact points whose system is phone. {@code extension(URL)} selects the extension with that URL.
+ * visits every item of a list. A path can also use these forms:
+ *
+ * <ul>
+ *   <li>{@code value:Quantity} selects one type of a choice element, whereas {@code value} selects all its types.
+ *   <li>{@code actor?Patient} selects only references to Patients.
+ *   <li>{@code telecom?phone} selects only contact points whose system is phone.
+ *   <li>{@code extension(URL)} selects the extension with that URL.
+ * </ul>
  */
 record ElementPath(List<Step> steps, String filter) {
     private static final Pattern STEP = Pattern.compile("([^.(]+)(?:\\(([^)]+)\\))?");

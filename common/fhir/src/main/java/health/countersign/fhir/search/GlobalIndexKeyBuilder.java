@@ -137,8 +137,9 @@ public final class GlobalIndexKeyBuilder {
     }
 
     /**
-     * Encodes the day of a timestamp as a positive decimal number for use in an index key. String order equals date
-     * order among days from 1970 onward, and also among days before 1970. It does not hold between these two groups.
+     * Encodes the day of a timestamp as a positive decimal number for use in an index key. Two results sort in date
+     * order as strings only if both days are before 1970 or neither is. The reason is that days before 1970 have one
+     * digit fewer.
      */
     private static String day(long millis) {
         long days = Math.floorDiv(millis, TimeUnit.DAYS.toMillis(1));

@@ -16,9 +16,16 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * All searchable values of one resource, encoded as one string. Each value has its own {@code parameter=value} line. A
- * token is stored as its code, a tab and its system. A reference is stored as {@code Type/id}. A date is stored as its
- * start and end in milliseconds. A quantity is stored as its bounds and unit. A string is stored verbatim.
+ * All searchable values of one resource, encoded as one string. Each value has its own {@code parameter=value} line.
+ * The format of the value depends on the parameter type:
+ *
+ * <ul>
+ *   <li>token: the code, a tab and the system
+ *   <li>reference: {@code Type/id}
+ *   <li>date: the start and end in milliseconds
+ *   <li>quantity: the bounds and the unit
+ *   <li>string: the unchanged string
+ * </ul>
  */
 public record IndexedSearchValues(String text) {
     /** The maximum number of values per resource. Further values are not searchable. */

@@ -30,7 +30,7 @@ public final class SearchParameterRegistry {
         this.types = types;
     }
 
-    /** Returns the table for FHIR R4. */
+    /** Returns the registry for FHIR R4. */
     public static SearchParameterRegistry r4() {
         return R4;
     }

@@ -14,8 +14,8 @@ public final class JsonPointerSanitizer {
     private JsonPointerSanitizer() {}
 
     /**
-     * Returns the longest prefix of a JSON pointer that is safe to send unencrypted, because it has only array indexes
-     * and FHIR-style field names.
+     * Truncates a JSON pointer so that it is safe to send unencrypted. The result is the longest prefix that has only
+     * array indexes and FHIR-style field names.
      */
     public static String safePrefix(String pointer) {
         Matcher matcher = SAFE_PREFIX.matcher(pointer);
