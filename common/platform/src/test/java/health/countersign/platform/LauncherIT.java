@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 class LauncherIT {
-    /** A sample service that starts only if it is configured with the right word. */
+    /** A sample service. Its setting {@code word} determines whether it starts or fails. */
     public static final class ToyMain {
         record SampleSettings(String word, ManagementSettings management, LogSettings logs)
                 implements ProgramSettings {}

@@ -53,9 +53,9 @@ record AmendmentApi(
     private static final ObjectMapper JSON = new ObjectMapper();
 
     /**
-     * Mounts the routes that need no access token. These are the routes for amendments (new versions of the consortium
-     * document), which are already public on the ledger. They also include the CORS preflight for the consortium's
-     * status. Browsers send that preflight without a token when a dashboard runs on another origin.
+     * Mounts the two routes that need no access token. The first lists the amendments to the consortium document, which
+     * are already public on the ledger. The second handles CORS for the status endpoint: when a dashboard runs on
+     * another origin, the browser sends a preflight request without a token.
      */
     void mountOpen(Router router) {
         router.get("/v1/consortium/amendments").handler(this::listInForce);

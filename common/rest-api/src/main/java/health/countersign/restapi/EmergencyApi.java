@@ -84,9 +84,9 @@ record EmergencyApi(
     }
 
     /**
-     * Returns the card's parties that are allowed to write the Consent that grants emergency access. A request that
-     * another organization forwarded is never forwarded again. It therefore fails with 404 unless this organization is
-     * one of those parties.
+     * Returns the organizations that can grant emergency access to a card: its parties that are allowed to write
+     * Consents. A forwarded request fails with 404 if this organization is not among them, because requests are never
+     * forwarded twice.
      */
     private List<OrganizationId> writers(SqlSession session, CardId card, boolean own) {
         Epoch epoch = self.epoch();

@@ -23,8 +23,9 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * The endpoints with which an operator seals the transaction that starts a new epoch. The seal is made with the
- * organization's offline recovery key, which a service never has.
+ * The endpoints with which an operator seals the ledger transaction that puts a new version of the consortium document
+ * into effect. The operator creates this seal with the organization's recovery key, which is kept offline and never
+ * given to a service.
  */
 record EpochStartSealApi(LocalMember self, StoreExecutor store, SignedAmendmentActivator amendments) {
 

@@ -18,8 +18,8 @@ final class PatientAuditLogRedactor {
     private static final Pattern QUERY = Pattern.compile("(\\?| [^ ?=]*=|(?<=^trace) ).*", Pattern.DOTALL);
 
     /**
-     * Matches the audit log descriptions of actions that concern only one card. The stated purpose of such an action is
-     * about that card's patient, so it needs no redaction.
+     * Matches the audit log descriptions of actions that concern only one card. The reason that a caller gave for such
+     * an action is about that card's patient, so the patient can see it unredacted.
      */
     private static final Pattern SINGLE_CARD_ACTION = Pattern.compile(
             "(card|history|proposals?|reads|proof|lane|(no )?citation|emergency|erasure|withdrawal|refused"

@@ -28,8 +28,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * The endpoints for verifying this service's data independently. They return the consortium with its keys, and changes
- * with all their signatures as stored on the ledger.
+ * The endpoints that let a caller verify this service's data independently. They return the members' public keys, and
+ * the signed changes as they are stored on the ledger.
  */
 record ProofApi(LocalMember self, StoreExecutor store, LedgerPageFetcher ledger, AccessAuditor auditor) {
 

@@ -111,8 +111,8 @@ record ReadApi(
     private record Cards(List<CardId> page, ArrayNode flags) {}
 
     /**
-     * Returns the audit log description of a request that lists or searches cards. If a search found nothing, the
-     * description includes the query, because nothing else records who was searched for.
+     * Returns the audit log description of a request that lists or searches cards. Normally the search results show who
+     * was searched for. If there are none, the description includes the query instead.
      */
     private static String auditDescription(Optional<CardSearchParameter> search, List<CardId> found) {
         return search.map(wanted -> found.isEmpty() ? "search " + wanted.query() : "search")
@@ -167,9 +167,9 @@ record ReadApi(
     }
 
     /**
-     * Responds with a card's access audit log. First moves the card's entries from the legacy audit table into the
-     * current log. The legacy table can gain entries while any replica of this service still runs Countersign's first
-     * release.
+     * Responds with a card's access audit log. Another replica of this service may still run Countersign's first
+     * release, which writes audit entries to a legacy table. To include them, this method first migrates the card's
+     * entries from that table.
      */
     private void reads(RoutingContext context) {
         CardAccessPolicy reader = CardAccessPolicy.of(context, self.id());

@@ -50,8 +50,8 @@ record TraceApi(LocalMember self, StoreExecutor store, SubmittedChangeFinder tra
     }
 
     /**
-     * Returns the audit log description of a lookup. If nothing was found, it includes the search string, because
-     * nothing else records what was searched for.
+     * Returns the audit log description of a lookup. Normally the results show what was searched for. If there are
+     * none, the description includes the search string instead.
      */
     private static String auditDescription(String text, SubmittedChangeFinder.TraceResult traceResult) {
         return traceResult.cards().isEmpty() ? "trace " + text : "trace";

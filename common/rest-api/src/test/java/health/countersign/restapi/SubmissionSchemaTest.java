@@ -19,7 +19,10 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
-/** Checks that the OpenAPI schemas and the submission parser agree, on a valid body and on all its single mutations. */
+/**
+ * Checks that the OpenAPI schemas and the submission parser accept the same request bodies. The test starts with a
+ * valid body and changes one value at a time.
+ */
 class SubmissionSchemaTest {
     private static final JsonMapper JSON = new JsonMapper();
     private static final String VERSION = "ab".repeat(32);
@@ -33,8 +36,8 @@ class SubmissionSchemaTest {
                {"entry": 0, "field": "type", "random": "%2$s", "value": "UGF0aWVudA", "path": ["%1$s"]}]}]}
             """.formatted(VERSION, "A".repeat(43));
     /**
-     * A JSON string that is valid both as base64 and as a version id. It does not encode a resource, which no schema
-     * can detect.
+     * A JSON string that is valid both as base64 and as a version id. It is not tried as an entry's {@code body},
+     * because a schema cannot check that the decoded bytes are a FHIR resource.
      */
     private static final String BASE64 = "\"%s\"".formatted(VERSION);
 
@@ -95,8 +98,8 @@ class SubmissionSchemaTest {
     }
 
     /**
-     * Returns the HTTP status with which the service would respond to a body. With 422, the body was parsed but
-     * rejected for its meaning, so the schema may accept or reject it.
+     * Returns the HTTP status with which the service would respond to a request body. Status 422 means that the body is
+     * well-formed but semantically invalid. The test never counts that status as a disagreement with the schema.
      */
     private static int status(JsonNode body, Consumer<SubmissionRequestParser> read) {
         try {

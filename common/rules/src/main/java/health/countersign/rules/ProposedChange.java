@@ -16,9 +16,9 @@ import java.util.stream.Stream;
 /**
  * A decrypted change as input to the review rules. Its content has been checked against its signed header.
  *
- * @param touches the names that the change modifies, with their previous versions. The key is a name, such as {@code
- *     Observation/123} or {@code paid|Claim/9}. The value is the last change to that name that the author saw, or empty
- *     for a new name. The caller has checked that the names match the header's touches exactly.
+ * @param touches the change's touches. Each key names a resource, such as {@code Observation/123}, or a business event,
+ *     such as {@code paid|Claim/9}. The value is the id of the previous change that touched it, as known to the author,
+ *     or empty if there was none. The caller has checked that the keys match the header's touches exactly.
  * @param citations fields of other resources that the author disclosed to the reviewers, with proof that they were
  *     committed; only fields whose proof was verified against the ledger are included
  */
@@ -68,10 +68,11 @@ public record ProposedChange(
     }
 
     /**
-     * Returns the id of the earlier change whose version of an entry this change replaces. Returns empty if the entry
-     * is new, or if this change does not touch it.
+     * Returns the version of an entry that this change replaces. A version is identified by the id of the change that
+     * wrote it. Returns empty if the entry is new, or if this change does not touch it.
      *
-     * @param name the entry's name, such as {@code Observation/123}, or another name that a change can touch
+     * @param name the name of an entry, such as {@code Observation/123}, or of a business event, such as {@code
+     *     paid|Claim/9}
      */
     public Optional<ChangeId> base(String name) {
         return touches.getOrDefault(name, Optional.empty());

@@ -18,9 +18,8 @@ import java.util.TreeMap;
  *
  * @param cents the rounding tolerance for monetary totals, in the currency's main unit (such as dollars)
  * @param encounterSlack how long before or after its encounter a resource can begin without being reported
- * @param within the limits beyond which a resource is reported as far outside its encounter. The key is a FHIR type,
- *     and the value is the maximum time before or after the encounter. Overrides the defaults in {@code
- *     ResourceSectionTable}.
+ * @param within like {@code encounterSlack}, but set per FHIR type. A resource that exceeds this limit is reported as
+ *     far outside its encounter. Overrides the defaults in {@code ResourceSectionTable}.
  * @param severities a map from rule code to severity; overrides the rule set's defaults
  */
 public record RuleSettings(
@@ -43,8 +42,13 @@ public record RuleSettings(
     }
 
     /**
-     * Parses settings from their keys in a file: {@code cents}, {@code encounter-slack} (ISO 8601), {@code
-     * within.<Type>} (ISO 8601) and {@code severity.<code>} ({@code refuse} or {@code remark}).
+     * Parses the rule settings from key-value pairs. The supported keys are:
+     *
+     * <ul>
+     *   <li>{@code cents}: a decimal number
+     *   <li>{@code encounter-slack} and {@code within.<Type>}: an ISO 8601 duration
+     *   <li>{@code severity.<code>}: {@code refuse} or {@code remark}
+     * </ul>
      *
      * @throws IllegalArgumentException naming every invalid entry
      */
@@ -66,8 +70,8 @@ public record RuleSettings(
     }
 
     /**
-     * Returns the maximum allowed time between a resource of this type and its encounter. It applies to resources that
-     * begin before or after the encounter. Returns empty if the type has no such limit.
+     * Returns how long before or after its encounter a resource of this type is allowed to begin. Returns empty if the
+     * type has no such limit.
      */
     public Optional<Duration> within(String type) {
         Optional<Duration> set = Optional.ofNullable(within.get(type));

@@ -35,8 +35,8 @@ public final class MemberVerticle extends VerticleBase {
     private static final String VIEW = "view";
     /**
      * The time allowed for stopping the background work, in seconds. It is short, because the whole shutdown must fit
-     * into 30 seconds. If Kafka is unavailable, pending requests need most of that time. Closing the Kafka clients also
-     * takes time.
+     * into 30 seconds, including closing the Kafka clients. During a Kafka outage, most of those 30 seconds are spent
+     * waiting for pending requests.
      */
     private static final long STOP_TIMEOUT_SECONDS = 5;
     /**

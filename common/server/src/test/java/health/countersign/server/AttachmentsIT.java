@@ -254,8 +254,8 @@ class AttachmentsIT extends MemberApiTestBase {
                 .sendJsonObject(document("waiting", JsonObject.of("url", binary))));
 
         String change = accepted.getHeader("content-location").replaceFirst(".*/", "");
-        // A card's proposals are reviewed in order. Once this later write is committed, the reviewer has thus tried the
-        // document too.
+        // Make sure that the reviewer has tried to review the document. A card's proposals are reviewed in order, so it
+        // is enough to wait until a later write is committed.
         assertThat(write("Observation", observation("later", "waiting")).statusCode())
                 .isEqualTo(201);
         assertThat(section(OWN, card, "medical").encode()).contains("canary").doesNotContain("DocumentReference");

@@ -25,7 +25,10 @@ class ClaimCitationsIT extends MemberApiTestBase {
     private String card;
     private String visit;
 
-    /** Restarts the billing office last, so that it knows the endpoints of the others. */
+    /**
+     * Restarts the billing office, so that it can call the other services. In these tests, a service knows only the
+     * addresses of services that started before it.
+     */
     @BeforeAll
     void startBillingOfficeLast() throws Exception {
         restart("billing-office");

@@ -26,7 +26,10 @@ import org.junit.jupiter.api.Test;
 class CorrectedClaimIT extends MemberApiTestBase {
     private static final String OFFICE = "billing-office";
 
-    /** Restarts the billing office last, so that it knows the endpoints of the others. */
+    /**
+     * Restarts the billing office, so that it can call the other services. In these tests, a service knows only the
+     * addresses of services that started before it.
+     */
     @BeforeAll
     void startBillingOfficeLast() throws Exception {
         restart(OFFICE);

@@ -370,8 +370,8 @@ final class EmbeddedConsortium {
     }
 
     /**
-     * Closes the consortium. The broker is closed even if other steps fail, because a broker that outlives its
-     * directory halts the JVM.
+     * Closes the consortium. The broker is closed even if other steps fail, because Kafka halts the JVM if a running
+     * broker's data directory is deleted.
      */
     void close() throws Exception {
         EmbeddedBroker last = broker;

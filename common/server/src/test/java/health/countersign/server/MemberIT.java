@@ -162,7 +162,7 @@ class MemberIT extends MemberApiTestBase {
 
     /**
      * With the default settings, a locked database must lead to a Retry-After response before the request times out.
-     * The two timeouts used to be equal.
+     * This is a regression test: the database's lock timeout used to equal the request timeout.
      */
     @Test
     void busyStoreReturnsRetryAfter() throws Exception {

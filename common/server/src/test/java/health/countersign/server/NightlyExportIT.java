@@ -203,7 +203,8 @@ class NightlyExportIT extends MemberApiTestBase {
     }
 
     /**
-     * Returns the resource without the parts that a server may change: the id, {@code meta} and the form of references.
+     * Returns the resource without the parts that a server may rewrite. The id and {@code meta} are removed, and every
+     * reference is replaced with a placeholder.
      */
     private static JsonObject plain(JsonObject resource) {
         JsonObject plain = (JsonObject) withoutReferences(resource);

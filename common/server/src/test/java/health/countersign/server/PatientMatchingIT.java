@@ -153,8 +153,8 @@ class PatientMatchingIT extends MemberApiTestBase {
         JsonObject woman = person("Oksana", "Delacroix", "1958-09-26").put("identifier", identifier("30417"));
         List<String> cards = List.of(open(A, woman, A, B, "insurer"), open(B, woman, A, B, "insurer"));
 
-        // Wait for the automatic link: because the identifier is the same, a service adds a linking Patient entry to
-        // each card.
+        // Both Patients have the same identifier, so their cards are linked automatically. Wait until each card has a
+        // second Patient entry, which holds the link.
         for (String hospital : List.of(A, B)) {
             cards.forEach(
                     card -> until(() -> section(hospital, card, "identity").size() == 2));
@@ -171,7 +171,7 @@ class PatientMatchingIT extends MemberApiTestBase {
 
         IntStream.range(0, 60).forEach(count -> expect(200, send(CLINIC, service, QUERIES, query(nobody))));
         HttpResponse<Buffer> refused = expect(429, send(CLINIC, service, QUERIES, query(nobody)));
-        // Hospital A started before the clinic's restart, so it does not know the clinic's current address.
+        // Hospital A cannot reach the clinic, because the clinic was restarted and A does not know its new address.
         JsonObject found = queryPatient(A, nobody);
 
         assertThat(refused.getHeader("retry-after")).matches("\\d+");

@@ -85,7 +85,8 @@ class ProofIT extends MemberApiTestBase {
         assertThat(objects(report, "/entries"))
                 .extracting(each -> each.getJsonObject("resource"))
                 .containsExactly(stray);
-        // Review responses that arrive after the rejection are still added to both reports.
+        // Retry until the card's proposal list matches the proposal's own status report. A late review response can
+        // arrive between the two requests and make them differ.
         eventually(() -> assertThat(objects(read("hospital-a", "/v1/cards/" + card + "/proposals"), "/proposals"))
                 .containsExactly(proposal("hospital-a", change)));
         eventually(() -> {

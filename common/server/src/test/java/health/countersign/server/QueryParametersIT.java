@@ -46,7 +46,7 @@ class QueryParametersIT extends MemberApiTestBase {
             String path = query.getKey().replace("{card}", card).replace("{change}", change);
             for (JsonObject parameter : query.getValue()) {
                 String name = parameter.getString("name");
-                // The schema does not list the valid time zones.
+                // Try only valid values for "zone", because the schema cannot tell valid time zones from invalid ones.
                 for (String value : name.equals("zone") ? List.of("America/Chicago", "UTC") : VALUES) {
                     int status = status(path, required(path, patient), name, value);
                     if ((status == 400) == contract.accepts(parameter, value)) {

@@ -19,7 +19,10 @@ class ReadsElsewhereIT extends MemberApiTestBase {
     private String card;
     private String token;
 
-    /** Restarts the patient's hospital last, so that it knows the endpoints of the others. */
+    /**
+     * Restarts the patient's hospital, so that it can call the other services. In these tests, a service knows only the
+     * addresses of services that started before it.
+     */
     @BeforeAll
     void startHerHospitalLast() throws Exception {
         restart("hospital-b");

@@ -324,7 +324,7 @@ class RecordPageIT extends MemberApiTestBase {
         int controls = page.locator(CONTROLS).count();
         assertThat(controls).isGreaterThan(5);
 
-        for (int i = 0; i <= controls; i++) { // One extra press for the wrap-around from the last control to the first.
+        for (int i = 0; i <= controls; i++) { // Press Tab one extra time to get past the end of the page.
             page.keyboard().press("Tab");
             page.evaluate("document.activeElement.setAttribute('data-reached', '')");
         }

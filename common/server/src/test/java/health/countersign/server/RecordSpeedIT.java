@@ -39,7 +39,7 @@ class RecordSpeedIT extends MemberApiTestBase {
                 Page page = chromium.page(Chromium.WIDE);
                 String address = "http://127.0.0.1:%d/record/".formatted(consortium.port("hospital-a"));
                 page.navigate(address + "#token=" + consortium.token("hospital-a"));
-                page.getByRole(AriaRole.SEARCHBOX).waitFor(); // The token is stored only once the page has loaded.
+                page.getByRole(AriaRole.SEARCHBOX).waitFor(); // The page must load once to store the token.
                 for (int round = 0; round < ROUNDS; round++) {
                     page.navigate(address + "?card=" + card);
                     Number millis = (Number)

@@ -52,9 +52,8 @@ public record ChangeContentEraser(SqlSession session) {
             Map.entry("signed_proposals", "UPDATE signed_proposals SET ciphertext = NULL WHERE ord IN " + MARKED),
             Map.entry("section_keys", "DELETE FROM section_keys WHERE change_id IN " + MARKED_IDS),
             Map.entry("outbox", "DELETE FROM outbox WHERE change_id IN " + MARKED_IDS),
-            // Delete the stored idempotency keys of FHIR requests only, because only their rows contain patient data.
-            // The rows of other requests contain just an id. They are kept, so that a repeated request is still
-            // recognized.
+            // In the idempotency table, only the rows of FHIR requests contain patient data, so delete only those. The
+            // other rows contain just an id, and are still needed to recognize a repeated request.
             Map.entry(
                     "idempotency", "DELETE FROM idempotency WHERE key LIKE 'fhir %' AND change_id IN " + MARKED_IDS)));
 

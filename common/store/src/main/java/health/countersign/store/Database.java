@@ -116,9 +116,8 @@ public final class Database implements AutoCloseable {
     }
 
     /**
-     * Makes all earlier writes visible to {@link #readCommitted}. The future completes when they are visible, or when
-     * the database turns out not to accept writes. A full disk therefore does not block the reading of patient records
-     * in an emergency.
+     * Makes all earlier writes visible to {@link #readCommitted}. If the database cannot commit them, for example
+     * because the disk is full, the future still succeeds. This keeps patient records readable in an emergency.
      */
     public CompletableFuture<Void> makeVisible() {
         return writer.makeVisible().exceptionally(failure -> {

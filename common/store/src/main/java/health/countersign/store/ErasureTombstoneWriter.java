@@ -57,8 +57,8 @@ record ErasureTombstoneWriter(SqlSession session) {
 
     /**
      * Redacts the audit log for cards that were erased by an earlier Countersign release. Only the audit entries of
-     * those cards are redacted. Other entries cannot be searched for the patients' details, because the Patient
-     * resources are already deleted.
+     * those cards are redacted. Other audit entries may mention the same patients, but cannot be found, because the
+     * names and identifiers to search for were erased.
      */
     void catchUp() {
         session.map(

@@ -107,7 +107,7 @@ public abstract class AuditLogContract {
 
     /**
      * Writes audit entries to the read model, as the first release did, and checks that they are migrated only once.
-     * That release may also run alongside the current one.
+     * The test also adds an entry after the upgrade, as a replica that still runs the first release would.
      */
     @Test
     void legacyEntriesAreMigratedOnceAndOutliveReadModel() throws Exception {

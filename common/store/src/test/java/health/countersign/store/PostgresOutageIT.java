@@ -249,7 +249,7 @@ class PostgresOutageIT {
         try {
             return Database.open(ReadModelDatabaseSettings.postgres(settings));
         } catch (Exception e) {
-            // The test that waits for the result reports the failure.
+            // Rethrow unchecked, so that the calling test fails.
             throw new IllegalStateException(e);
         }
     }

@@ -46,8 +46,8 @@ class ImageLibrariesIT {
     private static Path libraries;
 
     /**
-     * Locates {@code countersign.jar} and its libraries. Each Maven profile has its own output directory, so the
-     * directory name is copied from this module's output directory.
+     * Locates {@code countersign.jar} and its libraries, which another module builds. The name of the build output
+     * directory depends on the Maven profile, so this method uses the same name as in the current module.
      */
     @BeforeAll
     static void findTheProgram() throws Exception {

@@ -188,8 +188,8 @@ public abstract class LedgerNodeContract extends NodeResponsesContract {
     }
 
     /**
-     * Starts reading a lane with a one-hour polling interval, so that missed transactions can only be found through a
-     * reconnect.
+     * Starts reading a lane with polling effectively disabled: the interval is one hour. If a missed transaction is
+     * still delivered, the reader must have fetched it when it reconnected.
      */
     private LaneFollower follow(Ledger source, String lane, List<String> delivered) {
         LaneFollower.TransactionHandler handler = (tx, height) -> {

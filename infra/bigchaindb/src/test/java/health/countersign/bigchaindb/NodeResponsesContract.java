@@ -78,8 +78,8 @@ abstract class NodeResponsesContract extends LedgerContract {
     }
 
     /**
-     * Uses only test vectors whose setup spends no outputs. The responses then stay the same when the test is repeated
-     * on a long-lived ledger.
+     * Skips the test vectors whose setup transactions spend outputs. This lets the test run repeatedly against the same
+     * ledger and get the same responses.
      */
     @Test
     void rejectsVectorsWithSameStatusAndErrorAsRealNode() {

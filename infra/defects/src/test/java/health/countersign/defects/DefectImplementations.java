@@ -32,8 +32,8 @@ public final class DefectImplementations {
     }
 
     /**
-     * Simulates a bug: returns a verifier that accepts the wrong one of a member's keys. A signature by the approval
-     * key then passes where the seal key or the recovery key is required.
+     * Simulates a bug: returns a signature verifier that confuses a member's keys. It accepts a signature made with the
+     * approval key where the seal key or the recovery key is required.
      */
     public static SignatureVerifier withEitherKey(ConsortiumDocument document, SignatureVerifier verifier) {
         return (key, message, signature) -> verifier.verifies(key, message, signature)

@@ -88,9 +88,10 @@ final class PartitionDispatcher {
     }
 
     /**
-     * Returns whether all records of a partition before the given offset have been handled. If no records of the
-     * partition are being processed, the consumer's position is checked as well. This is needed because a partition can
-     * end with Kafka transaction markers, which are never delivered as records.
+     * Returns whether all records of a partition before the given offset have been handled. Checking the last handled
+     * record is not enough, because a partition can end with Kafka transaction markers, which have offsets but are
+     * never delivered. If no records of the partition are in progress, the consumer's position is therefore checked
+     * too.
      */
     Future<Boolean> reached(TopicPartition partition, long end) {
         boolean done = end

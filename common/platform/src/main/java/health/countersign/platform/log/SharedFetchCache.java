@@ -61,7 +61,8 @@ final class SharedFetchCache {
         /**
          * Appends records and evicts the oldest ones beyond the size limit.
          *
-         * @param end the next offset; a lane can end with transaction markers that readers never see
+         * @param end the next offset to read. It cannot be derived from the last record, because Kafka transaction
+         *     markers can follow that record.
          * @param maxBytes the maximum number of bytes to hold
          */
         void add(List<ConsumerRecord<String, FetchedRecord.Decoded>> fresh, long end, long maxBytes) {
@@ -220,8 +221,8 @@ final class SharedFetchCache {
         added.removeAll(consumer.assignment());
         consumer.assign(lanes);
         if (!added.isEmpty()) {
-            // Skip to the end of the newly assigned partitions. With an empty list, Kafka would do so for all
-            // partitions.
+            // Skip to the end of the newly assigned partitions. The list must not be empty, because seekToEnd treats an
+            // empty list as "all assigned partitions".
             consumer.seekToEnd(added);
         }
         Map<TopicPartition, Window> newWindows =

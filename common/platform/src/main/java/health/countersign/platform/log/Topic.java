@@ -32,9 +32,9 @@ public enum Topic {
     /** The topic for proposed changes: their headers, author signatures, encrypted content and wraps. */
     PROPOSALS("proposals", Retention.FOREVER),
     /**
-     * The Kafka topic for the reviewers' approvals and refusals of changes. Time-based decisions about a change use the
-     * broker's timestamps in this topic as their clock. To keep that clock advancing, tick records are written to idle
-     * lanes.
+     * The Kafka topic for the reviewers' approvals and refusals of changes. It also serves as a clock: time-based
+     * decisions, such as whether a change has expired, use the broker's timestamps on its records. An idle lane gets
+     * tick records, so that its clock keeps advancing.
      */
     ANSWERS("answers", Retention.FOR_A_WHILE),
     /**
@@ -50,14 +50,14 @@ public enum Topic {
      */
     OUTCOMES("outcomes", Retention.FOR_A_WHILE),
     /**
-     * The Kafka topic for signed amendments (new versions of the consortium's members and policies). Each amendment
-     * starts a new epoch. Members also confirm in this topic that they have seen the new epoch start on the ledger.
+     * The Kafka topic for amendments, which are signed updates to the consortium's members and policies. Members also
+     * use this topic to confirm that they have seen an amendment take effect on the ledger, which starts a new epoch.
      * Only the first partition is used.
      */
     CONSORTIUM("consortium", Retention.FOREVER),
     /**
-     * A reserved Kafka topic that is not used. Encrypted keys (wraps) are not written to it, because it retains records
-     * forever and they could never be erased. Organizations get missing keys from the topic {@link #KEYS} instead.
+     * A reserved Kafka topic that is not used. Despite its name, it holds no wraps: the topic retains records forever,
+     * so wraps in it could never be erased. Organizations get missing keys from the topic {@link #KEYS} instead.
      */
     WRAPS("wraps", Retention.FOREVER),
     /** The topic for records that could not be processed, with their original bytes and the reason. */
@@ -127,8 +127,8 @@ public enum Topic {
     }
 
     /**
-     * Returns whether an event is valid in this topic. Write permissions differ by topic, so an event in the wrong
-     * topic may come from a sender that is not authorized to publish it.
+     * Returns whether this type of event belongs in this topic. Kafka grants write access per topic. Without this
+     * check, a sender could publish an event that it is not authorized for by writing it to another topic.
      */
     public boolean accepts(Event event) {
         return events().contains(event.getClass());

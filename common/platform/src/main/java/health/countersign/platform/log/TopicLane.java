@@ -20,8 +20,8 @@ public record TopicLane(Topic topic, int lane) {
     }
 
     /**
-     * Returns whether an event belongs in this lane. It does if it states this lane's number or no lane number at all.
-     * An event that states another lane's number is rejected as a copy from that lane.
+     * Returns whether an event belongs in this lane. An event that contains a different lane number is rejected,
+     * because it must have been copied from that lane. Events without a lane number are always accepted.
      */
     public boolean accepts(Event event) {
         OptionalInt stated = event.statedLane();

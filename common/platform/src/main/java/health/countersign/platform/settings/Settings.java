@@ -16,14 +16,14 @@ import java.util.Optional;
 /**
  * Binds settings to records. Values come from a YAML or JSON file, and environment variables override them.
  *
- * <p>A component {@code brokerAddress} of a component {@code log} is {@code broker-address} under {@code log} in the
- * file, and {@code COUNTERSIGN_LOG_BROKER_ADDRESS} in the environment. A component without {@link Default} is required,
- * unless it is an {@link Optional}, a list or a map. A nested record may be omitted if it has no required component.
- * All problems are reported together, including unknown keys.
+ * <p>Each record component is one setting. For example, {@code settings.log().brokerAddress()} is read from {@code
+ * broker-address} under {@code log} in the file, or from the variable {@code COUNTERSIGN_LOG_BROKER_ADDRESS}. A
+ * component without {@link Default} is required, unless it is an {@link Optional}, a list or a map. A nested record may
+ * be omitted if it has no required component. All problems are reported together, including unknown keys.
  *
  * <p>A relative path in the file is resolved against the file's directory, and one in the environment against the
- * working directory. The value of a secret {@code key} can also be stored in a separate file that {@code key-file}
- * names.
+ * working directory. A secret can also be stored in a separate file: instead of {@code password}, for example, set
+ * {@code password-file} to that file's path.
  */
 public final class Settings {
     /** The environment variable that names the settings file if no path is given. */

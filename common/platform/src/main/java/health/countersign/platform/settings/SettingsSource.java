@@ -73,8 +73,9 @@ final class SettingsSource {
     }
 
     /**
-     * Returns the key {@code <key>-file}, the setting that gives the path of a secret's file. Also marks that key as
-     * known. It is then not reported as an unknown setting, even if the secret's value is set directly.
+     * Returns the key that gives the path of a secret's file, such as {@code password-file} for {@code password}. Also
+     * registers the returned key, so that it is never reported as an unknown setting, even if the secret is set
+     * directly.
      */
     SettingKey secretFileKey(SettingKey key) {
         SettingKey fileKey = key.suffixed(FILE_SUFFIX);

@@ -172,7 +172,7 @@ public final class KafkaBackedTable {
         return guarded(leaderWriter.commit(changes));
     }
 
-    /** Returns a future that fails, with the cause, when this copy becomes unusable. */
+    /** Returns a future that fails, with the cause, when this in-memory copy of the table becomes unusable. */
     public Future<Void> ended() {
         return ended.future();
     }

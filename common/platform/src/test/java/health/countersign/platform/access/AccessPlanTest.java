@@ -147,8 +147,9 @@ class AccessPlanTest {
     }
 
     /**
-     * A revoked ACL on a member's consumer groups must not be reported as missing. The group names contain the member's
-     * name, so no other principal holds the same ACL.
+     * If an operator revoked a member's ACL on its consumer groups, the ACL must not be granted again. This case is
+     * easy to mistake for an ACL that was never granted: each member has its own group names, so no other ACL remains
+     * on those groups.
      */
     @Test
     void doesNotRestoreRevokedGroupAcls() {

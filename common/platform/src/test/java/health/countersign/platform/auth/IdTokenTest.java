@@ -53,8 +53,8 @@ class IdTokenTest extends TokenFixture {
     }
 
     /**
-     * RFC 9068 defines a header type for access tokens. If it is present, the claims are not used to classify the
-     * token.
+     * A token with the header {@code typ: at+jwt} from RFC 9068 is an access token, even if its claims look like those
+     * of an ID token.
      */
     @Test
     void recognizesAccessTokenByHeaderType() {
@@ -67,7 +67,8 @@ class IdTokenTest extends TokenFixture {
     }
 
     /**
-     * An ID token is addressed to the application that requested it, so reporting a wrong audience would be misleading.
+     * When an ID token is sent instead of an access token, the error must say so. The token's audience is wrong too,
+     * because it names the client application, but reporting that would hide the real mistake.
      */
     @Test
     void reportsTokenKindBeforeAudience() {

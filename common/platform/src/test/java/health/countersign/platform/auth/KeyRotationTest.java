@@ -111,8 +111,8 @@ class KeyRotationTest {
     }
 
     /**
-     * Setting the clock back must trigger a key reload. Otherwise, if the clock was a day ahead at the last load, keys
-     * that the issuer removed would stay cached for a day.
+     * Setting the clock back must trigger a key reload. Suppose that the keys were loaded while the clock was a day
+     * ahead. After the clock is corrected, they would look fresh for another day, even if the issuer had removed them.
      */
     @Test
     void reloadsFirstAfterClockWasSetBack() {

@@ -111,8 +111,8 @@ class RealIssuersTest extends TokenFixture {
     }
 
     /**
-     * The issuer identifies the caller if a token names neither a subject nor a client, as is true of some test
-     * servers.
+     * Some test servers issue tokens that name neither a subject nor a client. The token's issuer is then used as the
+     * caller's identity.
      */
     @Test
     void usesIssuerAsSubjectIfNoneIsGiven() throws Exception {

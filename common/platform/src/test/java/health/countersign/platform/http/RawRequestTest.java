@@ -22,8 +22,8 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
- * Tests requests that no client library would send. Each gets a response, and the connection is closed if more data
- * might follow.
+ * Tests HTTP requests that no client library would send. The server must respond to each one. It must also close the
+ * connection if more of the request might still arrive.
  */
 class RawRequestTest {
     private static final int TIMEOUT_MILLIS = 60_000;

@@ -33,8 +33,8 @@ class BatchingConsumerIT {
             consumer.assign(lanes);
             consumer.seekToBeginning(lanes);
 
-            // Try several rounds: a new consumer first looks up its partitions, and on a busy machine the appends can
-            // take longer than one interval.
+            // Repeat until a single poll returns all four records. This can take several rounds: a new consumer must
+            // first look up its partitions, and on a busy machine the appends can outlast one batching interval.
             boolean combined = false;
             for (long round = 0; !combined && round < ROUNDS; round++) {
                 for (int number = 0; number < 4; number++) {

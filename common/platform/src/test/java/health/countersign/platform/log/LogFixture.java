@@ -114,7 +114,10 @@ final class LogFixture implements AutoCloseable {
         }
     }
 
-    /** Closes the broker even if other steps fail, because a broker that outlives its directory halts the JVM. */
+    /**
+     * Closes the broker even if other steps fail, because Kafka halts the JVM if a running broker's data directory is
+     * deleted.
+     */
     @Override
     public void close() {
         try (broker) {

@@ -33,8 +33,14 @@ public final class SettingKeyLister {
     }
 
     /**
-     * Returns all keys of a settings record, each described as {@code = 30s}, {@code required}, {@code required in
-     * store.postgres} or an empty string.
+     * Returns a map from each key of a settings record to a short description. The description has one of these forms:
+     *
+     * <ul>
+     *   <li>{@code = 30s}: the setting has this default.
+     *   <li>{@code required}: the setting is mandatory.
+     *   <li>{@code required in store.postgres}: the setting is mandatory if that group of settings is used.
+     *   <li>An empty string: the setting is optional.
+     * </ul>
      */
     public static SortedMap<String, String> descriptions(Class<?> settings) {
         SettingKeyLister found = new SettingKeyLister();

@@ -48,9 +48,9 @@ public record EnforceableConsent(List<OrganizationId> readers, Instant from, Ins
     }
 
     /**
-     * Returns the access that a Consent grants, or empty if the Consent is only stored and not enforced.
+     * Returns the access that a Consent grants, or empty if Countersign does not enforce this Consent.
      *
-     * @param amendment the latest amendment (signed update) of the consortium's members and policies, if any
+     * @param amendment the latest signed update to the consortium's members and policies, if any
      */
     public static Optional<EnforceableConsent> of(JsonNode consent, Optional<Amendment> amendment) {
         return amendment
@@ -69,8 +69,8 @@ public record EnforceableConsent(List<OrganizationId> readers, Instant from, Ins
 
     /**
      * Returns whether Consents are enforced under the given version of the consortium's policies. That version must
-     * enable the consent feature. It must also allow all members to read the consent section, because a member cannot
-     * write or review changes without the Consents.
+     * enable the consent feature. It must also allow all members to read the consent section, because a member has to
+     * know a card's Consents to write or review changes to that card.
      */
     public static boolean areEnforced(Amendment latest) {
         Set<Role> readerRoles = latest.document()
@@ -105,8 +105,8 @@ public record EnforceableConsent(List<OrganizationId> readers, Instant from, Ins
      * Converts a FHIR date or dateTime to an instant. A value with a time of day is converted exactly. A year, month or
      * date becomes the start of that year, month or day in UTC.
      *
-     * @param shift the number of years to add to a year, months to a month, or days to a date; ignored if the value has
-     *     a time of day
+     * @param shift how many years, months or days to add, depending on the value's precision. For example, {@code
+     *     2026-03} with a shift of 1 becomes the start of April. Ignored if the value has a time of day.
      */
     private static Instant toInstant(String text, int shift) {
         if (text.length() > DAY) {

@@ -23,9 +23,9 @@ public record EntryFieldPaths(FieldPath patient, FieldPath encounter, FieldPath 
     }
 
     /**
-     * Returns the paths of a resource type's patient, encounter, code and time. The paths are those of version 1 of the
-     * format in which a change stores its content. That format hashes each of these fields separately, so that one can
-     * be disclosed and proven alone.
+     * Returns the paths of a resource type's patient, encounter, code and time, as defined by version 1 of the change
+     * content format. That format hashes these four fields separately, so that each can be proven authentic without
+     * revealing the others.
      *
      * @throws ResourceSectionTable.UnsupportedTypeException if version 1 does not support the type
      */

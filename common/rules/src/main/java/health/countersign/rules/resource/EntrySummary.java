@@ -8,14 +8,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The patient, encounter, code and time of a resource. A change hashes each of these values separately, so that one can
- * be disclosed and proven without revealing the resource. All values are strings, and {@code ""} if the resource has
- * none.
+ * The patient, encounter, code and time of a resource. These values are hashed separately when a change is signed, so
+ * that each can be proven authentic without revealing the resource. A missing value is an empty string.
  *
  * @param code {@code system|code} of the first coding
  * @param period {@code start/end} as in the resource, such as {@code 2026-01-02T10:00:00Z/} for an instant
- * @param encounter {@code Encounter/<id>} of a reference within the card
- * @param patient {@code Patient/<id>} of a reference within the card; for a Patient, its own type and id
+ * @param encounter the referenced Encounter on the same card, as {@code Encounter/<id>}
+ * @param patient the referenced Patient on the same card, as {@code Patient/<id>}; for a Patient, its own type and id
  */
 public record EntrySummary(String type, String id, String code, String period, String encounter, String patient) {
     private static final String PATIENT = "Patient";

@@ -58,7 +58,7 @@ public final class ResourceSectionTable {
     /**
      * The section, field paths and time limit of one FHIR type.
      *
-     * @param within the maximum time between the start of a resource and its encounter; empty if this is not checked
+     * @param within how long before or after its encounter a resource is allowed to begin; empty if this is not checked
      */
     public record Row(Section section, EntryFieldPaths paths, Optional<Duration> within) {
         private static final int CELLS = 7;

@@ -10,8 +10,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Decides whether two resources with the same type, id and patient are versions of one entry. Separate exports can
- * assign the same ids to different entries, so the id alone proves nothing.
+ * Decides whether two resources with the same type, id and patient are versions of one entry. The id alone proves
+ * nothing, because two exports from source systems can use the same id for unrelated resources.
  */
 public final class SameEntryDetector {
     private static final String CONDITION = "Condition";

@@ -107,8 +107,8 @@ public final class AmountRules {
 
         /**
          * Returns whether the sum of the amounts differs from the total. If the total has a currency, amounts in other
-         * currencies are ignored. Otherwise there is one sum per currency, and the result is true only if every sum
-         * differs from the total.
+         * currencies are ignored. If it has none, the amounts are added up per currency, and any one of those sums may
+         * match the total.
          */
         private static boolean sumDiffers(List<Money> amounts, Money total, BigDecimal tolerance) {
             Stream<String> currencies = total.currency().isEmpty()

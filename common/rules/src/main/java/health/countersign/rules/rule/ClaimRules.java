@@ -64,9 +64,9 @@ public final class ClaimRules {
     }
 
     /**
-     * Creates the rule that reports a claim whose referenced diagnoses or documents lack proof that they are on the
-     * ledger. Missing proof of billed care has a separate rule, for two reasons. Diagnoses and documents are only
-     * supporting information, and not every billing office can obtain proof of them.
+     * Creates the rule that reports a claim that references a diagnosis or document without proof that it is on the
+     * ledger. By default, this rule is less strict than {@link #citesCare} and does not block the claim. Diagnoses and
+     * documents are only supporting information, and not every billing office can obtain proof of them.
      */
     public static ReviewRule citesSupport() {
         return claimRule(
@@ -97,8 +97,9 @@ public final class ClaimRules {
     }
 
     /**
-     * Creates the rule that reports a claim that bills an outdated version of a clinical resource. The version is taken
-     * from the proof that the claim includes. Only reviewers with read access to the resource can detect this.
+     * Creates the rule that reports a claim for an outdated version of a clinical resource. A claim includes proof of
+     * one specific version, and the resource may have been corrected since. Only reviewers with read access to the
+     * resource can detect this.
      */
     public static ReviewRule careCurrent() {
         return claimRule(

@@ -15,8 +15,15 @@ import java.util.stream.Stream;
 
 /**
  * Decides whether two claims for the same care, or two responses to the same claim, are true duplicates. Many such
- * pairs are legitimate: bills from a surgeon and a hospital for one encounter, a service that is billed later, a claim
- * to a second insurer, refills of one prescription, and responses from two payers.
+ * pairs are legitimate:
+ *
+ * <ul>
+ *   <li>A surgeon and a hospital each bill the same encounter.
+ *   <li>One service is billed later than the others.
+ *   <li>A claim is also sent to a second insurer.
+ *   <li>A prescription is refilled.
+ *   <li>Two payers respond to one claim.
+ * </ul>
  */
 final class DuplicateClaimDetector {
     private static final Set<String> NOT_FINAL = Set.of("queued", "partial", "error");

@@ -42,7 +42,7 @@ record PatientReferenceChecker(List<JsonNode> patients) {
     }
 
     /**
-     * Creates a matcher from the Patient resources on the card and in the proposed change. If the card has no Patient
+     * Creates a checker from the Patient resources on the card and in the proposed change. If the card has no Patient
      * yet, the change alone defines the patient. Returns empty if neither has a Patient.
      */
     static Optional<PatientReferenceChecker> of(ProposedChange change, ReviewerCardView card) {

@@ -82,9 +82,9 @@ final class PatientRules {
     }
 
     /**
-     * Returns whether a proposed Patient is the same person as a Patient that is already on the card. An existing
-     * Patient that is blank or unidentified would match anybody. In that case, the proposed Patient must also not
-     * contradict any identified Patient on the card.
+     * Returns whether a proposed Patient is the same person as a Patient that is already on the card. If the existing
+     * Patient is blank or unidentified, it matches anybody, so a match is not enough. The proposed Patient is then also
+     * compared with the card's identified Patients, and must contradict none of them.
      *
      * @param witness the existing Patient
      * @param entry the proposed Patient
@@ -106,8 +106,8 @@ final class PatientRules {
     }
 
     /**
-     * Returns JSON pointers to selected subject references of a resource. Each subject reference is compared with the
-     * card's patient. It is selected if the result equals {@code referent}, such as "another person" or "unknown".
+     * Returns JSON pointers to the subject references of a resource that are classified as {@code referent}. For
+     * example, {@code ANOTHER} selects the references to someone other than the card's patient.
      */
     private static Stream<String> subjects(
             CardEntry entry,

@@ -41,8 +41,9 @@ public final class ReferenceRules {
     }
 
     /**
-     * Reports a conditional or external reference to patient data, which should be on the card instead. Such references
-     * are meant for directory data, such as practitioners and organizations.
+     * Reports a resource that refers to patient data by a search or by a URL on another server. Patient data should be
+     * on the card and referenced by id. Searches and external URLs are meant for directory data, such as practitioners
+     * and organizations.
      */
     public static ReviewRule notExternal() {
         return perEntry(

@@ -16,12 +16,18 @@ import java.util.stream.Stream;
 
 /**
  * Derives the touch keys that prevent a business event, such as the payment of a claim, from being recorded twice.
- * Concurrent changes that record the same event touch the same key, so they conflict. A change must touch these keys
- * for each of its resources: {@code billed|<care>} for the care that a claim bills, {@code paid|<claim>} for payments,
- * {@code answer|<claim>} for explanations of benefit and {@code response|<claim>} for claim responses.
+ * Concurrent changes that record the same event touch the same key, so they conflict. The required keys depend on the
+ * resource that a change writes:
  *
- * <p>Care and claims are written as {@code Type/id}, regardless of the reference format. A claim that is referenced by
- * identifier is written as {@code Claim?identifier=system|value}.
+ * <ul>
+ *   <li>Claim: {@code billed|<care>} for each clinical resource that it bills
+ *   <li>Payment: {@code paid|<claim>}
+ *   <li>Explanation of benefit: {@code answer|<claim>}
+ *   <li>Claim response: {@code response|<claim>}
+ * </ul>
+ *
+ * <p>Both placeholders stand for {@code Type/id}, regardless of the reference format. The exception is a claim that is
+ * referenced by identifier, which is written as {@code Claim?identifier=system|value}.
  */
 public final class UniquenessKeyBuilder {
     /** The resource types that a claim can bill. Other referenced entries only support the claim. */
@@ -74,8 +80,8 @@ public final class UniquenessKeyBuilder {
 
     /**
      * Returns the resources that a claim bills, each as {@code Type/id}. These are its procedures, its billable
-     * supporting information and its prescription. Its encounters are included only if it has no prescription.
-     * Otherwise, each prescription claim would appear to bill the same encounter again.
+     * supporting information, and either its prescription or its encounters. A claim for a prescription does not count
+     * as billing the encounter, because several prescriptions from one encounter would then look like double billing.
      */
     private static Stream<String> billedCare(JsonNode claim, Function<FhirReference, Optional<String>> typeOf) {
         Stream<String> main = claim.has("prescription")

@@ -89,8 +89,9 @@ public final class UniquenessRules {
     }
 
     /**
-     * Returns whether a claim or claim response duplicates an active one on the card or in the change. Each reversal (a
-     * resource with a negative amount) cancels out one duplicate.
+     * Returns whether a claim or claim response duplicates an active one on the card or in the change. Each resource
+     * with a negative amount counts as reversing one earlier resource. For example, a claim that was reversed can be
+     * submitted again.
      */
     private static boolean isDuplicate(CardEntry entry, ProposedChange change, ReviewerCardView card) {
         Predicate<CardEntry> sameFact = sameFact(entry, change, card);

@@ -49,8 +49,8 @@ record RandomOperationRunner(Random random, ReadAccessReferenceModel model, Cons
             "Omar", PERSON.formatted("male", "1994-10-02", "Brekke"));
 
     /**
-     * Creates five cards for two patients. Each card may be linked to the next one, so one possible link wrongly joins
-     * the two patients.
+     * Creates three cards for one patient and two for another. Later operations can link each card to the next one.
+     * This includes one wrong link, between cards of different patients.
      */
     void register() {
         for (String person : List.of("Ines", "Ines", "Ines", "Omar", "Omar")) {
@@ -131,8 +131,9 @@ record RandomOperationRunner(Random random, ReadAccessReferenceModel model, Cons
     }
 
     /**
-     * Grants a non-party emergency access to a card. The access period is extended to cover two clocks: key requests
-     * use the real clock, and reviews a fixed one.
+     * Grants emergency access to an organization that is not a party of the card. In this test, reviews use a fixed
+     * clock, but key requests use the real one. The access period is extended so that it includes the current time on
+     * both clocks.
      */
     private String openInEmergency(Card card) {
         String reader = outsider(card);

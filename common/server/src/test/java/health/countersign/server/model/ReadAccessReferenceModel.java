@@ -52,8 +52,8 @@ final class ReadAccessReferenceModel {
         }
 
         /**
-         * Returns whether the link is in effect. Neither card may be erased, and a link between different patients must
-         * be stated by two organizations.
+         * Returns whether the link is in effect. A link to an erased card never is. Otherwise one organization must
+         * have declared the link, or two if the cards belong to different patients.
          */
         boolean isEffective() {
             return !one.erased && !other.erased && statedBy.size() >= (one.person.equals(other.person) ? 1 : 2);
@@ -116,8 +116,8 @@ final class ReadAccessReferenceModel {
     }
 
     /**
-     * Extends the current consents and emergency access to the Observations of all linked cards. Call it after each
-     * test step.
+     * Updates the model's read permissions. An organization with a consent or emergency access for one card becomes
+     * entitled to the Observations on all linked cards. Call this after each test step.
      */
     void settle() {
         links.forEach(link -> link.wasEffective |= link.isEffective());

@@ -27,8 +27,8 @@ class ReadAccessReferenceModelTest extends InMemoryConsortiumTestBase {
     private static final Set<String> OUTDATED_COPY = Set.of("no-longer-party", "no-longer-reader");
 
     /**
-     * The warning codes that justify a missing search result. Other warnings, such as one about a possible duplicate,
-     * do not.
+     * The codes of the warnings that tell the user that search results may be incomplete. The test tolerates a missing
+     * result only with one of these. A warning about a possible duplicate, for example, is not enough.
      */
     private static final Set<String> EXPLAINS_MISSING_RESULT = Set.of(
             "no-longer-party",

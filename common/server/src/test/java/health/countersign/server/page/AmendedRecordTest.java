@@ -97,8 +97,9 @@ class AmendedRecordTest {
     }
 
     /**
-     * Builds a lane with six changes. The first two were made before card sequence numbers were enabled, and the second
-     * is in the medical section. The fifth is a handover, which gives the card different parties.
+     * Builds a lane with six changes, of which the fifth replaces the card's parties. The first change creates the
+     * card, and the second writes to its medical section. These two have no per-card sequence numbers, because that
+     * feature is enabled only after them.
      */
     private TestLaneBuilder handedOver(boolean history) {
         TestLaneBuilder lane =
@@ -163,8 +164,8 @@ class AmendedRecordTest {
     }
 
     /**
-     * Returns the transactions of a lane, together with the ids of the invalid ones. The verifier that finds them knows
-     * all epochs up to the given one.
+     * Verifies a lane with the Java verifier, and returns its transactions and the ids of the invalid ones. The
+     * verifier is given all versions of the consortium document up to {@code latest}.
      */
     static Map<String, Object> withVerdicts(TestLaneBuilder lane, TestEpoch latest) {
         LedgerVerifier verifier =

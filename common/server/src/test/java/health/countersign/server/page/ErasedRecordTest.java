@@ -69,8 +69,14 @@ class ErasedRecordTest {
     }
 
     /**
-     * Builds a valid lane. After two initial changes, it has a change that the clinic may read by patient consent, a
-     * data erasure, a change that depends on that erasure, and an atomic group of two changes.
+     * Builds a valid lane. It starts with two setup changes, followed by:
+     *
+     * <ul>
+     *   <li>a change that the clinic may read with the patient's consent
+     *   <li>an erasure of the medical section
+     *   <li>a change that depends on that erasure
+     *   <li>two changes that must be committed together
+     * </ul>
      */
     private TestLaneBuilder honest() {
         EndorsedChange erasure = erasure("medical", false, CLINIC, HOSPITAL_B);
@@ -133,8 +139,8 @@ class ErasedRecordTest {
     }
 
     /**
-     * Builds a change that erases a section or the whole card. It lists the clinic, which has read the card with the
-     * patient's consent.
+     * Builds a change that erases a section or the whole card. The change names the clinic as another holder of the
+     * data, because the clinic has read the card with the patient's consent.
      */
     private EndorsedChange erasure(String section, boolean wholeCard, OrganizationId... approving) {
         Map<String, Object> scope = Map.of("card", wholeCard, "others", List.of("clinic"));

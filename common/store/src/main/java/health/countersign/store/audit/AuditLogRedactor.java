@@ -91,9 +91,15 @@ public record AuditLogRedactor(SqlSession session) {
     }
 
     /**
-     * Builds the text of the audit log entry that records a redaction. The text contains the redacted entry's sequence
-     * number and a new hash. The new hash covers the preceding entry's hash, and the redacted entry's original hash and
-     * new content. It keeps the hash chain verifiable, because the original hash no longer matches the content.
+     * Builds the text of the audit log entry that records a redaction. A redacted entry no longer matches its original
+     * hash, so verifiers of the hash chain need a replacement. The text gives the redacted entry's sequence number and
+     * a replacement hash, which is computed from:
+     *
+     * <ul>
+     *   <li>the preceding entry's hash
+     *   <li>the redacted entry's original hash
+     *   <li>the redacted entry's new content
+     * </ul>
      */
     private static String notice(HashChainPosition previous, LoggedAccess entry) {
         return "redaction %d %s"

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 
 /** The access audit log. Rows are only appended, and are modified only by {@link AuditLogRedactor}. */
 public record AuditLogTable(SqlSession session) {
-    /** The placeholder card for a patient search that found no patient. */
+    /** The dummy card id under which the audit log records patient searches that found nothing. */
     public static final CardId NO_PATIENT = new CardId("00000000-0000-0000-0000-000000000000");
 
     /**

@@ -41,7 +41,7 @@ public record LegacyAuditLogMigration(SqlSession session) {
         return cards.stream().reduce((earlier, later) -> later);
     }
 
-    /** Migrates the missing entries of one card. */
+    /** Migrates those legacy audit entries of a card that are not in the access audit log yet. */
     public void migrate(CardId card) {
         List<AccessEvent> earlier = session.list(
                 "SELECT at, organization, subject, what FROM reads WHERE card = ? ORDER BY at",
@@ -54,8 +54,8 @@ public record LegacyAuditLogMigration(SqlSession session) {
     }
 
     /**
-     * Returns the audit entries from an earlier release that are not in the log yet. Identical entries are matched one
-     * to one, because a user may have read the same data twice in one millisecond.
+     * Returns the audit entries from an earlier release that are not in the log yet. Two entries can be identical, if a
+     * user read the same data twice in one millisecond. If the log has only one of them, the other is still returned.
      */
     private static List<AccessEvent> missing(List<AccessEvent> legacy, List<AccessEvent> recorded) {
         Map<AccessEvent, Integer> counts = new HashMap<>();

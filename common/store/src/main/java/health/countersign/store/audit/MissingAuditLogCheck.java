@@ -101,8 +101,8 @@ public record MissingAuditLogCheck(SqlSession session) {
     }
 
     /**
-     * Flags a new audit log as a possible replacement for a lost one, if the read model is new too. Two new databases
-     * mean that the organization is either new or has lost its data. {@link #confirm} later determines which.
+     * Sets a flag if neither the audit log nor the read model existed at startup. In that case, the organization is
+     * either new or has lost all its data, including its audit log. The flag tells {@link #confirm} to find out which.
      *
      * @param allowNewLog whether the settings explicitly allow a new audit log; if true, the flag is removed instead
      */
@@ -115,8 +115,8 @@ public record MissingAuditLogCheck(SqlSession session) {
     }
 
     /**
-     * Checks that the organization had no earlier audit log that is now lost. Call this when the read model has caught
-     * up with the ledger, and before this organization seals or writes anything more.
+     * Checks the ledger for signs that the organization has lost an earlier audit log. Call this when the read model
+     * has caught up with the ledger, and before this organization seals or writes anything more.
      *
      * @return an error if the organization was active before its current audit log was started; the service must then
      *     stop working
@@ -141,9 +141,9 @@ public record MissingAuditLogCheck(SqlSession session) {
     }
 
     /**
-     * Returns whether the organization authored or approved any change in a sample of the committed changes. This
-     * detects past activity even if the ledger has no seal from the organization. An active member can lack seals if
-     * other members always sealed the batches first.
+     * Returns whether the organization authored or approved any change in a sample of the committed changes. Looking
+     * for its seals is not enough to detect past activity: the ledger has none if other members always sealed the
+     * batches first.
      */
     private boolean hasWritten(OrganizationId self) {
         return session

@@ -54,7 +54,8 @@ public record Attachment(long size, Digest plain, Digest file, Bytes key) {
     /**
      * The location of an attachment reference in JSON.
      *
-     * @param inline true if the field replaces the {@code data} element, false if it accompanies {@code url}
+     * @param inline true if the reference stands in for FHIR's {@code Attachment.data}, false if it belongs to {@code
+     *     Attachment.url}
      * @param begin the offset of the field's first byte
      * @param end the offset after its last byte
      */

@@ -94,8 +94,8 @@ public record Content(Bytes seed, String reason, List<Entry> entries, List<Strin
         }
 
         /**
-         * Checks that an entry's type or id fits the database columns and their indexes. The review rules cannot
-         * guarantee this, because other organizations can approve and commit a change without this organization.
+         * Checks that an entry's type or id fits the database columns and their indexes. A review rule would not be
+         * enough, because this organization must also store changes that only other organizations approved.
          */
         private static String requireStorable(String name) {
             if (name.length() > MAX_NAME || name.indexOf('\0') >= 0) {

@@ -35,7 +35,8 @@ public interface DatabaseDialect extends AutoCloseable {
      * open transaction hides the writes from readers and blocks other writers.
      *
      * @param visible whether readers must see the writes when this method returns
-     * @param onUnknown called whenever a query for the commit's result fails; the query is then retried
+     * @param onUnknown called after each failed attempt to find out from the database whether the commit succeeded;
+     *     another attempt follows
      * @return the milliseconds for which the transaction is allowed to stay open; 0 if the writes are already visible
      */
     long persist(SqlSession writer, boolean visible, Runnable onUnknown);

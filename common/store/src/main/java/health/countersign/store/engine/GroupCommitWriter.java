@@ -110,7 +110,10 @@ public final class GroupCommitWriter implements AutoCloseable {
     private final AtomicInteger urgent = new AtomicInteger();
     private final Thread thread;
     private volatile boolean awaitingUrgent;
-    /** How many milliseconds durable writes may stay invisible to readers; 0 if readers see everything. */
+    /**
+     * How many milliseconds the writer can wait before it must commit the open transaction. Until then, its writes are
+     * durable but invisible to readers. The value is 0 if readers already see all writes.
+     */
     private volatile long invisibleMillis;
 
     /** Whether the most recent group commit failed. */
@@ -208,7 +211,10 @@ public final class GroupCommitWriter implements AutoCloseable {
         rejectAsClosed();
     }
 
-    /** Waits for the next queued task. Returns empty if earlier writes must be made visible to readers first. */
+    /**
+     * Waits for the next queued task. Stops waiting and returns empty when it is time to commit earlier writes, so that
+     * readers can see them.
+     */
     private Optional<Work<?>> awaitWork() {
         try {
             return invisibleMillis > 0
@@ -312,8 +318,8 @@ public final class GroupCommitWriter implements AutoCloseable {
     }
 
     /**
-     * Fails all writes that are still in the queue. This is done while the result of an earlier commit is unknown, so
-     * that their callers do not have to wait for that result.
+     * Fails all queued writes. This is called while the writer is stuck trying to find out whether its last commit
+     * succeeded. Callers then get an error instead of waiting for the database to respond.
      */
     private void rejectQueued() {
         reject(new StoreUnavailableException("the database is not responding", null));

@@ -31,7 +31,10 @@ final class JournaledTransaction {
     private final WriteJournal journal;
     private boolean open;
     private long startNanos;
-    /** The sequence number of the last commit. It starts at a random value, so that no two stores have the same one. */
+    /**
+     * The sequence number of the last commit, which is used to tag journal entries. Counting starts at a random value,
+     * so that different databases do not use the same numbers.
+     */
     private long commits;
 
     private long sharedUntil = System.nanoTime();

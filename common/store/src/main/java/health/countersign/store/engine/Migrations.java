@@ -52,7 +52,8 @@ record Migrations(Map<String, String> placeholders) {
             "redact_only",
             "",
             "append_only",
-            // No triggers are needed in PostgreSQL, because the service's role is not allowed to delete audit entries.
+            // SQLite uses triggers here to keep audit entries from being deleted. PostgreSQL needs none, because the
+            // service's role has no DELETE privilege on the audit log.
             ""));
 
     /** The table that records which migrations have been applied. */

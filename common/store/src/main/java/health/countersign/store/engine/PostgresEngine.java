@@ -21,8 +21,8 @@ public final class PostgresEngine implements DatabaseDialect {
     private static final long RETRY_NANOS = 200_000_000;
 
     /**
-     * The SQL statement that takes the write lock. The lock id is derived from a table in the connection's schema, so
-     * that stores in one database do not block each other.
+     * The SQL statement that takes the write lock, a PostgreSQL advisory lock. The lock id is the OID of this schema's
+     * {@code meta} table. Services that use different schemas of one database therefore do not block each other.
      */
     private static final String ACQUIRE_LOCK = "SELECT pg_advisory_xact_lock(CAST(CAST('meta' AS regclass) AS bigint))";
 

@@ -42,10 +42,15 @@ public record ReadModelDatabaseSettings(
 
         /**
          * Returns the path of the access audit log, which must outlive the read model. By default, the log is in the
-         * same directory as the read model. If that directory is named {@code view}, the log goes one level up, because
-         * operators delete {@code view} as a whole. The log stays in {@code view} if it already exists there, if the
-         * parent directory is not writable, or if {@code view} is a separate volume. The parent of such a volume is not
-         * persistent.
+         * same directory as the read model. If that directory is named {@code view}, the log goes in its parent,
+         * because operators delete {@code view} to rebuild the read model. The log still stays in {@code view} in these
+         * cases:
+         *
+         * <ul>
+         *   <li>The log already exists there.
+         *   <li>The parent directory is not writable.
+         *   <li>{@code view} is a separately mounted volume, so files outside it would not persist.
+         * </ul>
          */
         public Path auditLogFile() {
             Path directory = file.toAbsolutePath().getParent();

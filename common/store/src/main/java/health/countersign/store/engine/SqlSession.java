@@ -84,7 +84,7 @@ public final class SqlSession implements AutoCloseable {
     /**
      * Returns the first row and caches it once it is found. Use this only for rows that are never changed or deleted.
      */
-    @SuppressWarnings("unchecked") // a statement always yields the same type
+    @SuppressWarnings("unchecked") // the cast is safe: a given SQL query is always mapped to the same type
     public <T> Optional<T> oneCached(String sql, RowMapper<T> row, Object... arguments) {
         List<Object> cacheKey =
                 Stream.concat(Stream.of(sql), Stream.of(arguments)).toList();

@@ -208,8 +208,8 @@ public final class SqliteEngine implements DatabaseDialect {
 
     /**
      * Opens one write connection for both SQLite files: the audit log, and the read model as an attached database.
-     * SQLite commits the audit log first. If the read model's commit then fails, the write is reported as failed and
-     * the read model is unchanged. At worst, the audit log records a read that did not happen.
+     * SQLite commits the two files separately, the audit log first. If only the read model's commit fails, the write is
+     * reported as failed and the read model is unchanged. At worst, the audit log records a read that did not happen.
      */
     private static Connection writer(SQLiteDataSource auditLog, ReadModelDatabaseSettings.File settings)
             throws SQLException {

@@ -27,9 +27,9 @@ public final class CardPatientReader {
     private static final List<String> DEMOGRAPHICS = List.of("name", "birthDate", "gender", "multipleBirthInteger");
 
     /**
-     * The origin of a statement about another card: the organization and the change that first wrote it. A statement is
-     * a link to the other card, or a user's decision on whether both cards belong to the same patient. Statements that
-     * were removed from the card have no origin.
+     * The organization and the change that first wrote a statement about another card. A statement is a link to that
+     * card, or a user's decision on whether both cards belong to the same patient. Only statements that are still on
+     * this card are represented.
      */
     record Statement(OrganizationId author, ChangeId change) {}
 
@@ -116,9 +116,9 @@ public final class CardPatientReader {
     }
 
     /**
-     * Returns the organization and the change that first wrote each of this card's current references to another card.
-     * Such a reference is a link, or a user's decision on whether both cards belong to the same patient. Later updates
-     * of the Patient do not change who counts as its author.
+     * Finds out who added this card's current references to the other card. Such a reference is a link, or a user's
+     * decision on whether both cards belong to the same patient. Each result names the organization and the change that
+     * added a reference, even if another organization has updated the Patient since.
      */
     private List<Statement> statements(Function<JsonNode, Stream<String>> references, CardId other) {
         Predicate<JsonNode> states = tree -> cards(references.apply(tree)).contains(other);
@@ -153,8 +153,8 @@ public final class CardPatientReader {
     }
 
     /**
-     * Returns the id in a FHIR reference, or empty if that id is not the same at every organization. Only an id that
-     * all organizations share can identify a Patient on another card.
+     * Returns the Patient id in a FHIR reference, or empty if the id is not globally unique. A reference to a Patient
+     * on another card needs a globally unique id, so that every organization resolves it in the same way.
      */
     private static Optional<String> sharedId(String text) {
         return Optional.of(FhirReference.of(text))

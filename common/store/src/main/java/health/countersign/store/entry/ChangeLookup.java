@@ -8,7 +8,7 @@ import health.countersign.store.engine.SqlSession;
 import java.util.List;
 import java.util.Optional;
 
-/** Finds changes by ledger transaction id, or by a card entry (FHIR resource) and its content. */
+/** Finds changes by their ledger transaction, author or state, or by a FHIR resource that they wrote. */
 public record ChangeLookup(SqlSession session) {
     private static final String UNCOMMITTED = "SELECT p.ord, p.change_id, p.section, e.body FROM proposals p"
             + " LEFT JOIN entries e ON e.ord = p.ord WHERE ";
@@ -49,14 +49,14 @@ public record ChangeLookup(SqlSession session) {
                 limit);
     }
 
-    /** Returns the latest entries of changes that are still undecided, newest first. */
+    /** Returns up to {@code limit} entries from undecided changes, newest first. */
     public List<UncommittedEntry> open(int limit) {
         return uncommitted(
                 "p.state IN ('submitted', 'pending', 'endorsed') AND p.ord IN (SELECT ord FROM pending_touches)",
                 limit);
     }
 
-    /** Returns the latest entries of rejected or expired changes, newest first. */
+    /** Returns up to {@code limit} entries from rejected or expired changes, newest first. */
     public List<UncommittedEntry> ended(int limit) {
         return uncommitted("p.state IN ('expired', 'rejected')", limit);
     }

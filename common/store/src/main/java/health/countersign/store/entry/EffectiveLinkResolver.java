@@ -27,10 +27,16 @@ import java.util.stream.Stream;
 
 /**
  * Decides which links between cards take effect, starting from one card. A link declares that two cards belong to the
- * same patient. Each link is checked against all cards that it would merge, so that a card without demographics cannot
- * connect two different people. Links that a user has confirmed are applied first. Next come links from earlier
- * releases, which required no confirmation. The others follow in ledger order, so a new link never displaces an older
- * one.
+ * same patient. Before a link is applied, the demographics of all cards that it would merge are compared. Otherwise two
+ * different people could be merged by linking both to a card without demographics.
+ *
+ * <p>Links are applied in this order:
+ *
+ * <ol>
+ *   <li>Links that a user has confirmed.
+ *   <li>Links from earlier releases, which required no confirmation.
+ *   <li>All other links, in ledger order, so that a new link never displaces an older one.
+ * </ol>
  */
 final class EffectiveLinkResolver {
     private static final String DECIDED =
@@ -181,9 +187,9 @@ final class EffectiveLinkResolver {
     }
 
     /**
-     * Determines the state of a link between two cards that are already connected through other links. If those other
-     * links have conflicting demographics, this link is treated as conflicting too. A link that a user has confirmed is
-     * exempt.
+     * Determines the state of a link between two cards that are already connected through other links. If any existing
+     * link in their group joins cards with conflicting demographics, this link is marked as conflicting too, unless a
+     * user has confirmed it.
      */
     private CardLink reviewRedundant(Edge edge) {
         Set<CardId> merged = person(edge.card());

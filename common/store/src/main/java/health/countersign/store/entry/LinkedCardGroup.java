@@ -32,10 +32,10 @@ public final class LinkedCardGroup {
     }
 
     /**
-     * Returns the patient's cards, excluding any that are connected only by a link with conflicting demographics. A
-     * consent, a change of parties or an erasure applies to all returned cards. An earlier release allowed conflicting
-     * links. Cards that are connected by them still appear in {@link #cards} and are shown as one record, but such
-     * links have no other effect.
+     * Returns the linked cards to which a consent, a change of parties or an erasure for this patient applies. These
+     * are normally the same as {@link #cards}. However, an earlier release allowed links between cards with conflicting
+     * demographics. A card that is connected only by such a link is still displayed in the patient's record, but is not
+     * returned here.
      */
     public SortedSet<CardId> undisputed() {
         SortedSet<CardId> reached = new TreeSet<>(Set.of(start));
@@ -82,8 +82,7 @@ public final class LinkedCardGroup {
     }
 
     /**
-     * Returns whether it is still undecided if the given card belongs to this patient. This is true if the card is
-     * neither linked to the patient's cards nor declared to belong to someone else.
+     * Returns true if the given card is neither linked to this patient's cards nor declared to belong to someone else.
      */
     public boolean isUndecidedAbout(CardId other) {
         if (cards.contains(other)) {

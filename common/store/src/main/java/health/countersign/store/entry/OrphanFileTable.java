@@ -9,8 +9,8 @@ import java.util.Optional;
 
 /**
  * Tracks attachment files that are candidates for deletion, because they may be unreferenced. Only files listed here
- * are ever deleted. Deleting every unreferenced file would be unsafe: most references are missing while the read model
- * is being rebuilt.
+ * are ever deleted. Simply deleting every unreferenced file would be unsafe: while the read model is being rebuilt,
+ * most files look unreferenced although they are still needed.
  */
 public record OrphanFileTable(SqlSession session) {
     private static final String DUE = " ON CONFLICT (file) DO UPDATE SET keep_until = 0, attachment = NULL,"

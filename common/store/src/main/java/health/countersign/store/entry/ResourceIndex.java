@@ -23,8 +23,8 @@ import java.util.stream.Stream;
 
 /**
  * Indexes the committed entries for FHIR clients and assigns each its FHIR id. An entry keeps its original id if that
- * id is a UUID or was assigned by this organization. Other ids may collide, because every organization numbers its
- * entries from 1.
+ * id is a UUID or was assigned by this organization. Other ids are replaced, because several organizations may each
+ * have written an {@code Observation/1}, for example.
  *
  * <p>If two entries claim the same id, the first on the ledger keeps it. An entry that cannot keep its id gets a new
  * one, derived from its card, type and original id. The derived id stays the same when the read model is rebuilt.
@@ -108,9 +108,9 @@ public record ResourceIndex(SqlSession session, OrganizationId self) {
     }
 
     /**
-     * Proposes a FHIR id for a new entry, without checking whether that id is already taken. The proposed id is
-     * normally the entry's original id. If other organizations could use the same original id, it is derived from the
-     * card, type and original id instead.
+     * Returns the preferred FHIR id for a new entry, without checking whether it is already taken. The entry keeps its
+     * original id if that is a UUID or if this organization wrote the entry. Any other id could collide with another
+     * organization's ids, so a new one is derived from the card, type and original id.
      */
     private NameOwner preferredName(CardId card, EntryVersion entry) {
         return session.one(
@@ -199,9 +199,9 @@ public record ResourceIndex(SqlSession session, OrganizationId self) {
     }
 
     /**
-     * Upgrades the next batch of index rows that an earlier release wrote. Each row gets its search parameter values,
-     * its search keys and its global id (the id that is the same at every organization). Afterwards, the Patients are
-     * added to the {@link PatientSimilarityIndex}.
+     * Upgrades the next batch of index rows that an earlier release wrote. It fills in each row's search parameter
+     * values, search keys and consortium-wide id. Afterwards, the Patients are added to the {@link
+     * PatientSimilarityIndex}.
      *
      * @return whether more rows may remain to be upgraded
      */

@@ -116,8 +116,9 @@ public record ResourceRepository(SqlSession session) {
     }
 
     /**
-     * Marks resources as checked against other cards. A Patient is checked for duplicates. A Consent is checked for
-     * whether it must be copied to the patient's other cards.
+     * Records that these resources have been compared with other cards, so that they are not compared again. For a
+     * Patient, the comparison looks for duplicates. For a Consent, it determines whether the patient's other cards need
+     * a copy.
      */
     public void markCompared(List<StoredResource> resources) {
         session.updateEach(
@@ -231,12 +232,18 @@ public record ResourceRepository(SqlSession session) {
         return new ArrayList<>(found.values());
     }
 
-    /** Returns the entries of a type that were modified after the given time and version, oldest first. */
+    /**
+     * Returns the entries of a type that were modified after the given time, oldest first. For paging, {@code version}
+     * breaks ties between entries with the same modification time.
+     */
     public List<StoredResource> changedAfter(String type, long changed, Version version, int limit) {
         return changed(type, new Object[] {changed, version.ord(), version.place()}, ">", "", limit);
     }
 
-    /** Returns the entries of a type that were modified before the given time and version, newest first. */
+    /**
+     * Returns the entries of a type that were modified before the given time, newest first. For paging, {@code version}
+     * breaks ties between entries with the same modification time.
+     */
     public List<StoredResource> changedBefore(String type, long changed, Version version, int limit) {
         return changed(type, new Object[] {changed, version.ord(), version.place()}, "<", " DESC", limit);
     }
@@ -313,8 +320,8 @@ public record ResourceRepository(SqlSession session) {
     }
 
     /**
-     * Returns every committed version of an entry, newest first. For all but the current version, the timestamp is the
-     * time at which the version was appended to Kafka.
+     * Returns every committed version of an entry, newest first. The timestamp of the current version is its arrival
+     * time at this organization. Older versions have their Kafka append time instead.
      */
     public List<Content> versions(StoredResource resource) {
         return session.list(

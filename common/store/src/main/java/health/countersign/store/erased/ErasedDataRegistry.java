@@ -17,8 +17,9 @@ import java.util.stream.Stream;
  */
 public final class ErasedDataRegistry {
     /**
-     * The resource types that can be imported again after an erasure, so no hashes of them are stored. They describe no
-     * patient: new entries are allowed to reuse the same practitioners, places and drugs.
+     * The resource types that are not specific to a patient, such as practitioners, places and drugs. They can be
+     * imported again after an erasure, because new entries may need them. No hashes are therefore stored for these
+     * types.
      */
     private static final Set<String> SHARED_TYPES = Set.of(
             "Practitioner",
@@ -85,8 +86,8 @@ public final class ErasedDataRegistry {
     }
 
     /**
-     * Returns this patient's cards from which data has been erased. The cards are matched by the demographics of the
-     * given Patient.
+     * Returns the given patient's cards from which data has been erased. The patient is recognized by demographics or
+     * by resource id.
      */
     public Set<CardId> cardsOfPerson(JsonNode patient) {
         Set<CardId> byTraits =

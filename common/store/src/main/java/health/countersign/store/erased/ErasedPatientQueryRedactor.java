@@ -25,8 +25,8 @@ public final class ErasedPatientQueryRedactor {
     private static final String MARK = AuditLogRedactor.MARK;
 
     /**
-     * Patterns that locate caller-supplied text in an audit entry: a query string, the search term of a request to
-     * trace submitted data, or the id of a Patient.
+     * Patterns that locate caller-supplied text in an audit entry: a query string, the search term of a {@code
+     * /v1/trace} request, or the id of a Patient.
      */
     private static final Pattern QUERY = Pattern.compile("(?s)(?!trace )([^?]*\\?|search )(.*)");
 
@@ -34,8 +34,8 @@ public final class ErasedPatientQueryRedactor {
     private static final Pattern PATIENT_ID = Pattern.compile("(?<=\\bPatient/)[^/?\\s]+");
 
     /**
-     * The search parameters whose values are compared with the patient's name. In other parameters, a name such as
-     * "Long" or "Day" is an ordinary word.
+     * The search parameters in which to look for the erased patient's name. Other parameters are not checked for it,
+     * because a name such as "Long" or "Day" could appear there as an ordinary word.
      */
     private static final Pattern NAME_PARAMETER = Pattern.compile("name|family|given|phonetic|text|content|filter");
 
@@ -44,7 +44,10 @@ public final class ErasedPatientQueryRedactor {
     private static final Pattern DATE_PREFIX = Pattern.compile("^(eq|ge|le|ap)(?=\\d{4}-)");
     private static final int MIN_PREFIX_LENGTH = 3;
 
-    /** The minimum length of an id that identifies a patient. Shorter ids are counters that many patients share. */
+    /**
+     * The minimum length at which a Patient id is treated as identifying. Shorter ids, such as {@code 12}, come from
+     * counters in source systems, so many patients have the same one.
+     */
     private static final int MIN_ID_LENGTH = 4;
 
     private final CardId card;

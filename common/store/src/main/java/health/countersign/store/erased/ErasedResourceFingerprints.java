@@ -54,13 +54,16 @@ record ErasedResourceFingerprints(List<String> stored, List<String> probes) {
     }
 
     /**
-     * Returns the fingerprints that recognize an erased patient by demographics.
+     * Returns the fingerprints that recognize an erased patient by demographics. An incoming Patient can match the
+     * erased one in two ways:
      *
-     * <p>Two Patients match if they share an identifier, unless both their names and their birth dates differ. This
-     * exception is needed because placeholders and family identifiers are shared between people.
-     *
-     * <p>Two Patients also match by name and birth date alone, under two conditions. One of them must have no
-     * identifier. Both must have a UUID as id, because such ids may be regenerated for each import.
+     * <ul>
+     *   <li>They share an identifier. This does not count if both name and birth date differ, because different people
+     *       can share a placeholder or a family's identifier.
+     *   <li>They have the same name and birth date, and at least one has no identifier. This counts only if both
+     *       resource ids are UUIDs. A sender may generate new UUIDs for each import, so different UUIDs do not imply
+     *       different people.
+     * </ul>
      */
     static ErasedResourceFingerprints ofPerson(NormalizedPatientDemographics patient) {
         ErasedResourceFingerprints result = new ErasedResourceFingerprints();
@@ -83,10 +86,15 @@ record ErasedResourceFingerprints(List<String> stored, List<String> probes) {
     }
 
     /**
-     * Returns the fingerprints (identifying strings) by which an erased entry is recognized if it is sent again. An
-     * incoming entry can match by id, by business identifier or by content. An id that is not a UUID also needs an
-     * equal code and date, because separate exports reuse such ids. A match by content requires that at least one of
-     * the two entries has a UUID as id.
+     * Returns the fingerprints by which an erased entry is recognized if it is sent again. An incoming entry can match
+     * the erased one in three ways:
+     *
+     * <ul>
+     *   <li>By id. Unless the id is a UUID, the code and date must match too, because separate exports reuse simple
+     *       ids.
+     *   <li>By business identifier, together with code and date.
+     *   <li>By content, provided that at least one of the two entries has a UUID as its id.
+     * </ul>
      */
     static ErasedResourceFingerprints ofEntry(JsonNode resource) {
         String type = resource.path("resourceType").asText();
@@ -106,7 +114,8 @@ record ErasedResourceFingerprints(List<String> stored, List<String> probes) {
             result.add(join(type, "id", id, code, day));
         } else if (type.equals("Observation") && UUID.fromString(id).version() == NAME_BASED_UUID) {
             // Add the Observation's time to the fingerprint. The HL7 gateway derives the id from the lab order and
-            // test, so the id alone would also match a repeat of the erased test.
+            // test, so a repeated lab test gets the same id. Without the time, its new result would be mistaken for the
+            // erased one.
             result.add(join(
                     type,
                     "id",
@@ -137,8 +146,10 @@ record ErasedResourceFingerprints(List<String> stored, List<String> probes) {
     }
 
     /**
-     * Adds a fingerprint (a string that identifies erased data) that applies only under a condition. The fingerprint
-     * matches if {@code condition} was true for the erased resource, or is true for the incoming one.
+     * Adds a fingerprint that matches only if a condition holds for the erased resource, the incoming resource, or
+     * both.
+     *
+     * @param condition whether the condition holds for the resource that is being fingerprinted
      */
     private void addIfEither(String fingerprint, boolean condition) {
         stored.add(fingerprint);

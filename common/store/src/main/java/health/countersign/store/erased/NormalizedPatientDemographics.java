@@ -35,7 +35,10 @@ record NormalizedPatientDemographics(JsonNode patient) {
         return patient.path("id").asText("");
     }
 
-    /** Returns whether the id is a UUID. Other ids, such as {@code 1}, are used by many senders. */
+    /**
+     * Returns whether the id is a UUID. Other ids are not unique: many source systems have a Patient with the id {@code
+     * 1}, for example.
+     */
     boolean hasUniqueId() {
         return FhirReference.isUuid(id());
     }
@@ -52,8 +55,8 @@ record NormalizedPatientDemographics(JsonNode patient) {
     }
 
     /**
-     * Returns each name of the Patient as normalized words in alphabetical order. Uses the family name and first given
-     * name, or {@code HumanName.text} if both are absent.
+     * Returns the Patient's names, each with its words normalized and sorted: "John Doe" becomes "doe john". Uses the
+     * family name and first given name, or {@code HumanName.text} if both are absent.
      */
     List<String> names() {
         return values("name")

@@ -62,8 +62,9 @@ public record CommittedChangeTable(SqlSession session) {
     }
 
     /**
-     * Returns the sequence number for the card's next change. Each card numbers its changes separately. Only the lane's
-     * ledger transactions up to and including position {@code seq} are considered.
+     * Returns the sequence number for a card's next change. Changes are numbered separately for each card.
+     *
+     * @param seq a position in the card's lane; changes in later ledger transactions are ignored
      */
     public CardSequenceNumber nextSequenceNumber(CardId card, long seq) {
         return session.one(

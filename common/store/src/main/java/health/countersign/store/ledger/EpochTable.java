@@ -7,14 +7,17 @@ import health.countersign.store.engine.SqlSession;
 import java.time.Instant;
 import java.util.List;
 
-/** Stores the epochs that each lane has entered. */
+/**
+ * Stores when each version of the consortium document took effect on each lane. The period in which one version applies
+ * is called an epoch.
+ */
 public record EpochTable(SqlSession session) {
 
     /**
-     * Records that a lane entered a version of the consortium document.
+     * The point at which a version of the consortium document took effect on a lane.
      *
-     * @param seq the position of the epoch's transaction in the lane
-     * @param applied when this organization applied it
+     * @param seq the lane position of the ledger transaction that put the version into effect
+     * @param applied when this organization applied that transaction
      */
     public record EpochEntry(long version, long seq, Instant applied) {}
 
@@ -24,7 +27,7 @@ public record EpochTable(SqlSession session) {
                 .orElseThrow();
     }
 
-    /** Returns the epochs that a lane has entered, in order. */
+    /** Returns the points at which new versions of the consortium document took effect on a lane, oldest first. */
     public List<EpochEntry> entered(int lane) {
         return session.list(
                 "SELECT version, seq, applied FROM epochs WHERE lane = ? ORDER BY version",

@@ -6,23 +6,23 @@ import health.countersign.store.engine.StoreMetadata;
 import java.util.List;
 
 /**
- * Repairs a read model that was written by a release without support for epochs. Such a release wrongly marks the
- * transaction that starts a new epoch as invalid, and also all later transactions. It applies none of them to any card,
- * so validating them again is enough to repair the read model.
+ * Repairs a read model that was written by a release that did not support updates to the consortium document. Such a
+ * release wrongly marks the ledger transaction with the update as invalid, and also all later transactions. It skips
+ * those transactions without changing any card, so the repair only has to process them again.
  */
 public record LegacyEpochRepair(SqlSession session) {
 
     /**
-     * Records that the current release has also found a ledger transaction invalid. Transactions that only an earlier
-     * release rejected are validated again, but this one no longer is.
+     * Records that the current release found a ledger transaction invalid, so that {@link #rewind} does not retry it.
+     * Only transactions that an earlier release rejected need a second validation.
      */
     public void confirm(LedgerPosition fault) {
         new StoreMetadata(session).put(metadataKey(fault.lane()), fault.seq());
     }
 
     /**
-     * Moves this organization's position in a lane back, so that the lane's last transactions are validated again. Does
-     * so only if an earlier release marked those transactions as invalid.
+     * Rewinds this organization's position in a lane if an earlier release marked the lane's newest transactions as
+     * invalid. Those transactions are then read and validated again.
      */
     public void rewind(int lane, String genesis) {
         long confirmed = new StoreMetadata(session).number(metadataKey(lane));

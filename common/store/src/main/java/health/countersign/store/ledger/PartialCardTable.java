@@ -18,7 +18,9 @@ public record PartialCardTable(SqlSession session) {
         NO_LONGER_PARTY,
         /** This organization is not a party. It reads the card, or has read it, by the patient's consent. */
         READER_ONLY,
-        /** This organization read the card by consent, and no longer receives its changes. */
+        /**
+         * This organization once had access to the card with the patient's consent, but no longer receives its changes.
+         */
         NO_LONGER_READER;
 
         private final String wire = name().toLowerCase(Locale.ROOT).replace('_', '-');

@@ -66,9 +66,9 @@ public record SectionKeyTable(SqlSession session) {
     }
 
     /**
-     * Returns a section's index key, the secret from which touch keys are derived. The key is taken from the latest
-     * committed change that delivered the section's keys. If there is no such change, it is taken from a change that
-     * added parties to the card.
+     * Returns a section's index key, the secret from which touch keys are derived. Normally it arrives together with
+     * the section's encryption key, and the latest committed one is used. The fallback is the index key that this
+     * organization received when it became a party of the card.
      */
     public Optional<Bytes> index(CardId card, Section section) {
         return committedIndex("section_keys", card, section).or(() -> committedIndex("index_keys", card, section));

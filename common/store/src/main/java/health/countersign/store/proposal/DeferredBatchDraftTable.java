@@ -7,8 +7,8 @@ import health.countersign.store.engine.SqlSession;
 import java.util.List;
 
 /**
- * Stores unsigned ledger transactions (batch drafts) that this organization cannot validate yet. It must first apply
- * the lane's preceding transactions. Only a few drafts are stored per lane.
+ * Stores drafts of ledger transactions that arrived too early. This organization cannot validate a draft until it has
+ * applied the lane's preceding transactions. Only a few drafts are stored per lane.
  */
 public record DeferredBatchDraftTable(SqlSession session) {
     private static final int MAX_PER_LANE = 8;

@@ -4,13 +4,13 @@ import java.util.Locale;
 
 /** The state of a proposal, as known to this organization. */
 public enum ProposalState {
-    /** Signed by this organization and not yet seen in the event log. */
+    /** This organization has signed the proposal, but has not seen it in Kafka yet. */
     SUBMITTED,
-    /** In the event log, waiting for its quorum. */
+    /** The proposal is in Kafka and is waiting for enough approvals. */
     PENDING,
     /** The validator reports that the change has enough approvals. It still has to be sealed and committed. */
     ENDORSED,
-    /** On the ledger and valid. */
+    /** The change is on the ledger and is valid. */
     COMMITTED,
     REJECTED,
     EXPIRED;

@@ -152,9 +152,9 @@ public record ProposalTable(SqlSession session) {
     }
 
     /**
-     * Records that a stored proposal has appeared in Kafka. A proposal can appear twice, because it is resent if Kafka
-     * loses it. If the proposal was marked as expired, it becomes pending again. It stays expired if the validator
-     * reported the expiry or the proposal has been resubmitted.
+     * Records that a stored proposal has appeared in Kafka. This can happen twice, because a proposal is resent if
+     * Kafka loses it. This organization may meanwhile have marked the proposal as expired without an expiry event from
+     * the validator. Such a proposal becomes pending again, unless a resubmission has already replaced it.
      */
     public void markLogged(Proposal proposal, Instant appended) {
         String change = proposal.id().hex();
@@ -207,8 +207,8 @@ public record ProposalTable(SqlSession session) {
                 change.hex());
         if (ended == 1) {
             new TouchVersionTable(session).removePending(change);
-            // Delete a withdrawn proposal from the outbox at once, so that it is never resent. Other organizations
-            // could still approve a resent proposal. Other failed proposals stay in the outbox for a while.
+            // Failed proposals normally stay in the outbox for a while. Delete a withdrawn one at once: if it were
+            // resent, other organizations could still approve it.
             if (new ReviewResponseTable(session).own(change).isPresent()) {
                 new Outbox(session).remove(change);
             }

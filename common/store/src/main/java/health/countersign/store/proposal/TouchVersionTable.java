@@ -13,13 +13,13 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Tracks the versions of each touch key. It stores the change that created the current version, and the undecided
- * proposals that would create the next version.
+ * Tracks which changes have modified each touch key. For each key, it stores the latest committed change, and the
+ * undecided proposals that would modify the key next.
  */
 public record TouchVersionTable(SqlSession session) {
     private record Pending(ChangeId change, String base) {}
 
-    /** Returns the change that created the committed version. */
+    /** Returns the latest committed change that modified the touch key. */
     public Optional<ChangeId> current(CardId card, TouchKey key) {
         return session.one(
                 "SELECT change_id FROM current_touches WHERE card = ? AND touch = ?",
@@ -28,7 +28,7 @@ public record TouchVersionTable(SqlSession session) {
                 key.hex());
     }
 
-    /** Returns whether a committed version exists. */
+    /** Returns whether any committed change has modified the touch key. */
     public boolean exists(CardId card, TouchKey key) {
         return session.existsCached(
                 "SELECT 1 FROM current_touches WHERE card = ? AND touch = ?", card.value(), key.hex());

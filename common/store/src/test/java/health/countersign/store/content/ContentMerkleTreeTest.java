@@ -83,8 +83,9 @@ class ContentMerkleTreeTest {
     }
 
     /**
-     * Returns one citation (a Merkle proof) for every position in a content with the given number of entries. Each
-     * claims that the given Merkle leaf is at that position.
+     * Returns Merkle proofs that place the given leaf at every possible position of a tree, one proof per position.
+     *
+     * @param entries the number of FHIR resources that the tree covers
      */
     private static List<Citation> atEveryPosition(Leaf leaf, int entries) {
         List<Citation> shown = new ArrayList<>();

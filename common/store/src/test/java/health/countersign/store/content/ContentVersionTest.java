@@ -60,8 +60,8 @@ class ContentVersionTest {
     }
 
     /**
-     * Checks that content format version 1 covers exactly the resource types that a card may hold. A type that is
-     * missing from either list could be written but never read again.
+     * Checks that version 1 of the change content format supports exactly the resource types that a card may hold. If
+     * the two sets of types differed, some resources could be written but never read again.
      */
     @Test
     void version1HasEveryTypeThatACardHolds() throws IOException {

@@ -15,8 +15,8 @@ import org.junit.jupiter.api.io.TempDir;
 class ErasableTablesTest {
 
     /**
-     * The tables that hold only ids, headers, signatures, codes and times, and the legacy audit table, which is never
-     * modified.
+     * The tables that an erasure leaves unchanged. They hold only ids, headers, signatures, codes and times. The
+     * exception is the legacy audit table, which is listed because it is never modified.
      */
     private static final Set<String> WITHOUT_CONTENT = Set.of(
             Migrations.HISTORY,

@@ -67,8 +67,8 @@ public abstract class PatientIndexContract extends AuditLogContract {
     }
 
     /**
-     * Checks that a Patient whose proposal expired is found only by lookups that include expired proposals. Reads use
-     * such lookups; writes do not, until the Patient is proposed again.
+     * Checks that a Patient from an expired proposal is found by the lookup that read requests use. The lookup that
+     * write requests use must ignore the Patient until it is proposed again.
      */
     @Test
     void expiredPatientIsFoundOnlyByReaders() throws Exception {

@@ -17,7 +17,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests the repair of a read model in which a release that predates epochs has processed an epoch transaction. */
+/**
+ * Tests the repair of a read model in which an old release wrongly marked an update to the consortium document as
+ * invalid.
+ */
 class LegacyEpochRepairTest {
     private static final String GENESIS = "00".repeat(32);
 

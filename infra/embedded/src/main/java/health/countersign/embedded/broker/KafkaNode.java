@@ -29,11 +29,16 @@ import scala.Tuple2;
  * A combined Kafka controller and broker, like {@link KafkaRaftServer}, but with a delayed broker start. The broker
  * waits until the controller has fenced the broker's registration from the previous run.
  *
- * <p>Without the delay, consumers can block forever after the process was killed. The old metadata still names the
- * broker as leader of every partition, so the broker immediately completes its unfinished transactions. Meanwhile the
- * controller revokes and reassigns the partitions. The broker treats leaderless partitions as deleted and never writes
- * their transaction markers (Kafka 4.3.1, {@code KRaftMetadataCache.getPartitionLeaderEndpoint}). The offsets of those
- * transactions then stay pending, and consumers keep waiting for them.
+ * <p>Without the delay, a restart after a kill can block consumers forever:
+ *
+ * <ol>
+ *   <li>The old metadata still names the broker as leader of every partition, so the broker immediately starts to
+ *       complete its unfinished transactions.
+ *   <li>Meanwhile the controller reassigns the partitions, which leaves them briefly without a leader.
+ *   <li>The broker treats leaderless partitions as deleted and never writes their transaction markers. See {@code
+ *       KRaftMetadataCache.getPartitionLeaderEndpoint} in Kafka 4.3.1.
+ *   <li>The offsets of those transactions stay pending, and consumers keep waiting for them.
+ * </ol>
  */
 final class KafkaNode implements AutoCloseable {
     private static final long TIMEOUT_SECONDS = 120;

@@ -20,9 +20,9 @@ import org.slf4j.LoggerFactory;
 final class BlockCommitter implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(BlockCommitter.class);
     /**
-     * A no-op verifier for transactions whose signatures were already verified when they were queued. It accepts every
-     * signature. A second check would give the same result, because the ledger outputs that a transaction spends never
-     * change.
+     * A verifier that accepts every signature. It is used for transactions whose signatures were already verified when
+     * they were queued. Verifying them again would give the same result: the required signers are defined by the
+     * outputs being spent, which never change.
      */
     private static final SignatureVerifier VERIFIED_BEFORE = (key, message, signature) -> true;
 

@@ -71,9 +71,9 @@ final class HttpResponseWriter {
     }
 
     /**
-     * Returns the error message for JSON that the parser rejected. The parser accepts no numbers other than 64-bit
-     * integers, and that error is reported as BigchainDB's {@code InvalidHash}. Fractions are rejected because they
-     * have no canonical form. Larger integers are rejected because they would halt a real BigchainDB network.
+     * Returns the error message for JSON that the parser rejected. A number that is not a 64-bit integer is reported as
+     * BigchainDB's {@code InvalidHash} error. Fractions are rejected because they have no canonical form. Larger
+     * integers are rejected because they would halt a real BigchainDB network.
      */
     private static String malformed(MalformedJsonException malformed) {
         return malformed.reason() == MalformedJsonException.Reason.NOT_AN_INT64

@@ -15,11 +15,14 @@ import org.rocksdb.RocksIterator;
 import org.rocksdb.WriteBatch;
 
 /**
- * Two lookup indexes of the ledger: transactions by asset, and transaction outputs by owner.
+ * The ledger's two lookup indexes.
  *
- * <p>In the {@code chains} table, the key is an asset and a ledger position. The value is an operation and a
- * transaction id. In the {@code owners} table, the key is a public key, a ledger position and an output index. The
- * value is a transaction id.
+ * <ul>
+ *   <li>The {@code chains} table finds transactions by asset. It maps {@code (asset, ledger position)} to an operation
+ *       and a transaction id.
+ *   <li>The {@code owners} table finds outputs by owner. It maps {@code (public key, ledger position, output index)} to
+ *       a transaction id.
+ * </ul>
  */
 record StoreIndexes(RocksDbTables files) {
 
