@@ -25,9 +25,9 @@ import java.util.TreeSet;
  */
 public final class AmendmentTracker {
     /**
-     * The maximum number of incompletely signed amendments (proposed versions of the consortium document) to keep in
-     * memory. Amendments are grouped by the set of members that signed them, and the limit applies to each group. A
-     * member that floods the Kafka topic therefore evicts only its own oldest amendments.
+     * Limits how many amendments to the consortium document are kept in memory while they wait for more signatures. The
+     * limit applies separately to each combination of signers. A member that floods the Kafka topic with amendments
+     * therefore pushes out only its own oldest ones.
      */
     private static final int MAX_OPEN = 16;
 

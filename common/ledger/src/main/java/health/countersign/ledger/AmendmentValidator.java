@@ -68,9 +68,11 @@ public final class AmendmentValidator {
     }
 
     /**
-     * Checks the restrictions on the first amendment (new version) of the consortium document. That amendment exists to
-     * prove that every member's software supports epochs. It is not allowed to change members or policies, except to
-     * remove members. Removal is allowed so that a member that never upgrades cannot block the amendment.
+     * Checks the extra rules for the first amendment to the consortium document. The purpose of that amendment is to
+     * prove that every member has upgraded to software that supports epochs.
+     *
+     * <p>It cannot add or modify members. It can remove members, so that a member that never upgrades cannot block it.
+     * It can change policies only if it also removes a member.
      */
     private Optional<String> checkFirstAmendment() {
         boolean removes = next.organizations().size() < old.organizations().size();

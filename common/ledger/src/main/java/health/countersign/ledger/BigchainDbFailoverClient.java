@@ -49,8 +49,8 @@ final class BigchainDbFailoverClient {
         WebClientOptions options = new WebClientOptions()
                 .setFollowRedirects(false)
                 .setConnectTimeout((int) timeout)
-                // Set an idle timeout. It closes a connection whose response this client has stopped reading, which
-                // would otherwise stay open.
+                // This client stops reading a response that is too large or too slow. The idle timeout then closes the
+                // connection, which would otherwise stay open.
                 .setIdleTimeoutUnit(TimeUnit.MILLISECONDS)
                 .setIdleTimeout(2 * (int) timeout);
         this.client = WebClient.create(vertx, options, new PoolOptions().setHttp1MaxSize(CONNECTIONS));

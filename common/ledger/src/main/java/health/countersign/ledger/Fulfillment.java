@@ -15,8 +15,10 @@ public sealed interface Fulfillment {
     record Signed(String publicKey, Signature signature) implements Fulfillment {}
 
     /**
-     * The signatures that satisfy an m-of-n spending condition. It holds a fulfillment (signatures) for each of the m
-     * satisfied subconditions. For each other subcondition, it holds only a fingerprint (hash).
+     * The signatures for a spending condition that requires m of its n subconditions.
+     *
+     * @param fulfilled the signatures for each of the m satisfied subconditions
+     * @param others the fingerprints of the remaining subconditions
      */
     record Threshold(List<Fulfillment> fulfilled, List<ConditionFingerprint> others) implements Fulfillment {
         public Threshold {

@@ -171,9 +171,9 @@ final class LaneTransactionFetcher {
     }
 
     /**
-     * Fetches the transactions that are missing between the last one delivered to the handler and the first one in
-     * {@code links}. They are fetched newest first, and each is prepended to {@code links}. The future yields false if
-     * the missing transactions are too many to hold in memory.
+     * Fills the gap between the last transaction that the handler received and the first transaction in {@code links}.
+     * It walks backward through the lane, and prepends each missing transaction to {@code links}. The future yields
+     * false if the gap is too large to hold in memory.
      */
     private Future<Boolean> collectAncestors(Deque<Transaction> links) {
         Transaction first = links.element();

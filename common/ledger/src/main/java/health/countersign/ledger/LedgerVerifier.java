@@ -88,7 +88,8 @@ public final class LedgerVerifier {
 
     /**
      * Verifies the next transaction of a lane and applies it to the lane's state, but skips the validation of its
-     * batch. Use it only if the batch was already validated against the same state before it was sealed.
+     * batch. Use it only for a batch that was validated before sealing, and only if the lane's state has not changed
+     * since.
      */
     public TransactionVerdict verify(Transaction tx, MutableLaneState state, Batch validated) {
         return verify(tx, state, () -> {
@@ -121,9 +122,15 @@ public final class LedgerVerifier {
     }
 
     /**
-     * Verifies a transaction that starts a new epoch. The epoch starts if two conditions hold. The amendment (the new
-     * consortium document) must be valid. The transaction's output must require the signatures that the new epoch
-     * defines. Any other violation is reported, but does not prevent the epoch from starting.
+     * Verifies a transaction that starts a new epoch by amending the consortium document. The epoch starts if both of
+     * these conditions hold:
+     *
+     * <ul>
+     *   <li>The amendment is valid.
+     *   <li>The transaction's output requires the new epoch's signers to sign the lane's next transaction.
+     * </ul>
+     *
+     * <p>Any other violation is reported, but does not prevent the epoch from starting.
      */
     private TransactionVerdict verifyEpoch(
             Transaction tx, MutableLaneState state, LaneSpendingCondition lock, Amendment amendment) {
@@ -209,8 +216,8 @@ public final class LedgerVerifier {
 
     /**
      * Returns whether the batch uses a feature that was added after version 1 of the protocol. Such features are not
-     * allowed in the consortium's first epoch, because older releases cannot read them. A batch that uses one in that
-     * epoch has all its changes treated as invalid.
+     * allowed in the consortium's first epoch, because older releases cannot read them. If a batch breaks this rule,
+     * all of its changes are invalid.
      */
     private static boolean usesLaterFeature(Batch batch) {
         return !batch.numbers().isEmpty()

@@ -33,9 +33,9 @@ public final class Transaction {
             tree = StrictJson.read(json, TransactionReader.LIMITS);
         } catch (MalformedJsonException malformed) {
             if (malformed.reason() == MalformedJsonException.Reason.NOT_AN_INT64) {
-                // Report a number that is not a 64-bit integer with the error INVALID_HASH. Our canonical JSON cannot
-                // represent such a number, so the transaction cannot be hashed. The transaction must be rejected here,
-                // because it would permanently halt a real BigchainDB network.
+                // Reject the transaction, because a number that is not a 64-bit integer would permanently halt a real
+                // BigchainDB network. The error is INVALID_HASH, because we hash canonical JSON, which cannot represent
+                // such a number.
                 throw new InvalidTransactionException(BigchainDbError.INVALID_HASH, malformed.getMessage());
             }
             throw malformed;

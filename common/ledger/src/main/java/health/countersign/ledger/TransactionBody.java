@@ -100,9 +100,8 @@ public final class TransactionBody {
     }
 
     /**
-     * Returns the canonical JSON with {@code null} in place of the id and the signatures. This string is the basis of
-     * the digest that signers sign. The digest is the hash of this string followed by the reference to the output that
-     * the input spends.
+     * Returns the canonical JSON with {@code null} in place of the id and the signatures. To sign an input, a signer
+     * takes this string, appends the reference to the output being spent, and signs the hash of the result.
      */
     public String text() {
         return parts.text(unsigned());

@@ -30,7 +30,7 @@ public final class UnsupportedTransactionException extends IllegalStateException
 
     /**
      * Converts this exception to a violation for a verification report. Call it only after all of lane 0 has been read.
-     * The exception can mean that an epoch is unknown, and the unread part of lane 0 might still contain that epoch.
+     * New epochs start on lane 0, so an earlier call could report a valid epoch as unknown.
      */
     public LedgerViolation violation() {
         return early ? LedgerViolation.EPOCH_EARLY : LedgerViolation.UNKNOWN_FORM;

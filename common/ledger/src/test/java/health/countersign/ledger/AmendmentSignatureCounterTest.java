@@ -96,8 +96,8 @@ class AmendmentSignatureCounterTest {
     }
 
     /**
-     * A thief with a member's online keys cannot replace that member's keys, even if most other members are tricked
-     * into signing.
+     * A thief who steals a member's approval and seal keys cannot use them to register new keys for that member. This
+     * holds even if most other members are tricked into signing the thief's amendment.
      */
     @Test
     void stolenOperationalKeyCannotRotateKeys() {

@@ -103,8 +103,8 @@ class AmendmentValidatorTest {
     }
 
     /**
-     * An amendment may set a member's service URL only together with new keys. Otherwise a majority could redirect the
-     * calls meant for that member.
+     * An amendment can set a member's service URL only if that member is joining or rotating its keys. Without this
+     * rule, a majority of the other members could change the URL and redirect the calls meant for that member.
      */
     @Test
     void rejectsContactForMemberWithoutNewKeys() {

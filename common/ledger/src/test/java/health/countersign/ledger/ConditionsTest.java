@@ -66,7 +66,8 @@ class ConditionsTest {
             read += parsesAs(changed, condition) ? 1 : 0;
             assertRejected(Arrays.copyOf(der, i));
         }
-        // Only bit flips inside a 64-byte signature may leave bytes that still parse and match the same condition.
+        // The loop corrupted each byte in turn. Parsing does not verify signatures, so the 64 corruptions inside each
+        // signature go unnoticed. Every other corruption must fail to parse or yield a different condition.
         assertThat(read).isEqualTo(64 * Fulfillment.of(base64(der)).signatures().size());
         assertRejected(Arrays.copyOf(der, der.length + 1));
     }

@@ -10,8 +10,9 @@ import com.code_intelligence.jazzer.junit.FuzzTest;
  */
 class FulfillmentFuzzTest {
     /**
-     * Checks that any accepted signature structure (fulfillment) encodes back to the same text. A second accepted
-     * encoding would give a transaction a second id.
+     * Checks that the parser accepts only one encoding of a transaction's signatures: parsed input must encode back to
+     * the same text. The transaction id is a hash that covers this text, so two encodings would give one transaction
+     * two ids.
      */
     @FuzzTest
     void whatIsReadIsWhatWasWritten(byte[] input) {

@@ -20,7 +20,8 @@ public final class OfficialDriverTransactionBuilder {
     private static final EdDSAParameterSpec CURVE = EdDSANamedCurveTable.getByName(EdDSANamedCurveTable.ED_25519);
 
     static {
-        // The driver looks up the curve by its name in eddsa 0.1, which newer versions of eddsa no longer define.
+        // Register the Ed25519 curve under the name that it had in version 0.1 of the eddsa library. The BigchainDB
+        // driver still looks up that name, but newer versions of the library no longer define it.
         EdDSANamedCurveTable.defineCurve(new EdDSANamedCurveSpec(
                 "ed25519-sha-512", CURVE.getCurve(), CURVE.getHashAlgorithm(), CURVE.getScalarOps(), CURVE.getB()));
     }

@@ -113,7 +113,7 @@ public final class TestLaneBuilder {
         return this;
     }
 
-    /** Appends a transaction without applying its contents. */
+    /** Appends a transaction to the lane, but does not apply its changes to the lane's state. */
     public TestLaneBuilder add(Transaction transaction) {
         transactions.add(transaction);
         state.advance(transaction.id());

@@ -60,8 +60,8 @@ public final class SignedAmendmentActivator {
     private boolean rerun;
 
     /**
-     * Whether Kafka lost the latest records of the topic for amendments (new consortium versions). If so, the lost
-     * events may have to be published again, even though this service has already seen them.
+     * Whether Kafka has lost the latest records of the topic for consortium amendments. If so, an event that this
+     * service has already read may no longer be in the topic, and may have to be published again.
      */
     private boolean truncated;
 
@@ -177,9 +177,9 @@ public final class SignedAmendmentActivator {
     }
 
     /**
-     * Advances pending consortium updates. It asks the validator to start each epoch that is due, and announces in
-     * Kafka which epochs the lanes have entered. Call it whenever a lane may have entered an epoch, or a new consortium
-     * version may have enough signatures.
+     * Puts agreed amendments to the consortium document into effect. It asks the validator to start each amendment's
+     * epoch in the lanes, and announces in Kafka which epochs the lanes have entered. Call it whenever a lane may have
+     * entered an epoch, or an amendment may have collected enough signatures.
      */
     public void reconcile() {
         rerun = !reconciling.isComplete();

@@ -78,8 +78,8 @@ public final class RequestParameterParser {
     }
 
     /**
-     * Returns the query parameter {@code earlier}, a cursor for paging backward through the audit log. The value n
-     * selects a page that ends with the nth oldest entry.
+     * Returns the query parameter {@code earlier}, a cursor for paging backward through the audit log. For example,
+     * {@code earlier=200} selects the card's 200th audit entry and the entries just before it.
      */
     public static Optional<Long> earlier(RoutingContext context) {
         return matching(context, "earlier", "a count of audit log entries", "\\d{1,18}")

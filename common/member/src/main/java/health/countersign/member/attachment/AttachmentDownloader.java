@@ -101,8 +101,7 @@ public final class AttachmentDownloader {
     }
 
     /**
-     * Starts downloading immediately if the review of a change has newly been blocked by a missing attachment file.
-     * Otherwise does nothing.
+     * Starts downloading immediately if, since the previous call, a review has begun to wait for an attachment file.
      */
     public void fetchForReviewer() {
         if (reviewer.pollFilesNeeded()) {

@@ -15,13 +15,18 @@ final class FileIntegrityCheck {
     private FileIntegrityCheck() {}
 
     /**
-     * Verifies a stored attachment file by hashing and decrypting it. Both checks share one read of the file, so they
-     * see the same bytes. A second read would be unsafe, because Java 17 can truncate an HTTP download without any
-     * error.
+     * Verifies a stored attachment file by hashing and decrypting it. The file is read only once, so that both checks
+     * see the same bytes. Two reads could return different bytes, because Java 17 can silently truncate an HTTP
+     * download.
      *
-     * @return {@link State#WANTED} if the copy is missing, truncated or altered, and must be fetched again. {@link
-     *     State#UNREADABLE} only if the ciphertext matches the signed digest but does not decrypt correctly; this
-     *     organization then refuses the change that attached the file.
+     * <p>A failed check has one of two results:
+     *
+     * <ul>
+     *   <li>{@link State#WANTED}: our copy is missing, truncated or altered, and must be fetched again.
+     *   <li>{@link State#UNREADABLE}: our copy is exactly the file that the author signed, but it does not decrypt
+     *       correctly. This organization then refuses the change that attached the file.
+     * </ul>
+     *
      * @throws IOException if the store fails; the check must be retried
      */
     static State check(FileStore store, Attachment attachment) throws IOException {

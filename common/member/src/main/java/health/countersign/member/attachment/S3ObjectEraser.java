@@ -13,7 +13,8 @@ import software.amazon.awssdk.services.s3.model.S3Exception;
 
 /**
  * Deletes an S3 object with all of its versions and delete markers. In a versioned bucket, a plain DeleteObject only
- * hides the object behind a delete marker. An unversioned bucket needs no permissions for versions.
+ * hides the object behind a delete marker. The S3 permissions to list and delete versions are needed only if the bucket
+ * is versioned.
  */
 record S3ObjectEraser(S3Client client, String bucket) {
     private static final String DELETE_MARKER = "x-amz-delete-marker";

@@ -14,8 +14,8 @@ import java.util.Optional;
  */
 public record RedactedAccessRecord(long at, OrganizationId organization, Optional<String> purpose) {
     /**
-     * The default purpose of use in the audit log for requests for proof of billed care. It applies if the requester
-     * states no purpose.
+     * The purpose of use that the audit log records when an organization requests proof for a claim and states no
+     * purpose itself.
      */
     private static final String CLAIM = "claim";
 

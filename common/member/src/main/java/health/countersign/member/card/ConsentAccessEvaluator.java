@@ -53,10 +53,12 @@ public record ConsentAccessEvaluator(LocalMember self, SqlSession session, CardI
     }
 
     /**
-     * Returns the organizations that are allowed to read a new change because of a Consent. The key is the
-     * organization, and the value is the change that wrote its Consent. A Consent that was copied from another card
-     * normally stops applying when the original Consent ends. As an exception, the copy still applies if the new change
-     * replaces the copy. The organizations that it names can then see that their access has ended.
+     * Returns the organizations that the card's Consents allow to read a new change. Each organization is mapped to the
+     * change that wrote its Consent.
+     *
+     * <p>A Consent that was copied from a linked card stops granting access when the original Consent ends. There is
+     * one exception: the organizations named in the copy can still read the change that updates the copy. That change
+     * is how they learn that their access has ended.
      *
      * @param replaced the entries that the new change replaces, as {@code Type/id}
      */
@@ -72,9 +74,11 @@ public record ConsentAccessEvaluator(LocalMember self, SqlSession session, CardI
     }
 
     /**
-     * Returns false if a Consent was copied from another card of the same patient and is no longer valid. A copy
-     * becomes invalid as soon as the original Consent ends or the two cards are unlinked, even before the copy is
-     * updated. Only a party of both cards can detect this, so the result is always true at other organizations.
+     * Returns whether a Consent that was copied from a linked card is still valid. The copy becomes invalid as soon as
+     * the original Consent ends or the two cards are unlinked, even if the copy has not been updated yet.
+     *
+     * <p>Returns true for a Consent that is not a copy. Also returns true if this organization cannot check the
+     * original, which requires being a party of both cards.
      */
     private boolean isBacked(EntryVersion consent) {
         return !ConsentCopyOrigin.isCopy(consent.id())
@@ -102,8 +106,8 @@ public record ConsentAccessEvaluator(LocalMember self, SqlSession session, CardI
     }
 
     /**
-     * Returns whether a change is encrypted for a non-party that no longer has the patient's consent to read the card.
-     * Always false for changes to the card section that holds Consents.
+     * Returns whether a change is encrypted for an organization that has lost the patient's consent to read the card.
+     * The card's parties need no consent and are not checked. Always false for a change to the card's Consents.
      */
     public boolean hasRevokedReader(Header header, Instant now) {
         return header.section() != Section.CONSENT && !permitted(now).keySet().containsAll(nonPartyReaders(header));

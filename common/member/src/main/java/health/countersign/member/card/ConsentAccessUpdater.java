@@ -52,8 +52,8 @@ public record ConsentAccessUpdater(LocalMember self, SqlSession session) {
                     .forEach(earlier -> new CommittedContentApplier(self, session)
                             .requestIfMissing(earlier.evidence().proposal()));
         } else if (!named) {
-            // Request the change's content from other members. This organization has the patient's consent to read it.
-            // The change does not list this organization as a reader, because its author had not seen the Consent yet.
+            // The patient has allowed this organization to read the card, but the change's author did not know that yet
+            // and did not list it as a reader. Request the change's content from other members.
             new CommittedContentApplier(self, session).requestIfMissing(change);
         }
     }

@@ -26,7 +26,8 @@ import java.util.Set;
 public record HistoryAccessPolicy(LocalMember self, SqlSession session, CardId card) {
 
     /**
-     * Returns whether an organization may receive a committed change, provided that it can read the change's section.
+     * Returns whether an organization may receive a committed change. The caller must check separately that the
+     * organization is allowed to read the change's section.
      */
     public boolean grantsAccess(Proposal change, OrganizationId organization) {
         return self.epoch().isParty(change.header().parties(), organization)

@@ -6,7 +6,7 @@ import java.util.Map;
 
 /**
  * The details of an Encounter that are disclosed to the organization that bills it: only the reference and the start
- * time. The proof of care that accompanies a claim would disclose the same details.
+ * time. That organization would learn both anyway, when it requests proof of the visit for its claim.
  *
  * @param reference the reference that every organization's server can resolve
  * @param start the start time, exactly as recorded in the Encounter

@@ -61,9 +61,14 @@ public record BillableVisitFinder(LocalMember self, SqlSession session) {
     }
 
     /**
-     * Returns the visits in the query's date range that involve one of its providers. If several match, it prefers, in
-     * this order: visits with the query's identifier, visits with the most specific provider, and visits that span the
-     * whole range.
+     * Returns the visits that match the query's date range and one of the query's providers. If several visits match,
+     * the result is narrowed down by these preferences, in order:
+     *
+     * <ol>
+     *   <li>visits with the identifier given in the query
+     *   <li>visits with the provider that comes earliest in the query's list
+     *   <li>visits that span the whole date range
+     * </ol>
      */
     public List<BillableVisit> find(CardId card, OrganizationId requester, BillableVisitQuery query) {
         List<Predicate<PastVisit>> providers = Stream.concat(

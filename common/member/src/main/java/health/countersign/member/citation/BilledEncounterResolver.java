@@ -25,9 +25,11 @@ final class BilledEncounterResolver {
     private BilledEncounterResolver() {}
 
     /**
-     * Returns the Encounter under which a claim bills the treatment or diagnosis that {@code care} references. This is
-     * the Encounter of the matching claim item, or else the claim's first Encounter. Returns empty if {@code care} is
-     * located inside {@code Claim.item}, because such a reference itself points to an Encounter.
+     * Returns the Encounter for which a claim bills a treatment or diagnosis. The Encounter is taken from the claim
+     * item that lists the treatment or diagnosis. If there is none, the claim's first Encounter is used.
+     *
+     * @param care the claim's reference to the treatment or diagnosis
+     * @return the Encounter; empty if {@code care} is inside {@code Claim.item} and so already points to an Encounter
      */
     static Optional<FhirReference> of(JsonNode claim, FoundReference care) {
         String[] path = care.pointer().split("/", -1);

@@ -38,9 +38,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Adds a citation (proof that an entry was committed) for each clinical entry that a claim references, unless the
- * caller supplied one. An organization that can read medical data builds citations from its own copy. Any other
- * organization requests them from the authors of the card's medical data, most recent author first.
+ * Adds the missing citations to a claim. A claim needs one citation for each clinical entry that it references, as
+ * proof that the entry was committed.
+ *
+ * <p>If this organization can read medical data, it builds the citations itself. Otherwise it requests them from the
+ * organizations that wrote the card's medical data, starting with the most recent author.
  */
 public final class ClaimCitationCollector {
     private static final Set<DisclosableField> FIELDS =
@@ -72,9 +74,9 @@ public final class ClaimCitationCollector {
     }
 
     /**
-     * Returns the submission with a citation (proof that the entry was committed) for each billed clinical entry. No
-     * proofs are requested if this organization is not allowed to write claims, because the submission will be rejected
-     * anyway.
+     * Adds a citation to the submission for each billed clinical entry, as proof that the entry was committed. If this
+     * organization is not allowed to write claims, the submission will be rejected anyway, so no other organization is
+     * asked for citations.
      *
      * @param purpose the caller's stated purpose of use, which the queried organizations record
      */
@@ -121,8 +123,9 @@ public final class ClaimCitationCollector {
     }
 
     /**
-     * Builds citations (proofs that entries were committed) from this organization's own data. Uncommitted entries get
-     * none, and the reviewers decide whether that is acceptable.
+     * Builds a citation for each referenced entry from this organization's own data. A citation proves that an entry
+     * was committed, so uncommitted entries are skipped. The claim's reviewers decide whether to accept it without
+     * those citations.
      */
     private List<Citation> citeLocally(SqlSession session, CardId card, Set<FhirReference> references) {
         EntryTable entries = new EntryTable(session);
@@ -141,8 +144,8 @@ public final class ClaimCitationCollector {
     private record CareReference(String pointer, Optional<FhirReference> visit) {}
 
     /**
-     * Finds the clinical entries that the claims reference without a citation (proof that the entry was committed). The
-     * key is the reference to the entry. The value is its position in the claim and the billed Encounter.
+     * Finds the clinical entries that the submitted claims reference but do not yet include proof for. The result maps
+     * each such reference to its location in the claim and to the Encounter being billed.
      */
     private static Map<FhirReference, CareReference> uncited(Submission submission) {
         Map<FhirReference, CareReference> uncited = new LinkedHashMap<>();
@@ -196,8 +199,8 @@ public final class ClaimCitationCollector {
     }
 
     /**
-     * Requests proof of a clinical entry from one organization after another. Stops at the first organization that is
-     * available, and returns the last response.
+     * Asks one organization after another for proof of a clinical entry, until one is available. Returns that
+     * organization's response, or the last failure if none is available.
      */
     private Future<Optional<CitationResponse>> ask(
             Iterator<OrganizationId> remaining, Query query, Optional<CitationResponse> last) {

@@ -32,8 +32,8 @@ record ClaimReferenceRewriter(SqlSession session) {
     private static final String PATIENT = "Patient";
 
     /**
-     * Moves the claims to the card that holds the billed clinical entries, and rewrites their references to the ids
-     * used on that card.
+     * Redirects a submission of claims to the card that holds the billed clinical entries. The FHIR references in the
+     * claims are rewritten to the ids that the entries have on that card.
      */
     Submission complete(Submission claims) {
         CardId card = card(claims);
@@ -85,9 +85,9 @@ record ClaimReferenceRewriter(SqlSession session) {
     }
 
     /**
-     * Adds a mapping to the given map for each entry that a citation (a proof of committed entries) discloses. The key
-     * is the entry's FHIR reference with its consortium-wide id. The value is the reference with the entry's id on the
-     * card.
+     * Records how to rewrite FHIR references to the entries in a citation. An entry has two ids: a consortium-wide id
+     * and an id on its card. For each entry, this method maps {@code Type/consortiumWideId} to {@code Type/idOnCard} in
+     * {@code references}.
      */
     private static void mapReferences(CardId card, Citation citation, Map<String, String> references) {
         citation.opened().stream().map(Citation.Leaf::entry).distinct().forEach(entry -> {

@@ -106,8 +106,8 @@ final class RemoteCitationClient {
     }
 
     /**
-     * Returns the HTTP headers for a request for proof that an entry was committed. The headers ask the server to wait
-     * if the entry is not committed yet. The commit may still happen before the request times out.
+     * Returns the HTTP headers to send when requesting proof that an entry was committed. The entry's commit may still
+     * be in progress, so {@code Prefer: wait} asks the server to wait for it until just before the request times out.
      */
     private Map<String, String> headers(Query query) {
         Map<String, String> headers = new HashMap<>();

@@ -30,8 +30,8 @@ public record UnusedCitationRequestFinder(OrganizationId self, SqlSession sessio
     private static final int PAGE_SIZE = 1_000;
 
     /**
-     * Returns the audit entries in which another organization requested a citation (proof of billed care) but submitted
-     * no claim. Starts after the audit log sequence number {@code after}.
+     * Searches the audit log for requests in which another organization asked for proof of care and then submitted no
+     * claim for that care. The search starts after the sequence number {@code after}.
      */
     public List<LoggedAccess> find(long after, Instant now, int limit) {
         List<LoggedAccess> found = new ArrayList<>();

@@ -66,9 +66,9 @@ public record ErasureApplier(LocalMember self, SqlSession session) {
     }
 
     /**
-     * Returns whether this organization is no longer a member in the epoch that the card's lane has reached locally.
-     * The consortium's latest epoch is deliberately not used. When a former member replays the ledger, it must still
-     * apply the erasures from its time as a member.
+     * Returns whether this organization had already left the consortium when the erasure was committed. The check uses
+     * the epoch that the card's lane has reached in the local database, not the consortium's latest epoch. A former
+     * member that replays the ledger therefore still applies the erasures from its time as a member.
      */
     private boolean hasLeft(Header header) {
         Epoch epoch = self.epochContext(session, self.lane(header.card())).epoch();

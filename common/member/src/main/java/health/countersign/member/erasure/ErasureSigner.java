@@ -54,8 +54,8 @@ public record ErasureSigner(LocalMember self, SqlSession session) {
     private static final Bytes EMPTY = Bytes.of(new byte[0]);
 
     /**
-     * How long reviewers have to respond to a request to erase data. It is one hour less than the longest deadline that
-     * a change can have, because people review erasures manually.
+     * How long reviewers have to respond to a request to erase data. People review these requests by hand, so they get
+     * almost the longest deadline that a change can have.
      */
     private static final Duration DEADLINE = Header.MAX_DEADLINE.minusHours(1);
 
@@ -91,8 +91,10 @@ public record ErasureSigner(LocalMember self, SqlSession session) {
 
     /**
      * Returns a proposal to erase the section. Reuses this organization's pending proposal if it is still valid, and
-     * otherwise signs a new one. This prevents duplicates when a caller requests the erasure of each linked card
-     * separately.
+     * otherwise signs a new one.
+     *
+     * <p>One erasure request already covers all of a patient's linked cards. Without the reuse, a caller that sends a
+     * request for each card would create duplicate proposals.
      */
     OutboxRecord proposeOnce(CardId card, Section section, Instant now) {
         return new TouchVersionTable(session)

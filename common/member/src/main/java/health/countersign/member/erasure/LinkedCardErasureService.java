@@ -77,8 +77,13 @@ public record LinkedCardErasureService(LocalMember self, SqlSession session) {
     }
 
     /**
-     * Returns two JSON fields for an erasure's status: {@code linked}, the progress on the patient's other cards, and
-     * {@code flags}, warnings about further cards. Empty lists are omitted.
+     * Returns the JSON fields with which an erasure's status report describes the patient's other cards. Empty fields
+     * are omitted.
+     *
+     * <ul>
+     *   <li>{@code linked}: the progress of the erasure on each linked card
+     *   <li>{@code flags}: warnings that the patient may have further cards
+     * </ul>
      */
     public ObjectNode report(Header erasure) {
         return report(erasure, Map.of());
@@ -117,9 +122,10 @@ public record LinkedCardErasureService(LocalMember self, SqlSession session) {
     }
 
     /**
-     * Finds the erasure on {@code card} that corresponds to the given erasure of another card of the same patient. An
-     * older, committed erasure that covered only that section is ignored, because new data may have been written to the
-     * section since.
+     * Given the erasure of one of a patient's cards, finds the matching erasure of the linked card {@code card}. An
+     * erasure of the whole linked card always matches. An erasure of the same section also matches, unless it is older
+     * than the given erasure and already committed. In that case, the section may have received new data since it was
+     * erased.
      */
     private Optional<StoredProposal> counterpart(CardId card, Header erasure) {
         ProposalTable proposals = new ProposalTable(session);

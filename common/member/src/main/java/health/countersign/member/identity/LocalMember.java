@@ -46,8 +46,8 @@ public final class LocalMember {
     /**
      * Creates the identity of a member, or of an organization that is about to join the consortium.
      *
-     * @throws IllegalArgumentException if the organization is a founding member, and {@code keys} holds neither its
-     *     original keys nor any later ones
+     * @throws IllegalArgumentException if the organization is a founding member, and {@code keys} contains neither the
+     *     keys with which it founded the consortium nor any rotated keys
      */
     public LocalMember(OrganizationId id, KeyRing keys, Consortium consortium, SignatureVerifier verifier) {
         this.id = id;

@@ -127,7 +127,10 @@ record KeyRecoveryReceiver(LocalMember self, SqlSession session) {
                                 .isEmpty());
     }
 
-    /** Stores a ciphertext as if it had arrived with its proposal in the event log. */
+    /**
+     * Stores a change's encrypted content that another organization sent on request. The effect is the same as if the
+     * content had arrived normally, with the proposal.
+     */
     private void store(Proposal proposal, Bytes ciphertext, Instant appended) {
         ProposalTable proposals = new ProposalTable(session);
         if (proposals.state(proposal.id()).isPresent()) {
@@ -196,9 +199,14 @@ record KeyRecoveryReceiver(LocalMember self, SqlSession session) {
     }
 
     /**
-     * Verifies a section's two received keys against the change that introduced them. The encryption key must decrypt
-     * that change's content. The index key, from which touch keys are derived, must reproduce that change's touch keys.
-     * The index key cannot be checked by its id, because the ledger does not record one.
+     * Checks that the two keys received for a section are genuine, by trying them on the change that introduced them:
+     *
+     * <ul>
+     *   <li>The encryption key must decrypt the change's content.
+     *   <li>The index key, from which touch keys are derived, must yield the touch keys in the change's header.
+     * </ul>
+     *
+     * <p>The ledger records no id for the index key, so comparing key ids is not an option.
      */
     private boolean matchesChange(Proposal keyChange, SectionKeys keys) {
         Set<TouchKey> touched =

@@ -21,9 +21,9 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * Decides when this organization requests missing keys and contents. It scans the changes with missing content page by
- * page. A change is requested only if it is still missing at the next poll, because content often arrives without a
- * request. Unsuccessful requests are repeated with exponential backoff.
+ * Decides when this organization asks other organizations for missing keys and change contents. Each poll scans one
+ * page of the changes whose content is missing. Content often arrives without a request, so it is requested only if the
+ * next poll still finds it missing. Unsuccessful requests are repeated with exponential backoff.
  */
 final class MissingContentRequestScheduler {
     private static final int PAGE_SIZE = 1_000;
@@ -56,7 +56,7 @@ final class MissingContentRequestScheduler {
         Epoch epoch = self.epoch();
         if (epoch.version() > version) {
             version = epoch.version();
-            retries.clear(); // reset the backoff: requests made under an earlier consortium version get no response
+            retries.clear(); // ask again without backoff: members ignore requests from an earlier epoch
         }
         Optional<OrganizationKeys> own = self.keys(epoch);
         if (own.isEmpty()) {

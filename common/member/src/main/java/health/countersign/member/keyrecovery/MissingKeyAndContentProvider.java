@@ -85,8 +85,8 @@ record MissingKeyAndContentProvider(LocalMember self, SqlSession session) {
         Epoch epoch = self.epoch();
         Optional<OrganizationKeys> own = self.keys(epoch);
         if (own.isEmpty() || responderRank(request).isEmpty()) {
-            // Do not respond to the key request. Responses are sent after a delay, during which this organization's
-            // keys or the access rights may have changed.
+            // This organization is no longer able or allowed to respond. Its keys or the access rights can change
+            // during the delay between receiving a request and responding to it.
             return Optional.empty();
         }
         KeyWrapper wrapper =

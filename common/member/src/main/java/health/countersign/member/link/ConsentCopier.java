@@ -42,8 +42,8 @@ public record ConsentCopier(LocalMember self, StoreExecutor store, Submitter sub
     }
 
     /**
-     * Updates the Consent copies that the changed Patients or Consents may affect. Checks their cards, and all cards
-     * that were ever linked to those.
+     * Synchronizes Consents between a patient's linked cards after the given Patients or Consents have changed. It
+     * covers each card that holds a changed resource, and every card that was ever linked to that card.
      */
     public Future<Void> check(List<StoredResource> changed) {
         return store.read(session -> affected(session, changed))
@@ -68,8 +68,8 @@ public record ConsentCopier(LocalMember self, StoreExecutor store, Submitter sub
 
     /**
      * Submits a change that synchronizes a Consent between a patient's linked cards. A permanent error is only logged,
-     * so that it does not block other cards. If a Consent is not copied, the organizations that it names see a warning
-     * that a linked card is unavailable to them.
+     * so that it does not block other cards. The organizations named in the Consent may then lack access to the linked
+     * card, in which case they see a warning that the card is unavailable.
      */
     private Future<Void> propose(Submission change) {
         return submitter.enqueue(change).<Void>mapEmpty().recover(failure -> {

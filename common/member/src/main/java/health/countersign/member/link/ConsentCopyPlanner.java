@@ -34,9 +34,16 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Computes the changes that extend a Consent that grants read access to all linked cards of its patient. The original
- * Consent is copied to each linked card. An edit of a copy is applied to the original. A copy is deactivated when the
- * cards are unlinked. For each pair of cards, exactly one organization that is a party of both proposes these changes.
+ * Plans the changes that make a patient's Consent apply to all of the patient's linked cards. For each Consent that
+ * grants read access:
+ *
+ * <ul>
+ *   <li>The Consent is copied to each linked card.
+ *   <li>If a copy is edited, the same edit is made to the original.
+ *   <li>If the cards are unlinked, the copy is deactivated.
+ * </ul>
+ *
+ * <p>For each pair of cards, exactly one organization proposes these changes. It must be a party of both cards.
  */
 public record ConsentCopyPlanner(LocalMember self, SqlSession session) {
     /**
@@ -101,8 +108,8 @@ public record ConsentCopyPlanner(LocalMember self, SqlSession session) {
                     .map(copy -> LinkedCardSubmissionFactory.of(target, REASON, List.of(copy), Map.of()));
         }
         Consent copy = existing.get();
-        // Read which Consent this one was copied from. That extension may be absent, because some FHIR clients drop
-        // unknown extensions on update.
+        // A copied Consent names its original in a FHIR extension. The extension may be missing, because some clients
+        // drop unknown extensions when they update a resource.
         Optional<ConsentCopyOrigin> copied = ConsentCopyOrigin.of(copy.tree());
         boolean current = copied.equals(Optional.of(origin));
         boolean edited = EDITABLE.stream()
@@ -158,8 +165,8 @@ public record ConsentCopyPlanner(LocalMember self, SqlSession session) {
                         isResponsible(origin.card(), copy.card(), copy.stored().change()))
                 .map(origin -> {
                     ObjectNode next = ended(copy.tree());
-                    // Mark the copied Consent as outdated, so that it is copied afresh if the two cards are linked
-                    // again. To do so, record a source version that the original Consent never had.
+                    // If the two cards are linked again, the Consent must be copied again. That happens only if the
+                    // copy looks outdated, so label it as copied from a version that the original Consent never had.
                     new ConsentCopyOrigin(
                                     origin.card(), origin.id(), copy.stored().change())
                             .writeTo(next);
@@ -203,8 +210,9 @@ public record ConsentCopyPlanner(LocalMember self, SqlSession session) {
     }
 
     /**
-     * Returns whether an undecided proposal already writes the submission's Consent. When that proposal is committed,
-     * the copies are checked again.
+     * Returns whether a pending proposal already writes the same Consent as this submission. If so, the submission can
+     * be skipped for now. Once that proposal is committed, this planner runs again and plans any update that is still
+     * needed.
      */
     private boolean isPending(Submission change) {
         String name = change.entries().get(0).name();

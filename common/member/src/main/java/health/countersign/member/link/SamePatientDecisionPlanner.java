@@ -34,9 +34,10 @@ import java.util.stream.Stream;
 
 /**
  * Builds the changes that record a user's decision on whether two cards belong to the same patient. Each card gets one
- * change. The change adds a Patient entry that holds only the decision. A Patient entry is used because older
- * Countersign releases accept it too. The change also removes links and earlier decisions that contradict the new
- * decision.
+ * change, which stores the decision and removes any links or earlier decisions that contradict it.
+ *
+ * <p>The decision is stored as an extra Patient resource without demographics, because members that run older
+ * Countersign releases accept that resource type too.
  */
 public record SamePatientDecisionPlanner(LocalMember self, SqlSession session) {
     private static final String PATIENT = "Patient";
@@ -161,8 +162,8 @@ public record SamePatientDecisionPlanner(LocalMember self, SqlSession session) {
     }
 
     /**
-     * Returns whether a merge has replaced this Patient. A merge marks it as inactive, which must be undone if the
-     * merge was wrong.
+     * Returns whether this Patient was merged into another one, as shown by a {@code replaced-by} link. A merge also
+     * deactivates the Patient, so undoing a wrong merge must reactivate it.
      */
     private static boolean isReplaced(JsonNode patient) {
         return patient.path(LINK)

@@ -13,9 +13,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Responds when the validator asks for Kafka's current time. It appends a tick event, whose broker timestamp is that
- * time. Ticks go to the topic for approvals and refusals, which only members can write. Duplicate ticks from several
- * members are harmless.
+ * Responds when the validator asks for the current time on the Kafka brokers. The response is a tick: an event that is
+ * written only so that the broker timestamps it. Ticks go to the topic for approvals and refusals, which only members
+ * can write. It is harmless if several members respond to the same request.
  */
 public record BrokerTimeRequestResponder(OrganizationId self, EventLog log) {
     private static final int FIRST_LANE = 0;
@@ -27,8 +27,8 @@ public record BrokerTimeRequestResponder(OrganizationId self, EventLog log) {
     }
 
     /**
-     * Appends one tick if a poll contains any time requests. Succeeds even if the append fails, because the validator
-     * asks again.
+     * Writes one tick event if the polled records include a request from the validator for Kafka's current time. The
+     * future succeeds even if the write fails, because the validator will ask again.
      */
     public Future<Void> onOutcomes(RecordBatch poll) {
         if (poll.events().noneMatch(TimeAsked.class::isInstance)) {

@@ -22,8 +22,10 @@ import java.util.Optional;
 record CitationVerifier(SqlSession session) {
 
     /**
-     * The result of verifying a change's citations (proofs of entries in other changes): the entries that the valid
-     * ones disclose, and the defects of the invalid ones.
+     * The result of verifying the citations in a change. A citation proves that another change contains an entry.
+     *
+     * @param entries the entries that the valid citations disclose
+     * @param findings the defects of the invalid citations
      */
     record VerificationResult(List<CitedEntry> entries, List<ReviewFinding> findings) {}
 

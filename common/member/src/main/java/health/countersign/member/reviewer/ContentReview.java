@@ -65,9 +65,9 @@ record ContentReview(LocalMember self, RuleSet rules, SqlSession session, Parsed
     }
 
     /**
-     * Maps each item that a change modifies to the version that the author saw. The key is the item's plaintext name,
-     * such as {@code Type/id}. The value is empty if the author saw no version. Returns empty if the touches in the
-     * header do not exactly match the items in the content.
+     * Translates the touches in a change's header back to readable names, such as {@code Type/id}. Each name is mapped
+     * to the version that the author saw, if any. Returns empty if the touches do not exactly match the items in the
+     * change's content.
      */
     private static Optional<Map<String, Optional<ChangeId>>> touchedNames(Header header, Opened opened) {
         Map<TouchKey, String> names = new HashMap<>();

@@ -40,8 +40,9 @@ final class DeferredReviewTracker {
     }
 
     /**
-     * Returns whether the review of a change must wait for missing content. If only older committed content of the card
-     * is missing, the wait is limited to {@link #HISTORY_TIMEOUT}. The first such call for a card starts that timer.
+     * Returns whether the review of a change must wait for missing content. If only part of the card's history is
+     * missing, the review waits for at most {@link #HISTORY_TIMEOUT}. That time is counted per card, from the first
+     * call that finds the history incomplete.
      */
     synchronized boolean mustWait(Header header, ReviewReadiness readiness) {
         return switch (readiness) {
@@ -72,8 +73,8 @@ final class DeferredReviewTracker {
     }
 
     /**
-     * Stops deferring a change if it is decided or its review no longer has to wait. Returns true if the caller should
-     * review it now.
+     * Takes a change off the list of postponed reviews if it can now be reviewed, or if it no longer needs a review.
+     * Returns true if the caller should review it now.
      */
     synchronized boolean release(SqlSession session, ChangeId change) {
         Header header = deferred.get(change);

@@ -116,8 +116,9 @@ record HeaderReview(EpochTransactionRules context, SqlSession session) {
     }
 
     /**
-     * Returns whether a handover (a change of the card's parties) is allowed. The new parties must be consortium
-     * members. Together they must have the roles needed to change the card's parties again later.
+     * Returns whether a change is allowed to give the card the proposed new parties. They must all be consortium
+     * members. Between them, they must also have the roles needed to write the card's identity section, or nobody could
+     * ever change the parties again.
      */
     private boolean mayHandOver(Header header, Handover handover) {
         Epoch epoch = context.epoch();
@@ -127,8 +128,8 @@ record HeaderReview(EpochTransactionRules context, SqlSession session) {
     }
 
     /**
-     * Returns whether the change depends on a handover (a change of the card's parties) that is still pending in the
-     * local database. If so, this organization lags behind the author, who has already seen the handover on the ledger.
+     * Returns whether the change depends on an update of the card's parties that is still pending in the local
+     * database. If so, this organization is lagging: the change's author has already seen that update on the ledger.
      */
     boolean followsHandover(Header header) {
         return header.requires().stream()
@@ -139,9 +140,9 @@ record HeaderReview(EpochTransactionRules context, SqlSession session) {
     }
 
     /**
-     * Returns whether the consortium or the card's parties have changed since the change was created. Reviewers do not
-     * refuse such a change, because its author is not at fault. Instead, the validator rejects it and the author
-     * resubmits it.
+     * Returns whether a proposal is outdated, because the consortium or the card's parties changed after it was signed.
+     * That is not the author's fault, so reviewers send no refusal. They leave it to the validator to reject the
+     * proposal as outdated, and the author then resubmits it.
      */
     boolean isOvertaken(Header header) {
         return context.epoch().invalidates(header)

@@ -17,9 +17,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Checks that a proposal in Kafka is exactly what its author sent. An attacker could alter the parts outside the signed
- * header without changing the change id. An altered proposal is neither approved nor refused, because the response
- * would also apply to the genuine proposal with that id.
+ * Checks that a proposal in Kafka is exactly what its author sent. The change id covers only the signed header, so an
+ * attacker could publish a copy with the same id and alter the other parts. Reviewers must ignore such a copy.
+ * Approvals and refusals name a proposal by its id, so a response to the copy would also apply to the genuine proposal.
  */
 record ProposalIntegrityCheck(LocalMember self) {
     private record WrapSlot(OrganizationId reader, Wrap.Purpose purpose) {}
@@ -48,9 +48,14 @@ record ProposalIntegrityCheck(LocalMember self) {
     }
 
     /**
-     * Checks the wraps that a change carries for sections other than the one that it writes. Only a change that gives
-     * the card new parties is allowed to carry such wraps. Each wrap must be addressed to one of the card's parties
-     * after the change. Each must contain an index key, the key from which a section's touch keys are derived.
+     * Checks the wraps for sections that the change does not write. Their only purpose is to pass keys to a card's new
+     * parties, so each wrap is valid only if:
+     *
+     * <ul>
+     *   <li>the change replaces the card's parties,
+     *   <li>the wrap is addressed to an organization in the new list of parties, and
+     *   <li>the wrap contains an index key, from which a section's touch keys are derived.
+     * </ul>
      */
     private boolean handoverWrapsValid(List<Wrap> wraps, Header header, Epoch epoch) {
         List<OrganizationId> parties = header.handover().map(Handover::parties).orElse(List.of());
@@ -63,8 +68,10 @@ record ProposalIntegrityCheck(LocalMember self) {
     /**
      * Checks the wraps for the section that the change writes. A change can introduce two new keys: the section's
      * encryption key, and the index key from which touch keys are derived. Every reader must get the same two keys,
-     * signed by the author. The check compares the key ids in the wraps, because this organization can decrypt only its
-     * own wraps.
+     * signed by the author.
+     *
+     * <p>This organization cannot decrypt other readers' wraps to compare the keys themselves, so it compares their key
+     * ids.
      */
     private boolean sectionWrapsValid(List<Wrap> wraps, Header header, Epoch epoch) {
         if (!(epoch.version() > 1 ? header.createsKeys() : header.startsSection())) {

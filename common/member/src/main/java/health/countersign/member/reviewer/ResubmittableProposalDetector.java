@@ -32,9 +32,13 @@ public final class ResubmittableProposalDetector {
     }
 
     /**
-     * Returns whether a proposal failed although no reviewer refused it. There are three such cases. The proposal
-     * expired. Or a new epoch or a change of the card's parties was committed first. Or one of the proposal's
-     * dependencies failed in one of these ways.
+     * Returns whether a proposal failed although no reviewer refused it. This is true if:
+     *
+     * <ul>
+     *   <li>the proposal expired,
+     *   <li>a new epoch started or the card's parties changed before the proposal could be committed, or
+     *   <li>it depends on another proposal that failed in one of these ways.
+     * </ul>
      */
     public static boolean endedUndecided(SqlSession session, StoredProposal proposal) {
         Optional<StoredProposal> cause = Optional.of(proposal);

@@ -21,7 +21,10 @@ enum ReviewReadiness {
     READY,
     /** The card's Patient is available, but some committed content is not. */
     HISTORY_MISSING,
-    /** The card's Patient, or an undecided change that this one depends on, is not available. */
+    /**
+     * The review must wait. This organization is missing either the card's Patient, or the content of a pending change
+     * that the reviewed change depends on.
+     */
     BLOCKED;
 
     private static final String PATIENT = "Patient";
@@ -50,10 +53,12 @@ enum ReviewReadiness {
     }
 
     /**
-     * Returns whether the review of a change must wait for {@code need}, another change that it depends on. A wait is
-     * necessary only if {@code need} is undecided and its entries are not stored locally. The wait normally ends once
-     * this organization has approved or refused {@code need}. If {@code need} writes the identity section, the wait
-     * lasts until it is decided. Such a change can add a Patient or change the card's parties.
+     * Returns whether the review of a change must wait for the dependency {@code need}. A review waits only for a
+     * pending dependency whose entries are not stored locally.
+     *
+     * <p>Normally the wait ends once this organization has approved or refused the dependency. A dependency in the
+     * identity section is different, because it can add a Patient or change the card's parties. In that case, the
+     * review waits for the dependency's final outcome.
      */
     private static boolean isAwaited(LocalMember self, SqlSession session, Summary need) {
         return !need.state().isFinal()

@@ -105,10 +105,14 @@ public final class Reviewer {
     }
 
     /**
-     * Returns this organization's approval or refusal of an undecided proposal. The response is signed with keys that
-     * are valid in the lane's current epoch. An earlier response is reused, and is signed again if the signing key has
-     * changed. Without an earlier response, the proposal is reviewed now. That can happen if a decryption key was
-     * missing before.
+     * Returns this organization's approval or refusal of a pending proposal, signed with a key that is valid in the
+     * lane's current epoch.
+     *
+     * <ul>
+     *   <li>If the organization has already responded, that response is reused. It is signed again if the signing key
+     *       has changed.
+     *   <li>If it has not responded yet, for example because a decryption key was missing, it reviews the proposal now.
+     * </ul>
      */
     public Optional<ReviewResponse> currentResponse(SqlSession session, ChangeId change) {
         StoredProposal stored = new ProposalTable(session).find(change).orElseThrow();
@@ -132,9 +136,10 @@ public final class Reviewer {
     }
 
     /**
-     * Refuses a proposal, unless the refusal might be premature. That is the case if the proposal depends on a change
-     * of the card's parties that this organization has not yet seen on the ledger. The review is then postponed,
-     * because a newly added party does not have the card's earlier proposals yet.
+     * Refuses a proposal, or postpones its review if this organization may just be lagging behind the ledger. The
+     * review is postponed if the proposal depends on an update of the card's parties that this organization has not yet
+     * seen committed. If that update adds this organization, it does not have the card's earlier proposals yet and
+     * could refuse a valid proposal by mistake.
      */
     private Optional<ReviewResponse> refuse(
             SqlSession session, Proposal proposal, HeaderReview review, List<ReviewFinding> findings) {
@@ -178,9 +183,10 @@ public final class Reviewer {
         if (new CommittedChangeTable(session).isCommitted(proposal.id())) {
             proposals.add(proposal, ProposalState.COMMITTED, content, Optional.of(appended), ciphertext);
             new CommittedContentApplier(self, session).materialize(proposal);
-            // Handle a change that is already committed, and whose header is therefore valid. An organization that
-            // cannot read the content approves only the header. An organization that can read it does not respond,
-            // because its review rules would compare the change with a newer state of the card.
+            // The change was committed before this organization could review it, so its header is known to be valid. If
+            // this organization checks only headers, it can still approve. If it also reviews the content, it does not
+            // respond: the card has already been updated, so the review rules would check the change against the wrong
+            // state.
             return !reader && !erased && retention.isRecent(self.lane(header.card()), header)
                     ? respond(session, proposal, ReviewScope.HEADER, new ReviewVerdict(List.of(), List.of()))
                     : Optional.empty();

@@ -24,7 +24,8 @@ import java.util.stream.Stream;
 record SectionKeyImporter(LocalMember self, SqlSession session) {
 
     /**
-     * Stores the keys that a change introduces for its section. Returns the reasons to refuse it if they are unusable.
+     * Stores the keys that a change introduces for its section. If the keys are unusable, returns the reasons to refuse
+     * the change.
      */
     List<ReviewFinding> importKeys(ProposalSubmitted submitted) {
         Header header = submitted.proposal().header();
@@ -65,8 +66,8 @@ record SectionKeyImporter(LocalMember self, SqlSession session) {
     }
 
     /**
-     * Returns whether the change depends on an erasure of its section that is still pending at this organization. In
-     * that case, the change's author is ahead and has already seen the erasure on the ledger.
+     * Returns whether the change depends on an erasure of its section, and the local database still shows that erasure
+     * as pending. If so, this organization is lagging: the change's author has already seen the erasure on the ledger.
      */
     private boolean followsOpenErasure(Header header) {
         return header.requires().stream()

@@ -8,9 +8,11 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Decides when a pending proposal is assumed to have expired. Kafka retains proposals forever, but deletes rejection
- * and expiry events after a retention period. An old proposal can therefore appear to be pending. It is treated as
- * expired if two conditions hold. First, the retention period has elapsed since its deadline. Second, a complete read
- * of the ledger after that time did not find the proposal. All times are Kafka append times.
+ * and expiry events after a retention period. A proposal that failed long ago can therefore look as if it were still
+ * pending.
+ *
+ * <p>This policy waits until one retention period after the proposal's deadline. If a complete read of the ledger then
+ * does not find the proposal, the proposal is treated as expired. All times are Kafka append times.
  */
 public final class StaleProposalExpiryPolicy {
     private final Duration retention;
@@ -35,16 +37,16 @@ public final class StaleProposalExpiryPolicy {
     }
 
     /**
-     * Returns whether a proposal that is not on the ledger can be treated as expired. Its lane must have been read from
-     * the ledger after the proposal's deadline plus Kafka's retention period.
+     * Returns whether a proposal that is not on the ledger can be treated as expired. Kafka's retention period must
+     * have elapsed since the proposal's deadline, and this service must have read the lane from the ledger after that.
      */
     public boolean hasEnded(int lane, Header header) {
         return isPastRetention(header, ledgerReadAt.getOrDefault(lane, Instant.EPOCH));
     }
 
     /**
-     * Returns whether a proposal's deadline is no earlier than the last time that this service read the proposal's lane
-     * from the ledger. Proposals with an earlier deadline no longer need an approval or refusal.
+     * Returns whether a proposal is recent enough to still need an approval or refusal. It is recent if its deadline
+     * had not yet passed when this service last read the lane from the ledger.
      */
     public boolean isRecent(int lane, Header header) {
         return !header.deadline().isBefore(ledgerReadAt.getOrDefault(lane, Instant.MAX));

@@ -29,14 +29,17 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Caches the ledger state of one lane. The state is loaded from the database, and the transactions that this process
- * applies afterward are added in memory. The cache stays valid if a database read is behind it. If a database read
- * shows an unknown transaction, another replica has applied that transaction, and the cache is reloaded.
+ * Caches the ledger state of one lane. The state is loaded from the database, and then updated in memory as this
+ * process applies transactions.
+ *
+ * <p>On each use, the cache is compared with the lane's latest transaction in the database. If the database session
+ * just shows an older snapshot, the cache stays valid. If it shows a transaction that the cache has never seen, another
+ * replica has advanced the lane, and the cache is reloaded.
  */
 final class LaneStateCache {
     /**
-     * The size limit of the in-memory overlay of recently applied changes. Above this limit, the cache is reloaded as
-     * soon as the database contains all of those changes.
+     * Limits how many changes accumulate in memory on top of the state that was loaded from the database. Above this
+     * limit, the cache is reloaded as soon as a database read includes all of those changes.
      */
     private static final int MAX_CHANGES = 2_000;
 
@@ -76,7 +79,7 @@ final class LaneStateCache {
     /**
      * Runs a function on the current state of the lane.
      *
-     * @param complete whether the session is guaranteed to show the latest state
+     * @param complete true if the database session sees all writes so far; false if it may see an older snapshot
      */
     synchronized <T> T withState(SqlSession session, boolean complete, Function<LaneState, T> action) {
         for (Step step = steps.poll(); step != null; step = steps.poll()) {
@@ -101,9 +104,8 @@ final class LaneStateCache {
     }
 
     /**
-     * Returns the batch in a ledger transaction if this organization has already validated it, and otherwise empty. The
-     * earlier validation took place before the transaction was sealed. It counts only if the lane's state has not
-     * changed since.
+     * Returns the batch of a committed transaction if the batch need not be validated again. That is the case if this
+     * organization validated it before sealing, and the lane's state has not changed since. Otherwise returns empty.
      */
     synchronized Optional<Batch> validatedBatch(Transaction tx) {
         return validDraft

@@ -54,9 +54,8 @@ public final class LaneStateProvider {
     }
 
     /**
-     * Returns the batch in a ledger transaction if this organization has already validated it, and otherwise empty. The
-     * earlier validation took place before the transaction was sealed. It counts only if the lane's state has not
-     * changed since.
+     * Returns the batch of a committed transaction if the batch need not be validated again. That is the case if this
+     * organization validated it before sealing, and the lane's state has not changed since. Otherwise returns empty.
      */
     public Optional<Batch> validatedBatch(int lane, Transaction tx) {
         return lanes.get(lane).validatedBatch(tx);

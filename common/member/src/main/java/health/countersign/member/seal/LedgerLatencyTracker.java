@@ -9,7 +9,7 @@ import java.util.function.LongSupplier;
  * ledger. It is largely independent of the number of queued changes.
  */
 final class LedgerLatencyTracker {
-    /** Smoothing divisor that limits the effect of a single slow batch. */
+    /** Each new measurement has a weight of 1/8 in the moving average, so one slow batch has little effect. */
     private static final int SMOOTHING = 8;
 
     private final LongSupplier nanoTime;

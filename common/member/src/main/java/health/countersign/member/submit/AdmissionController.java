@@ -11,17 +11,19 @@ import java.util.Map;
 import java.util.function.LongSupplier;
 
 /**
- * Limits the rate of new changes under overload. When changes arrive faster than they are decided, new ones are
+ * Protects the service from overload. When changes arrive faster than the consortium can decide them, new ones are
  * rejected before they are signed. This keeps latency low for the admitted changes. Confined to one event loop.
  *
- * <p>Throughput is estimated from the changes that were decided in the last few seconds. If there are too few for an
- * estimate, new changes are rejected once the oldest undecided change has waited too long. A much longer wait indicates
- * that other members are unavailable. New changes are then admitted again, because such an outage can last for days.
- * The limit must never grow with the measured latency of changes. Otherwise a long queue would raise the limit and
- * never shrink.
+ * <p>A new change is rejected if it would wait too long. Its wait is estimated from the queue length and the throughput
+ * of the last few seconds. If there is too little data for an estimate, the age of the oldest queued change is used
+ * instead. A very high age means that other members are down. Such an outage can last for days, so new changes are then
+ * admitted again.
+ *
+ * <p>Never derive the acceptable wait from the measured latency of changes. A long queue would then raise its own
+ * limit, and would never shrink.
  */
 final class AdmissionController {
-    /** The number of undecided changes per section up to which new changes are always admitted. */
+    /** A new change is always admitted if its section has fewer undecided changes than this. */
     static final int MIN_CAPACITY = 16;
 
     /**
@@ -43,13 +45,13 @@ final class AdmissionController {
     private static final long MAX_WAIT = Duration.ofMillis(1_500).toNanos();
     private static final long QUICK = Duration.ofSeconds(1).toNanos();
     /**
-     * The acceptable waiting time of a change, as a multiple of the time that the ledger takes to commit one batch.
-     * With a slow ledger, the queue must be long enough to fill several batches.
+     * The acceptable wait for a queued change, measured in ledger commits. A slow ledger thus raises the acceptable
+     * wait, so that the queue can still hold enough changes to fill several batches.
      */
     private static final int BATCHES = 3;
     /**
-     * The factor by which the measured load is multiplied for low-priority callers. These callers can therefore use
-     * only half of the capacity. The rest is reserved for callers that cannot wait.
+     * Makes the queue count as twice as long when a low-priority caller submits a change. Such callers can therefore
+     * use only half of the capacity. The rest is reserved for callers that cannot wait.
      */
     private static final int LOW_PRIORITY_WEIGHT = 2;
 

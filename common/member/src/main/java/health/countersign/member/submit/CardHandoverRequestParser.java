@@ -19,8 +19,8 @@ import java.util.TreeSet;
 import java.util.UUID;
 
 /**
- * Parses the request body of a handover (a change of a card's parties): {@code {parties, history, reason?}}. The
- * resulting change contains one {@code Organization} entry for the author, so that the card records who changed its
+ * Parses a request to change a card's parties. The body has the form {@code {parties, history, reason?}}. The resulting
+ * change writes one FHIR {@code Organization} that identifies its author, so that the card records who changed the
  * parties.
  */
 public final class CardHandoverRequestParser {

@@ -25,10 +25,17 @@ final class DefaultPartySelector {
     private DefaultPartySelector() {}
 
     /**
-     * Returns the default parties of a new card: the author, the members that the Patient resource references, and the
-     * author's partners. Partners are members that are configured to share the author's cards. A partner is left out if
-     * a referenced member has the same roles. However, a partner that is allowed to write the identity section is
-     * always kept. If the consortium configures no partners at all, all members are parties.
+     * Returns the default parties of a new card:
+     *
+     * <ul>
+     *   <li>the author
+     *   <li>the members that the Patient resource references
+     *   <li>the author's partners, which are the members configured to share the author's cards
+     * </ul>
+     *
+     * <p>A member that the Patient references takes the place of any partner with the same roles, unless that partner
+     * is allowed to write the identity section. If the consortium configures no partners at all, every member is a
+     * party.
      */
     static Parties of(Epoch epoch, OrganizationId author, List<JsonNode> resources) {
         ConsortiumDocument document = epoch.document();

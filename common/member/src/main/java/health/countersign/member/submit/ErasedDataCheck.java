@@ -52,9 +52,9 @@ public record ErasedDataCheck(SqlSession session) {
     }
 
     /**
-     * Returns whether a Patient resource belongs to a person whose whole card was erased. If the person has since
-     * registered again, new Patient resources for the new card return false. A Patient resource that was itself on the
-     * erased card always returns true.
+     * Returns whether writing a Patient resource would bring back a person whose whole card was erased. If the person
+     * has since registered again, new Patient resources are allowed on the new card. A Patient resource that was on the
+     * erased card is never allowed.
      */
     private static boolean isErasedPatient(JsonNode patient, Set<CardId> related, ErasedDataRegistry tombstones) {
         return Stream.concat(

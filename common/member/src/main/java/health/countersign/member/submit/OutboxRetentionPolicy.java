@@ -7,13 +7,14 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Decides how long a message stays in the outbox after its change is committed, rejected or expired. It is retained for
- * a while, because Kafka brokers may have acknowledged it without flushing it to disk.
+ * Decides how long a message stays in the outbox after its change is committed, rejected or expired. Kafka brokers can
+ * acknowledge a message and then lose it before it reaches the disk. The message is therefore kept for a while, so that
+ * it can be resent.
  */
 final class OutboxRetentionPolicy {
     /**
-     * The number of outbox polls for which a message is retained after its change is decided. Polls are counted only
-     * while Kafka is available. The resulting time is much longer than Kafka brokers take to flush a message to disk.
+     * How long a message stays in the outbox after its change is decided, measured in polls of the outbox. Only polls
+     * made while Kafka is available count. The value gives the brokers ample time to flush the message to disk.
      */
     static final int RETAINED_POLLS = 24;
 

@@ -182,9 +182,9 @@ public record ProposalSigner(
     }
 
     /**
-     * Returns the deadline for reviewing a change. The deadline is {@code reviewTime} after the later of the local time
-     * and Kafka's time. Its distance from the local time is capped, because reviewers refuse deadlines that are too far
-     * ahead.
+     * Returns the deadline for reviewing a change: the current time plus {@code reviewTime}. The current time comes
+     * from the local clock or Kafka's clock, whichever is ahead. The result is capped at the local time plus {@link
+     * Header#MAX_DEADLINE}, because reviewers refuse deadlines that are too far away.
      */
     private Instant deadline(Duration reviewTime) {
         Instant localTime = clock.instant();
@@ -229,8 +229,8 @@ public record ProposalSigner(
     }
 
     /**
-     * Returns the change that gave the card its current parties: the latest committed one, or else the undecided change
-     * that creates the card.
+     * Returns the latest committed change that set the card's parties. If the card is not committed yet, returns the
+     * pending change that creates it.
      */
     private static Optional<ChangeId> opening(SqlSession session, CardId card) {
         TouchKey key = TouchKey.structural(card, TouchKey.CARD);

@@ -22,10 +22,13 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Finds the entry versions that a failed proposal must replace when it is resubmitted. Normally these are the versions
- * that the failed proposal named. Such a version may come from another proposal that also failed and was resubmitted.
- * In that case, the version from that resubmission is used. Finds nothing if an unrelated change has since modified the
- * same data.
+ * Determines which version of each entry a resubmitted proposal replaces. Normally it is the same version as in the
+ * first attempt.
+ *
+ * <p>The exception is a chain of failed proposals. Suppose that B updates an entry that A wrote, and both fail and are
+ * resubmitted. The new B must then replace the version written by the new A.
+ *
+ * <p>There is no result if an unrelated change has modified the same data in the meantime.
  */
 record ResubmissionBaseResolver(SqlSession session, Header header) {
     /**
@@ -84,8 +87,8 @@ record ResubmissionBaseResolver(SqlSession session, Header header) {
     }
 
     /**
-     * Returns whether the data of the rejected or expired proposal {@code failed} is still the newest version. A
-     * resubmission of the same content by the same author does not count as a newer version.
+     * Returns whether a rejected or expired proposal is still the most recent attempt to write its data. A resubmission
+     * of the same content by the same author does not count as a new attempt.
      */
     private boolean isNotSuperseded(StoredProposal failed, Optional<ChangeId> latest) {
         return latest.flatMap(new ProposalTable(session)::find)

@@ -12,10 +12,17 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * Periodically resubmits proposals that failed without being refused, for example by expiring. It handles those that
- * could not be resubmitted immediately. That happens if a dependency had to be resubmitted first, if this service was
- * down, or if the proposal failed repeatedly. The backoff doubles with each attempt. With several replicas, the one
- * that gets to a proposal first resubmits it.
+ * Periodically resubmits proposals that failed without being refused, for example by expiring. Such a proposal is
+ * normally resubmitted at once. This scheduler takes over if:
+ *
+ * <ul>
+ *   <li>a dependency had to be resubmitted first,
+ *   <li>this service was down, or
+ *   <li>the proposal has failed repeatedly.
+ * </ul>
+ *
+ * <p>The delay doubles with each attempt. If the service has several replicas, the first one to find a proposal
+ * resubmits it.
  */
 public final class ResubmissionScheduler {
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(10);

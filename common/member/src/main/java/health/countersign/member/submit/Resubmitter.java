@@ -33,16 +33,26 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Resubmits this organization's proposals that failed only because of timing. This covers proposals that expired or
- * whose dependency expired. It also covers proposals that became outdated before they were committed. A proposal
- * becomes outdated if another change creates the section's keys first, a new epoch starts, the card's parties change,
- * or a consent ends. Changes that must be committed together are resubmitted together.
+ * Resubmits this organization's proposals that failed only because of timing. A proposal is resubmitted if one of these
+ * things happened before it could be committed:
+ *
+ * <ul>
+ *   <li>The proposal or one of its dependencies expired.
+ *   <li>Another change created the section's keys first.
+ *   <li>A new epoch started.
+ *   <li>The card's parties changed.
+ *   <li>A consent ended.
+ * </ul>
+ *
+ * <p>Changes that must be committed together are resubmitted together.
  */
 public record Resubmitter(LocalMember self, ProposalSigner signer, InstantSource clock) {
     /**
-     * Resubmits a proposal that has just failed, and returns the new proposals. The list is empty if one of its
-     * dependencies is not available. A proposal that has expired more than once is not resubmitted here, because the
-     * cause, such as a wrong clock, may persist. {@link #resubmitLater} retries it after a backoff.
+     * Resubmits a proposal that has just failed, along with any that must be committed together with it. Returns the
+     * new proposals, or an empty list if a dependency is not available.
+     *
+     * <p>A proposal that has expired more than once is left to {@link #resubmitLater}, which runs after a backoff. An
+     * immediate retry could fail for the same reason, such as a wrong clock.
      */
     public List<OutboxRecord> resubmit(SqlSession session, ChangeId change) {
         return findFailed(session, change)
@@ -185,8 +195,8 @@ public record Resubmitter(LocalMember self, ProposalSigner signer, InstantSource
             return Optional.empty();
         }
         Optional<Map<String, Optional<ChangeId>>> bases = new ResubmissionBaseResolver(session, header).of(opened);
-        // Do not resubmit if another change has modified the same data. Likewise, do not resubmit a change of the
-        // card's parties if another change has already replaced them.
+        // Do not resubmit if another change has modified the same data in the meantime. This includes the card's list
+        // of parties, if the failed proposal was an update of that list.
         if (bases.isEmpty()
                 || (header.handover().isPresent() && CardHandoverApplier.hasOutdatedParties(session, header))) {
             new AutoResubmissionTable(session).remove(last);
@@ -245,9 +255,9 @@ public record Resubmitter(LocalMember self, ProposalSigner signer, InstantSource
         try {
             return session.inSavepoint(() -> signer.sign(session, group, true));
         } catch (DependencyPendingException pending) {
-            // Handle a missing dependency. An unresolved FHIR reference is ignored if it was already unresolved in the
-            // original proposal. If a required change has failed, sign nothing now. A later poll retries the
-            // resubmission if it is still due.
+            // A dependency is missing. If it is only a FHIR reference that did not resolve in the original proposal
+            // either, sign anyway. If it is a required change that has failed, sign nothing now. The scheduler tries
+            // again later if the resubmission is still needed.
             boolean neverExisted = pending.problem().isEmpty()
                     && group.get(0).requires().size()
                             == failed.all().get(0).header().requires().size();

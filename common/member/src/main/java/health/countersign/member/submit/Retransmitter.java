@@ -30,10 +30,13 @@ import java.util.stream.IntStream;
  * Resends this organization's signed messages about undecided changes and batches, byte for byte. This is necessary
  * because Kafka can lose an acknowledged record, and a consumer can lose its state.
  *
- * <p>At startup and after log truncation, all messages are resent at once, including recently decided proposals.
- * Resending a committed proposal delivers its content to members that have not read it yet. Resending a rejected or
- * expired proposal makes the validator publish its outcome again. At other times, each message has its own backoff, and
- * only the replica that owns the lane resends it.
+ * <p>Normally each message is resent with its own backoff, and only by the replica that owns its lane. At startup and
+ * after log truncation, all messages are resent at once. Recently decided proposals are then resent too:
+ *
+ * <ul>
+ *   <li>a committed proposal, so that members that missed it receive its content
+ *   <li>a rejected or expired proposal, so that the validator publishes the outcome again
+ * </ul>
  */
 public final class Retransmitter {
     private static final long POLL_MILLIS = 5_000;
@@ -60,7 +63,7 @@ public final class Retransmitter {
     }
 
     /**
-     * Starts polling for messages that are not on the ledger.
+     * Starts a periodic task that resends this organization's signed messages that have not reached the ledger yet.
      *
      * @param own supplies the lanes that are assigned to this replica
      */
@@ -98,8 +101,9 @@ public final class Retransmitter {
     }
 
     /**
-     * Removes from the outbox the proposals that were rejected or expired before the Kafka topic was recreated. If they
-     * were resent, the validator would not know their outcome and would decide them again.
+     * Cleans up the outbox if the Kafka topic for proposals has been deleted and recreated. It removes the proposals
+     * that were rejected or expired in the old topic. The validator no longer knows their outcome, so it would treat
+     * them as new if they were resent.
      */
     private Future<Void> dropWhatFailedInAnotherLog(Set<Integer> resendLanes) {
         if (resendLanes.isEmpty()) {
@@ -167,7 +171,8 @@ public final class Retransmitter {
 
     /**
      * Removes the messages of decided changes from the outbox once they have been retained long enough. Does nothing
-     * while Kafka is unavailable, because it is not yet known whether Kafka lost records.
+     * while Kafka is unavailable, because Kafka may come back with records missing, and the messages must then be
+     * resent.
      */
     private Future<Void> removeSettled(List<SignedMessage> messages) {
         List<SignedMessage> settled =

@@ -34,10 +34,17 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Selects or generates the keys that encrypt a change. The section key is rotated whenever the section's readers or
- * their own keys have changed. As a result, a former member or an attacker with a stolen key cannot read later changes,
- * and a new reader cannot read earlier ones. The key is also rotated after an erasure, and when an organization that
- * was given the key loses access.
+ * Selects or generates the keys that encrypt a change. A section gets a new key when:
+ *
+ * <ul>
+ *   <li>its set of readers changes,
+ *   <li>one of its readers rotates its own keys,
+ *   <li>its data is erased, or
+ *   <li>an organization that was given the key loses access.
+ * </ul>
+ *
+ * <p>As a result, a former member or an attacker with a stolen key cannot read later changes, and a new reader cannot
+ * read earlier ones.
  */
 record SectionKeyResolver(SqlSession session, Epoch epoch, KeyWrapper wrapper, CardId card) {
 
@@ -81,9 +88,9 @@ record SectionKeyResolver(SqlSession session, Epoch epoch, KeyWrapper wrapper, C
     }
 
     /**
-     * Returns whether a new change can safely be encrypted with the keys that the pending proposal {@code open}
-     * introduces. This is safe only if that proposal's author is a party with write access to the section. The author
-     * knows the keys, and could otherwise read the new change without authorization.
+     * Returns whether it is safe to encrypt a new change with the keys from the pending proposal {@code open}. The
+     * author of that proposal knows the keys, and so could read the new change. The keys are therefore used only if
+     * that author is a party with write access to the section.
      */
     private boolean mayIntroduceKeys(ChangeId open, Section section, Parties parties) {
         return new ProposalTable(session)
@@ -126,8 +133,8 @@ record SectionKeyResolver(SqlSession session, Epoch epoch, KeyWrapper wrapper, C
     }
 
     /**
-     * Encrypts the card's index keys for its new parties. Each section has an index key, from which its touch keys are
-     * derived. A party needs that key to write to the section. The result omits the index key of the identity section.
+     * Creates the wraps that give a card's new parties the index keys of its sections, except for the identity section.
+     * A party needs a section's index key to compute touch keys when it writes to that section.
      */
     List<Wrap> indexKeys(Parties before, Handover handover) {
         List<Wrap> wraps = new ArrayList<>();

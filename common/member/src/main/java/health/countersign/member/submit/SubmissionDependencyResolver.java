@@ -73,10 +73,14 @@ record SubmissionDependencyResolver(LocalMember self, SqlSession session, Stored
     }
 
     /**
-     * Returns the changes that must be committed before the submission. These include the changes that the caller
-     * names, and the changes whose entries the submission cites as proof. They are listed even if already committed,
-     * because a reviewer's ledger node may lag behind. The changes that wrote referenced entries are listed only while
-     * they are uncommitted, because reviewers find them in Kafka.
+     * Returns the changes that the submission must list as its dependencies. They include:
+     *
+     * <ul>
+     *   <li>Changes that the caller names, or that the submission cites as proof. These are listed even if they are
+     *       already committed, because a reviewer's ledger node may not have them yet.
+     *   <li>Changes that wrote the targets of the submission's FHIR references. These are listed only while they are
+     *       uncommitted. Reviewers find them in Kafka, so a lagging ledger node does not matter.
+     * </ul>
      *
      * @param complete whether every FHIR reference into a section that this organization can read must resolve
      * @throws DependencyPendingException if such a reference does not resolve
@@ -133,9 +137,9 @@ record SubmissionDependencyResolver(LocalMember self, SqlSession session, Stored
     }
 
     /**
-     * Returns whether it is an error if a FHIR reference does not resolve. That is the case if this organization can
-     * read the section that would hold the target. In the identity section, only references to Patients must resolve;
-     * others, such as references to Practitioners, need not.
+     * Returns whether the target of a FHIR reference must exist. This is required only if this organization can read
+     * the section that would hold the target. In the identity section, it is required only for Patients, and not for
+     * other types such as Practitioner.
      */
     private boolean mustResolve(FhirReference reference) {
         if (reference.type().isEmpty()) {
@@ -151,8 +155,8 @@ record SubmissionDependencyResolver(LocalMember self, SqlSession session, Stored
     }
 
     /**
-     * Rejects a submission that gives a base version for an item that it does not modify. A base version is the version
-     * that the author saw, as listed in the field {@code bases}.
+     * Rejects a submission if its {@code bases} field lists an item that the submission does not modify. That field
+     * states which version of each modified item the author last saw.
      */
     void requireBasesTouched(Set<String> facts) {
         Set<String> touched = new HashSet<>(facts);
@@ -196,9 +200,9 @@ record SubmissionDependencyResolver(LocalMember self, SqlSession session, Stored
     }
 
     /**
-     * Prevents a change from accidentally overwriting another organization's entry. To replace such an entry, the
-     * submission must name its current version in {@code bases}. Ids are unique only within the system that assigned
-     * them, so two hospitals can use the same id for different entries.
+     * Prevents a change from accidentally overwriting another organization's entry. This could happen because two
+     * hospitals can independently assign the same id to different entries. To overwrite such an entry on purpose, the
+     * submission must name the entry's current version in {@code bases}.
      */
     private void requireSeen(SectionKeys keys) {
         List<Version> unseen = IntStream.range(0, submission.entries().size())

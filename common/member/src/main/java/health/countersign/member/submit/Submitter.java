@@ -168,9 +168,9 @@ public final class Submitter {
     }
 
     /**
-     * Withdraws a proposal of this organization, or its latest resubmission. It is not resubmitted again. Validators
-     * reject it unless enough organizations have already approved it. The future succeeds when Kafka has the
-     * withdrawal.
+     * Withdraws one of this organization's proposals and stops resubmitting it. If it was already resubmitted, the
+     * latest attempt is withdrawn. Validators then reject the proposal, unless enough organizations have already
+     * approved it. The future succeeds when Kafka has the withdrawal.
      *
      * @return the id of the withdrawn change
      */

@@ -47,9 +47,9 @@ import java.util.stream.Stream;
 /** Renders a card as this organization may see it, and its history with the author and signers of every version. */
 public record CardJsonRenderer(LocalMember self, ProposalStatusRenderer proposals) {
     /**
-     * The maximum number of cards that one person is assumed to have. A patient search that reaches this number
-     * probably matched several people, so their linked cards are not added to the result. This happens with a common
-     * id, or with an identifier that has no system.
+     * The maximum number of cards that one person is assumed to have. A search by patient normally adds the linked
+     * cards of each match. It skips that step if it finds this many cards, because they probably belong to different
+     * people. That can happen if many Patients share an id, or if the search gives an identifier without a system.
      */
     private static final int MAX_CARDS_PER_PERSON = 100;
 

@@ -11,10 +11,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The cards on which one section would become unwritable if a proposed version of the consortium document were adopted.
+ * The cards in which nobody could write to the given section anymore if a proposed amendment to the consortium document
+ * were adopted.
  *
  * @param count the number of such cards in the whole consortium
- * @param cards a limited list of the affected cards that have this organization as a party
+ * @param cards the affected cards that have this organization as a party, up to a fixed limit
  */
 public record CardsBlockedByAmendment(Section section, long count, List<CardId> cards) {
     private static final int MAX_NAMED = 100;

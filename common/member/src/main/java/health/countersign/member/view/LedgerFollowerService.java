@@ -115,9 +115,9 @@ public final class LedgerFollowerService {
     }
 
     /**
-     * Returns whether this service has applied all ledger transactions that existed at startup. The first call that
-     * reaches the ledger records the latest transaction of each lane as the target. Until then, the future fails
-     * whenever the ledger is unavailable.
+     * Returns whether this service has applied all ledger transactions that existed at startup. To find out, it asks
+     * the ledger once for the latest transaction of each lane, and reuses the response in later calls. The future fails
+     * if the ledger is unavailable for that query.
      */
     public Future<Boolean> isCaughtUp() {
         if (initialHeads.isEmpty()) {

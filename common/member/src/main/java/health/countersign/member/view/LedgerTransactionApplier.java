@@ -52,8 +52,11 @@ public record LedgerTransactionApplier(
     private static final Logger LOG = LoggerFactory.getLogger(LedgerTransactionApplier.class);
 
     /**
-     * The result of verifying a ledger transaction. It also holds the lane's head (latest transaction) at the time of
-     * verification. The two version numbers are the consortium versions before and after the verified transaction.
+     * The result of verifying a ledger transaction.
+     *
+     * @param from the lane's latest transaction at the time of verification
+     * @param before the consortium version before the verified transaction
+     * @param after the consortium version after the verified transaction
      */
     private record VerifiedTransaction(Head from, TransactionVerdict verdict, long before, long after) {}
 

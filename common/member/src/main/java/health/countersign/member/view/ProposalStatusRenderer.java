@@ -133,7 +133,8 @@ public record ProposalStatusRenderer(LocalMember self, FindingCatalog catalog) {
     /**
      * Builds the status report of a committed change.
      *
-     * @param logged the approvals and refusals from Kafka; an organization may have responded after the commit
+     * @param logged the approvals and refusals from Kafka, which can include some that came too late to be recorded on
+     *     the ledger
      */
     private Report committed(CommittedChange change, Optional<StoredProposal> proposal, List<ReviewResponse> logged) {
         ObjectNode body = head(change.evidence().id(), change.evidence().header(), ProposalState.COMMITTED);

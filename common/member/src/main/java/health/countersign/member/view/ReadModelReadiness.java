@@ -116,9 +116,10 @@ public final class ReadModelReadiness {
     }
 
     /**
-     * Checks that the access audit log has not been lost or replaced. If the ledger shows earlier activity by this
-     * organization, an audit log must exist. The check runs before this service signs or writes anything, so that new
-     * activity is not mistaken for earlier activity.
+     * Checks that the access audit log has not been lost or replaced. If the ledger shows activity by this
+     * organization, the service has run before and must already have an audit log. The check must run before the
+     * service signs or writes anything. Otherwise a new service would find its own activity on the ledger and report
+     * its log as lost.
      */
     private Future<Boolean> checkAuditLog() {
         return store.write(session -> new MissingAuditLogCheck(session).confirm(self))

@@ -68,9 +68,9 @@ public record ReviewAndOutcomeRecorder(
     }
 
     /**
-     * Stores the validator's decisions from one Kafka poll. Resubmits proposals that failed only because of a
-     * concurrent change. Events that only report enough approvals for a proposal are stored with lower priority.
-     * Callers do not wait for those events, only for the final outcome.
+     * Stores the validator's decisions from one Kafka poll, and resubmits proposals that failed only because of a
+     * concurrent change. Some events just report that a proposal has enough approvals. They are stored with lower
+     * priority, because clients wait only for a proposal's final outcome.
      */
     public Future<Void> onOutcomes(RecordBatch poll) {
         List<Event> events = poll.events()

@@ -27,11 +27,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Marks pending proposals as expired when Kafka can no longer report their outcome. This applies to proposals that are
- * too old according to {@link StaleProposalExpiryPolicy}, and to proposals that were lost when a topic was recreated.
- * At startup, this class reads the broker's time and the ledger before any proposals are consumed. A database rebuild
- * therefore never treats such a proposal as pending. Proposals that arrive while the ledger is unavailable are checked
- * later.
+ * Marks pending proposals as expired when their outcome can no longer be read from Kafka. This applies to:
+ *
+ * <ul>
+ *   <li>proposals that are too old according to {@link StaleProposalExpiryPolicy}
+ *   <li>proposals that were lost when a topic was recreated
+ * </ul>
+ *
+ * <p>The check needs the broker's time and the state of the ledger. Both are read at startup, before any proposal is
+ * consumed, so a service that rebuilds its database never shows such proposals as pending. If the ledger is
+ * unavailable, the proposals are checked later.
  */
 public final class StaleProposalExpirer {
     private static final long POLL_MILLIS = 60_000;
@@ -42,17 +47,19 @@ public final class StaleProposalExpirer {
     private static final Logger LOG = LoggerFactory.getLogger(StaleProposalExpirer.class);
 
     /**
-     * The current time, and the time of the oldest proposal that Kafka has in each lane. The current time is the
-     * earlier of the broker's clock and the local clock, so that one fast clock cannot expire pending proposals.
+     * The timestamps needed to decide whether a pending proposal is stale.
      *
-     * @param startOf the append time of the oldest proposal in each lane; Kafka retains all proposals
+     * @param now the current time on the broker's clock or the local clock, whichever is behind. A single clock that
+     *     runs fast therefore cannot expire proposals early.
+     * @param startOf the append time of the oldest proposal in each lane. No retention limit applies to proposals, so
+     *     any older ones were lost.
      */
     record LogTimes(Instant now, Map<TopicLane, Instant> startOf) {
         static LogTimes of(Instant log, Instant localTime, Map<TopicLane, Instant> starts) {
             return new LogTimes(log.isBefore(localTime) ? log : localTime, starts);
         }
 
-        /** Returns the time before which the event log has no proposals of this lane. */
+        /** Returns the time at which Kafka's history of this lane begins. Kafka has no older proposals for the lane. */
         Instant startOf(int lane) {
             Instant first = startOf.getOrDefault(new TopicLane(Topic.PROPOSALS, lane), now);
             return first.isAfter(now) ? Instant.EPOCH : first;
@@ -133,8 +140,8 @@ public final class StaleProposalExpirer {
     }
 
     /**
-     * Expires a lane's proposals whose outcome Kafka can no longer report. It first waits until the ledger has been
-     * applied up to the given head transaction.
+     * Marks a lane's pending proposals as expired if their outcome can no longer be read from Kafka. It first waits
+     * until the local database has caught up with the ledger transaction {@code head}.
      */
     private Future<Void> endLost(int lane, LogTimes times, Transaction head, int attempts) {
         return memberContext

@@ -142,7 +142,10 @@ public record SubmittedChangeFinder(LocalMember self, ProposalStatusRenderer rep
                             .anyMatch(this::matches);
         }
 
-        /** Decrypts the entries of a change. The plaintext of changes that this organization refused is not stored. */
+        /**
+         * Decrypts the entries of a change. This is needed to search changes that this organization refused, because
+         * those are stored only in encrypted form.
+         */
         private Stream<Bytes> decryptEntries(ChangeId change) {
             return new ProposalTable(session)
                     .find(change).stream()

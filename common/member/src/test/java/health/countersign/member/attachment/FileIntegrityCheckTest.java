@@ -21,8 +21,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Tests the integrity check of attachment files. {@link State#UNREADABLE} makes the reviewer sign a refusal, so only a
- * fault of the file's author may cause it.
+ * Tests the integrity check of attachment files. The result {@link State#UNREADABLE} makes the reviewer refuse the
+ * change. The check must therefore return it only if the author supplied a bad file.
  */
 @ExtendWith(VertxExtension.class)
 class FileIntegrityCheckTest {

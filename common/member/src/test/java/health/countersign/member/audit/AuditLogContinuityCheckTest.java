@@ -56,7 +56,10 @@ class AuditLogContinuityCheckTest {
         open(settings, session -> {});
     }
 
-    /** Simulates a pod on an empty volume, or a service whose path or database was changed. */
+    /**
+     * Simulates a service that restarts without any of its data, as when its pod gets an empty volume or its settings
+     * point to a different database.
+     */
     @Test
     void ledgerRevealsLostAuditLogWhenReadModelIsLostToo() throws Exception {
         ReadModelDatabaseSettings empty =

@@ -87,8 +87,8 @@ class CardAccessTest extends InMemoryConsortiumTestBase {
     }
 
     /**
-     * Changes the stored Consent's scope to research. This simulates data from earlier releases, which ignored the
-     * scope and granted the same access for such a Consent.
+     * Simulates a research Consent stored by an earlier release, by editing {@code Consent.scope} in the database.
+     * Earlier releases ignored the scope, so they granted read access for research Consents too.
      */
     private static void storeAsResearchConsent(InMemoryConsortium.MemberNode node) {
         String privacy =

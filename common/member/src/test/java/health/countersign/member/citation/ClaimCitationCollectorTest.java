@@ -20,10 +20,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/**
- * Tests claims of organizations that do not ask other members for citations (proofs that the billed entries were
- * committed).
- */
+/** Tests how proof of the billed care is added to a claim when the service is not configured to call other members. */
 class ClaimCitationCollectorTest extends InMemoryConsortiumTestBase {
     private static final String PROCEDURE = "{\"sequence\":%d,\"procedureReference\":{\"reference\":\"%s\"}}";
 

@@ -139,8 +139,8 @@ class AuditRedactionTest extends InMemoryConsortiumTestBase {
     }
 
     /**
-     * Returns the bytes of all store files. Skips SQLite's shared memory files, because closing a handle to one would
-     * release its locks.
+     * Returns the bytes of all store files. Skips SQLite's shared memory files, because opening and closing such a file
+     * would release the locks that SQLite holds on it.
      */
     private String storedBytes() throws Exception {
         StringBuilder bytes = new StringBuilder();

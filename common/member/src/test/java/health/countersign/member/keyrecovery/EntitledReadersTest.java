@@ -290,8 +290,9 @@ class EntitledReadersTest extends InMemoryConsortiumTestBase {
     }
 
     /**
-     * Builds a proposal in which a former party tries to introduce its own section key. It wraps that key for the
-     * correct readers, together with the real index key (the key for touches), which it still has.
+     * Builds a malicious proposal in which a former party tries to replace a section's encryption key with one that it
+     * knows. The proposal looks legitimate: it has wraps for the correct readers. It also reuses the section's real
+     * index key, which the former party still has and from which touch keys are derived.
      */
     private ProposalSubmitted plantKeys(MemberNode former, SqlSession session, Parties parties) {
         Epoch epoch = former.self().epoch();

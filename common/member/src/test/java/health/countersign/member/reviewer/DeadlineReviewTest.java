@@ -97,8 +97,9 @@ class DeadlineReviewTest extends InMemoryConsortiumTestBase {
     }
 
     /**
-     * Returns the review response of an organization that checks only the header. One that reads the content could not
-     * decrypt it, because the encryption is bound to the original deadline.
+     * Sets the deadline of the signed proposal, and returns the insurer's approval or refusal. The test uses the
+     * insurer because it checks only the header. Editing the deadline makes the content impossible to decrypt, because
+     * the encryption authenticates the original header.
      */
     private ReviewResponse response(Instant deadline) {
         return response(deadline, InMemoryConsortium.NOW);

@@ -115,8 +115,8 @@ class OvertakenProposalTest extends InMemoryConsortiumTestBase {
     }
 
     /**
-     * A resubmitted change must not use a section key introduced by a change that depends on it. Otherwise each of the
-     * two would depend on the other, and both would fail forever.
+     * Suppose that change B depends on change A and introduces a new section key. If A is resubmitted, it must not use
+     * B's key. Otherwise A and B would depend on each other, and neither could ever be committed.
      */
     @Test
     void resubmissionDoesNotUseKeyOfDependentChange() throws IOException {

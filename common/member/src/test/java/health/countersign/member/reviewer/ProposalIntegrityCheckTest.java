@@ -18,7 +18,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests which wraps the first change of a section may carry for its readers. */
+/** Tests the validation of the wraps with which a section's first change distributes the section's keys. */
 class ProposalIntegrityCheckTest extends InMemoryConsortiumTestBase {
     private static final OrganizationId CLINIC = new OrganizationId("clinic");
 
@@ -53,8 +53,8 @@ class ProposalIntegrityCheckTest extends InMemoryConsortiumTestBase {
     }
 
     /**
-     * Returns the section's first change, but with a different index key (the key for touches) wrapped for one reader
-     * by the same author.
+     * Returns a copy of the section's first change in which the author gives one reader a different index key than the
+     * others. That reader would then derive different touch keys.
      */
     private ProposalSubmitted withDifferentIndexKey(OrganizationId reader) {
         Header header = firstChange.proposal().header();

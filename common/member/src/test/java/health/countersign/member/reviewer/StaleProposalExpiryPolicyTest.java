@@ -131,8 +131,8 @@ class StaleProposalExpiryPolicyTest extends InMemoryConsortiumTestBase {
     }
 
     /**
-     * Returns the change that the clinic considers the latest version of the old proposal's entry. A correction would
-     * be based on it.
+     * Returns the change that, according to the clinic's database, last wrote the entry in the proposal {@code old}. A
+     * new update of that entry would build on this change.
      */
     private Optional<ChangeId> latest() {
         TouchKey key = old.proposal().header().touches().stream()

@@ -19,8 +19,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests the case that Kafka loses a rejection after the proposal's author has received it. Without a retransmission, no
- * other member would learn the outcome.
+ * Tests what happens if Kafka loses a proposal's rejection after only the author has read it. The author must resend
+ * the proposal so that the validator repeats the rejection. Otherwise no other member would learn the outcome.
  */
 class LostRejectionTest extends InMemoryConsortiumTestBase {
 

@@ -197,8 +197,8 @@ class ResubmitterTest extends InMemoryConsortiumTestBase {
     }
 
     /**
-     * A service that rebuilds its database must not resubmit an old rejected proposal, because it already did so before
-     * the database was lost.
+     * A service that rebuilds a lost database reads old rejections from Kafka again. It must not resubmit those
+     * proposals, because it already resubmitted them the first time.
      */
     @Test
     void rebuiltReadModelResubmitsNothing() throws Exception {

@@ -32,8 +32,10 @@ class ConsortiumStatusRendererTest extends InMemoryConsortiumTestBase {
     }
 
     /**
-     * Builds the status report as of the given number of seconds after the proposal. Returns the given timestamp field
-     * for each member that has it.
+     * Returns one timestamp field of the consortium's status report, by member id. Members without that field are
+     * omitted.
+     *
+     * @param seconds how long after the test's proposal the report is built
      */
     private static Map<String, Instant> members(MemberNode node, int seconds, String field) {
         ProposalStatusRenderer proposals = new ProposalStatusRenderer(node.self(), new FindingCatalog(Map.of()));

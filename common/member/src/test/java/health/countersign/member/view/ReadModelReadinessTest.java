@@ -67,8 +67,8 @@ class ReadModelReadinessTest {
     }
 
     /**
-     * Simulates an empty volume. The ledger shows that this organization was active, so an access audit log must have
-     * existed.
+     * Simulates a restart on an empty disk. The ledger shows that this organization's service has run before, so its
+     * access audit log must have been lost.
      */
     @Test
     void startFailsIfAuditLogWasLost() {
@@ -83,8 +83,9 @@ class ReadModelReadinessTest {
     }
 
     /**
-     * Checks that sealing a batch during the initial read of Kafka is not taken as a sign of a lost audit log. That
-     * read takes long, and other members keep submitting changes meanwhile.
+     * A new service may seal batches while it is still catching up with Kafka, because that takes a long time and other
+     * members keep submitting changes. The service must not conclude from these seals that it has run before and has
+     * lost its audit log.
      */
     @Test
     void sealingDuringInitialSyncIsNotMistakenForLostAuditLog() {

@@ -17,8 +17,10 @@ import org.apache.kafka.common.resource.ResourcePattern;
 
 /**
  * Updates the brokers' Kafka ACLs to match an {@link AccessPlan}. It creates missing ACLs and removes surplus ones, but
- * does not restore ACLs that an operator revoked by hand. Brokers keep no record of revocations, so they are inferred.
- * If a principal lacks an ACL that other principals have in equivalent form, that ACL is assumed to be revoked.
+ * does not restore ACLs that an operator revoked by hand.
+ *
+ * <p>Brokers do not record which ACLs were revoked. A principal's missing ACL is therefore assumed to be revoked if
+ * other principals still have the equivalent ACL.
  */
 public final class AccessRights {
     /**

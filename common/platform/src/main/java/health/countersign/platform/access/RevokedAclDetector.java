@@ -36,9 +36,9 @@ public final class RevokedAclDetector {
     }
 
     /**
-     * Returns whether an ACL might be a placeholder from an older Countersign release. A placeholder is on the Kafka
-     * topic for consortium updates, and grants neither read nor write. Older releases did not use that topic, and
-     * granted only the Describe operation on it.
+     * Returns whether an ACL is on the topic for consortium amendments and grants neither Read nor Write. Older
+     * Countersign releases did not use that topic, but already granted Describe on it. Such an ACL is therefore no
+     * evidence that Read or Write was ever granted.
      */
     private static boolean isReservation(AclBinding binding) {
         AclOperation operation = binding.entry().operation();
@@ -64,10 +64,14 @@ public final class RevokedAclDetector {
 
     /**
      * Returns whether a missing ACL was revoked by an operator, as opposed to never granted. All principals get their
-     * ACLs at the same time, so the existing ACLs show what was once granted. The ACL counts as revoked in two cases:
-     * its principal has no ACLs while other principals do, or its resource still has other ACLs. Resources that differ
-     * only in the organization's name count as one. A topic that is new in this release has no ACLs yet, so the second
-     * case does not apply to it.
+     * ACLs at the same time, so a gap among the existing ACLs indicates a revocation. The ACL counts as revoked in
+     * either of these cases:
+     *
+     * <ul>
+     *   <li>Its principal has no ACLs at all, but other principals do.
+     *   <li>Other ACLs exist for the same resource, or for another organization's equivalent resource. This is never
+     *       true for a topic that is new in this release.
+     * </ul>
      */
     boolean wasRevoked(AclBinding missing) {
         return !principals.isEmpty()

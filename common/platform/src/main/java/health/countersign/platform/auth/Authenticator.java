@@ -142,10 +142,14 @@ public final class Authenticator {
     }
 
     /**
-     * Authenticates a token that another organization's service signed itself. The token is verified with the keys that
-     * this other organization published in the consortium document. Returns empty in three cases: the token's issuer
-     * has published no keys, the issuer is our own organization, or the settings let the issuer serve other
-     * organizations too.
+     * Authenticates a token that another organization's service signed itself, using the keys that the organization
+     * published in the consortium document. Returns empty if:
+     *
+     * <ul>
+     *   <li>the issuing organization has published no keys,
+     *   <li>the token comes from our own organization, or
+     *   <li>the issuer is configured in our settings and is not restricted to that one organization.
+     * </ul>
      */
     private Optional<Caller> authenticateService(UnverifiedJwt token) {
         String name = token.claim("iss").orElse("");

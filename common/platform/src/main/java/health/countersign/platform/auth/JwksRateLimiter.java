@@ -12,8 +12,9 @@ final class JwksRateLimiter {
     private static final Duration BURST_WINDOW = Duration.ofMinutes(1);
 
     /**
-     * The time up to which the rate limit's allowance is used up. Each load of the issuer's keys moves it forward by
-     * one second. A load must wait if it moves this time into the future.
+     * The state of the rate limiter: a token bucket, stored as a timestamp. Each second between this timestamp and now
+     * allows one load of the issuer's keys. Each load advances the timestamp by one second, and must wait if the result
+     * is in the future.
      */
     private Instant usedUntil = Instant.MIN;
 

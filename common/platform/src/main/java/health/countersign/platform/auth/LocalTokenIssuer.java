@@ -43,8 +43,8 @@ public final class LocalTokenIssuer {
     }
 
     /**
-     * Creates an issuer with the key in this file. If the file is missing, generates a key that only its owner can
-     * read.
+     * Creates an issuer that signs with the key in the given file. If the file is missing, it is created with a new key
+     * and owner-only permissions.
      *
      * @param issuer the {@code iss} claim of its tokens
      * @throws IOException if the file cannot be read or created, or if other users can read it

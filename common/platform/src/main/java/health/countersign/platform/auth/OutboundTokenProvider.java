@@ -133,10 +133,11 @@ public final class OutboundTokenProvider {
     }
 
     /**
-     * Returns a token issuer that signs with this organization's current private key. That is the key whose public half
-     * the organization published in the consortium document. If it has published none, the key file from the settings
-     * is used. The files of rotated keys are in the same directory as that key file, and their names start with its
-     * name.
+     * Returns a token issuer that signs with this organization's current private key.
+     *
+     * <p>Rotated keys are stored next to the configured key file, as {@code <key file name>.<suffix>}. This method
+     * picks the file that matches the public key that the organization published in the consortium document. If the
+     * organization has published no key, the configured key file is used.
      */
     private LocalTokenIssuer issuer(PeerServiceCallSettings.Local local) throws IOException {
         Set<String> keyIds = endpoints

@@ -42,8 +42,8 @@ public final class HttpServerFactory {
     static final int MAX_HEAD_BYTES = 24 * 1024;
 
     /**
-     * The maximum number of open connections per server. It exceeds the maximum number of clients that stream events
-     * from a service, because each of them holds a connection open. Each connection uses about ten kilobytes.
+     * The maximum number of open connections per server. Every client of an event stream holds a connection open, so
+     * this limit must be higher than the limit on those clients. Each connection uses about ten kilobytes.
      */
     private static final int MAX_CONNECTIONS = 4_000;
 

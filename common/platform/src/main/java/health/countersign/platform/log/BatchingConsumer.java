@@ -23,10 +23,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A Kafka consumer that delays its polls to return more records at once. This saves work, because each poll has a fixed
- * cost and a broker responds as soon as it has one record. Under load, the consumer waits for the configured poll
- * interval. After an idle period it waits only briefly, which is enough to collect the organizations' replies to one
- * change.
+ * A Kafka consumer that delays its polls, so that each poll returns more records. Without the delay, a broker responds
+ * as soon as it has one record, and the fixed cost of a poll is paid for very few records.
+ *
+ * <p>Under load, the delay is the configured poll interval. After an idle period it is much shorter: just long enough
+ * for the reviewers' responses to one change to arrive together.
  */
 public class BatchingConsumer<K, V> extends KafkaConsumer<K, V> {
     private static final long LINGER_NANOS = TimeUnit.MILLISECONDS.toNanos(3);

@@ -9,17 +9,19 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.DescribeClusterOptions;
 
 /**
- * Checks whether Kafka is available. Consumers cannot report an outage, because they just wait. The check also fails if
- * the last write failed. This catches a cluster that still responds but accepts no records, as when two of three
- * brokers are down. The admin client is created on the first check, because single-machine setups rarely run health
- * checks.
+ * Checks whether Kafka is available by querying the brokers with an admin client. A separate query is needed because
+ * Kafka consumers wait silently during an outage. The admin client is created on first use, because single-machine
+ * setups rarely run health checks.
+ *
+ * <p>The check also fails if the most recent write failed. This catches a cluster that still responds but accepts no
+ * records, as when two of three brokers are down.
  */
 final class BrokerHealthCheck {
     private static final int TIMEOUT_MILLIS = 1_500;
 
     /**
-     * How long the health check keeps failing after a failed write to Kafka. During an outage, each failed retry
-     * restarts this period before it ends.
+     * How long the health check keeps failing after a failed write to Kafka. Writes are retried more often than this,
+     * so the check fails for the whole length of an outage.
      */
     private static final long FAILURE_TTL_NANOS = TimeUnit.SECONDS.toNanos(60);
 

@@ -112,10 +112,11 @@ public final class EventConsumer {
     }
 
     /**
-     * Returns whether another consumer in the group has processed the lane up to the offset {@code end}. This is read
-     * from the group's committed offset. The topic of change outcomes is an exception: there, any committed offset is
-     * enough. That topic can end with a Kafka transaction marker, so the committed offset might never reach {@code
-     * end}.
+     * Returns whether another consumer in the group has processed the lane up to the offset {@code end}, according to
+     * the group's committed offset.
+     *
+     * <p>For {@link Topic#OUTCOMES}, any committed offset is accepted. That topic can end with a Kafka transaction
+     * marker, which consumers never receive, so the committed offset might never reach {@code end}.
      */
     private static boolean isDoneByOthers(TopicLane lane, long end, OffsetAndMetadata done) {
         return done != null && (done.offset() >= end || lane.topic() == Topic.OUTCOMES);

@@ -21,8 +21,10 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 
 /**
  * A Kafka consumer that decodes records into events. If its group has no valid offset for a lane, it starts at the
- * lane's oldest record. If a poll throws an {@code Error}, such as {@code OutOfMemoryError}, the error goes to the
- * uncaught exception handler. Otherwise Vert.x would swallow it, and consumption would stop silently.
+ * lane's oldest record.
+ *
+ * <p>Vert.x swallows an {@code Error} thrown by a poll, such as {@code OutOfMemoryError}, and silently stops consuming.
+ * This class therefore passes such errors to the uncaught exception handler.
  */
 class EventDecodingConsumer extends BatchingConsumer<String, FetchedRecord.Decoded> {
     /**

@@ -30,8 +30,8 @@ public final class EventLog {
     public static final int MAX_RECORD_BYTES = 900 * 1024;
 
     /**
-     * The Kafka topics whose records carry the sender's clock time in a header. Time-based decisions about a change can
-     * then use this time as well as the broker's timestamp.
+     * The Kafka topics in which each record has a header with the time on the sender's clock. Decisions such as whether
+     * a change has expired then need not rely on the broker's clock alone.
      */
     private static final Set<String> SENDER_TIMED_TOPICS = Set.of(Topic.PROPOSALS.wire(), Topic.ANSWERS.wire());
 

@@ -71,8 +71,8 @@ final class EventProducer {
 
     /**
      * Sends a record to Kafka. If the record has already waited in the send queue for the whole delivery timeout, it
-     * fails immediately instead. Without this check, each queued record would block the sending thread for another full
-     * timeout.
+     * fails immediately instead. Without this check, during an outage the queued records would time out one after
+     * another, each blocking the sending thread for a full timeout.
      */
     // Ignore the future that the Kafka producer returns, because the callback receives the same result.
     @SuppressWarnings("FutureReturnValueIgnored")

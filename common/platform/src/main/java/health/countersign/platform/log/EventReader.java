@@ -68,8 +68,10 @@ public final class EventReader {
 
     /**
      * Registers a listener that learns which lanes are fully processed. It is called after each poll and at least once
-     * per second. It receives the lanes that had no unprocessed records, and the time at which that was true. The
-     * brokers are not queried for this. A lane can therefore look fully processed while its broker does not respond.
+     * per second. It receives the lanes that had no unprocessed records, and the time at which that was true.
+     *
+     * <p>This information comes from the consumer's last fetch, not from a new query to the brokers. A lane whose
+     * broker is unreachable can therefore look fully processed.
      */
     public void onProgress(BiConsumer<Set<TopicLane>, Instant> listener) {
         progressListener = Optional.of(listener);

@@ -110,9 +110,9 @@ public record KafkaSettings(
         Map<String, Object> config = common();
         config.put("acks", "all");
         config.put("enable.idempotence", true);
-        // Allow only one request in flight, to keep records in order. With more, a producer batch that is sent while
-        // the partition has no leader can be overtaken by the next batch. The broker accepts the later batch, because
-        // it has no sequence number for this producer yet. It then rejects the earlier batch as out of order until the
+        // Allow only one request in flight, to keep records in order. With more, producer batch 2 can overtake batch 1
+        // if the partition had no leader when batch 1 was sent. A broker that has not seen this producer before does
+        // not notice the gap, and accepts batch 2. It then rejects every retry of batch 1 as out of order, until the
         // send times out.
         config.put("max.in.flight.requests.per.connection", 1);
         config.put("linger.ms", linger.toMillis());
