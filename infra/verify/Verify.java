@@ -90,7 +90,7 @@ public final class Verify {
         }
     }
 
-    /** Thrown for unexpected input. Code that turns such input into a verdict catches the exception. */
+    /** Thrown for unexpected input. Callers catch it wherever the problem should appear in the verification report. */
     static final class Invalid extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
@@ -100,8 +100,8 @@ public final class Verify {
     }
 
     /**
-     * Throws {@link Invalid} unless the condition holds. A message about the pack states what is wrong. A message about
-     * JSON states what was expected.
+     * Throws {@link Invalid} unless the condition holds. For checks of the ZIP file, the message states the problem,
+     * such as "a lane file is missing". For checks of JSON, it states what was expected, such as "a list".
      */
     static void require(boolean condition, String message) {
         if (!condition) {
@@ -124,7 +124,8 @@ public final class Verify {
 
     static Report judge(Pack pack, Consortium trusted) throws IOException {
         Report report = new Report();
-        // Read outside the try block: an oversized file means that this is not a pack, which is not a verdict.
+        // Read the file outside the try block. An oversized file must end the run with exit code 2 (not a pack),
+        // instead of being reported as an invalid consortium.
         byte[] consortiumFile = pack.document("consortium.json");
         Consortium consortium;
         try {
@@ -174,8 +175,9 @@ public final class Verify {
     }
 
     /**
-     * Marks the changes whose content was erased. A change survives the latest erasure of its section only if it
-     * depends on that erasure. No content survives the erasure of the whole card.
+     * Marks the changes whose content was erased. An erasure is itself a change, and covers a section or the whole
+     * card. A section's latest erasure removes the content of all changes in that section, except those that list the
+     * erasure as a dependency. An erasure of the whole card has no such exception.
      */
     static void markErased(List<CardChange> changes) {
         Map<String, Change> latest = new HashMap<>();
@@ -198,7 +200,8 @@ public final class Verify {
         List<Epoch> epochs = new ArrayList<>(List.of(new Epoch(consortium.document, consortium.ledger, null, null)));
         Blocks blocks = null;
         if (consortium.ledger != null) {
-            // Lane 0 is read twice, because a block may be signed by validators that only the next amendment lists.
+            // Read lane 0 in an extra first pass, to collect the Tendermint validators that its amendments list. They
+            // are needed up front, because new validators may sign blocks before their amendment takes effect.
             new Lane(consortium, epochs, 0).judge(pack, null);
             blocks = new Blocks(epochs, pack);
         }
@@ -223,9 +226,12 @@ public final class Verify {
     /** A valid change of a card in the pack, and what the pack proves about it. */
     static final class CardChange {
         final Change change;
-        /** Refusals that arrived after the change was already in a batch. */
+        /** The refusals of this change that came too late to count, because it was already in a batch. */
         final List<Answer> late = new ArrayList<>();
-        /** The time of the change's block, or null if the pack has no valid proof of it. */
+        /**
+         * The timestamp of the ledger block that contains the change, or null if the pack does not prove which block
+         * that is.
+         */
         String time;
         /** Whether the pack has the change's content, and that content matches the hash that the author signed. */
         boolean content;
@@ -268,8 +274,9 @@ public final class Verify {
             "\"([1-9][0-9]{0,8}) ([0-9a-f]{64}) [0-9a-f]{64} [0-9a-f]{64}\"", "\\}", "\\]", "\\}"));
 
     /**
-     * Checks that each content hashes to the commitment of a valid change of this card. Returns the evidence line for
-     * the card's attachments, if it has any.
+     * Verifies a card's file in the pack. Each line holds the content of one change. That change must be a valid change
+     * of this card, and the content must match the hash in its header. Returns the report line about the card's
+     * attachments, if it has any.
      */
     static Optional<String> judgeCard(Pack pack, String card, Map<String, CardChange> valid, Report report)
             throws IOException {
@@ -292,7 +299,10 @@ public final class Verify {
                 .filter(evidence -> !named.isEmpty());
     }
 
-    /** Returns the hashes of the attachments that the entries of a valid content reference. */
+    /**
+     * Returns the hashes of the attachments that a change's FHIR resources reference. The given content must already be
+     * verified.
+     */
     static List<String> attachmentsOf(byte[] content) {
         List<?> leaves = list(fields(readCanonical(content), "change", "leaves").get("leaves"));
         List<String> hashes = new ArrayList<>();
@@ -307,8 +317,8 @@ public final class Verify {
     }
 
     /**
-     * Checks that each attachment file matches the hash in its name, and that a valid content references it. Returns
-     * the number of files that pass.
+     * Verifies a card's attachment files, and returns the number that pass. Each file must match the hash in its name,
+     * and must be referenced by a FHIR resource that passed verification.
      */
     static long judgeAttachments(Pack pack, String card, Set<String> named, List<String> flaws) throws IOException {
         long files = 0;
@@ -555,9 +565,10 @@ public final class Verify {
         }
 
         /**
-         * Returns the quorum of these parties that must approve a change by this author.
+         * Returns the quorum of a card's parties that must approve a change by the given author.
          *
-         * @throws Invalid if the parties cannot satisfy the policy, or could satisfy it without a reader of the section
+         * @throws Invalid if the parties cannot satisfy the approval policy, or if approvals from parties that cannot
+         *     read the section would be enough
          */
         Quorum resolve(Collection<Member> parties, String author) {
             Set<String> strangers = new HashSet<>();
@@ -568,11 +579,14 @@ public final class Verify {
         }
     }
 
-    /** The document and annex of a consortium file. The constructor checks that all members signed both. */
+    /**
+     * A parsed consortium file. It consists of the consortium document and an annex, which lists the lane ids and
+     * optionally the Tendermint chain. The constructor checks that all members signed both parts.
+     */
     static final class Consortium {
         final Document document;
         final List<String> lanes = new ArrayList<>();
-        /** The ledger's chain and its validators, or null if the consortium names none. */
+        /** The ledger's Tendermint chain id and validators, or null if the consortium file does not specify them. */
         final Map<String, Object> ledger;
 
         static Consortium of(byte[] json) {
@@ -611,7 +625,7 @@ public final class Verify {
         }
     }
 
-    /** Validates and returns the description of the ledger's chain and its validators. */
+    /** Validates and returns the JSON object that holds the ledger's Tendermint chain id and validators. */
     static Map<String, Object> chain(Object tree) {
         Map<String, Object> ledger = fields(tree, "chain", "validators");
         require(string(ledger.get("chain")).matches("[!-~]{1,50}"), "a chain id of 1 to 50 visible ASCII characters");
@@ -634,8 +648,8 @@ public final class Verify {
     }
 
     /**
-     * One version of the consortium document. The caller must check that its keys are valid and that its seal policy
-     * compiles to a valid lock.
+     * One version of the consortium document. The constructor leaves two checks to the caller: the members' public keys
+     * must be valid, and it must be possible to build a {@link Lock} from the seal policy.
      */
     static final class Document {
         static final Set<String> SECTIONS = Set.of("identity", "medical", "billing", "insurance", "consent");
@@ -703,7 +717,9 @@ public final class Verify {
             });
         }
 
-        /** Checks that the policy needs at least one approval from an organization that reads the section. */
+        /**
+         * Checks that a change to the section always needs approval from at least one member that can read the section.
+         */
         private void requireReaders(Terms terms) {
             for (Member author : members.values()) {
                 if (author.hasOneOf(terms.writers)) {
@@ -712,7 +728,10 @@ public final class Verify {
             }
         }
 
-        /** Returns the members that signed the bytes with the key that the given function selects. */
+        /**
+         * Returns the members that validly signed the bytes. Each member has several keys, and {@code key} selects the
+         * one to verify with.
+         */
         Set<String> signers(Function<Member, String> key, byte[] bytes, List<?> signatures) {
             Set<String> signed = new HashSet<>();
             for (Object each : signatures) {
@@ -749,8 +768,11 @@ public final class Verify {
     // ---- amendments -------------------------------------------------------------------------------------------------
 
     /**
-     * The rules that apply to one part of a lane. {@code amendment} and {@code before} are null for the founding
-     * version. {@code ledger} is null if the consortium names no chain.
+     * The period during which one version of the consortium document applies to a lane.
+     *
+     * @param ledger the Tendermint chain id and validators, or null if the consortium does not specify them
+     * @param amendment the amendment that started this epoch, or null for the first epoch
+     * @param before the previous epoch, or null for the first epoch
      */
     record Epoch(Document document, Map<String, Object> ledger, Amendment amendment, Epoch before) {
         /** Returns the documents of this epoch and of all earlier ones, latest first. */
@@ -795,8 +817,9 @@ public final class Verify {
     }
 
     /**
-     * The next consortium document, with its accompanying data and signatures. The signatures cover {@code signed},
-     * which encodes all other fields.
+     * A signed update that replaces the consortium document with its next version.
+     *
+     * @param signed the bytes that the members sign, which encode every field except the signatures
      */
     record Amendment(
             Document document,
@@ -837,13 +860,16 @@ public final class Verify {
             return toHex(sha256(signed));
         }
 
-        /** Returns whether a member of the next document is new or has changed a key. */
+        /** Returns whether this amendment adds the given member or changes any of its keys. */
         boolean hasNewKeys(Epoch before, String id) {
             Member was = before.document.members.get(id);
             return was == null || !was.keys().equals(document.members.get(id).keys());
         }
 
-        /** Returns whether this amendment may follow the given epoch and has enough signatures. */
+        /**
+         * Returns whether this amendment is a valid update of the given epoch's consortium document and has enough
+         * signatures.
+         */
         boolean counts(Epoch before) {
             try {
                 requireFollows(before);
@@ -878,8 +904,9 @@ public final class Verify {
         }
 
         /**
-         * Checks the limits on the first amendment. It may only remove members, and may change the terms only if it
-         * does.
+         * Checks the extra restrictions on a consortium's first amendment. It may remove members, but must not add or
+         * modify any. It may change the section rules, the seal policy or the partner lists only if it also removes a
+         * member.
          */
         private void requireNothingElse(Epoch before) {
             Document old = before.document;
@@ -921,8 +948,9 @@ public final class Verify {
         }
 
         /**
-         * Returns whether enough members signed. Only recovery keys count: the old ones to agree to the amendment, and
-         * the new ones to accept new keys.
+         * Returns whether enough members signed this amendment with their recovery keys. A member agrees to the
+         * amendment by signing with its current recovery key. A member that gets new keys confirms them by signing with
+         * the recovery key that the new document lists.
          */
         private boolean isAgreed(Epoch before) {
             Document old = before.document;
@@ -1032,7 +1060,8 @@ public final class Verify {
         }
 
         /**
-         * Resolves the policy for the given parties. The author's own approval does not count.
+         * Expands the roles in this policy into the parties that have them. The change's author is left out, because it
+         * cannot approve its own change.
          *
          * @throws Invalid if the parties cannot satisfy the policy
          */
@@ -1090,9 +1119,12 @@ public final class Verify {
         /** The epoch that applies to the next transaction. */
         Epoch epoch;
 
-        /** The epochs since the founding. Lane 0 appends to this list, and the other lanes follow it. */
+        /**
+         * All epochs of the consortium, oldest first. The list is filled while lane 0 is verified. The other lanes must
+         * go through the same epochs in the same order.
+         */
         private final List<Epoch> epochs;
-        /** For each open card, the sequence number of its next change and the id of its latest change. */
+        /** For each card created so far, the sequence number of its next change and the id of its latest change. */
         private final Map<String, List<Object>> next = new HashMap<>();
 
         private final String id;
@@ -1112,7 +1144,10 @@ public final class Verify {
             this.head = id;
         }
 
-        /** Verifies all transactions and, if the consortium names a chain, their proofs. */
+        /**
+         * Verifies the lane's transactions. If {@code blocks} is not null, also verifies the proof that each
+         * transaction is in a ledger block.
+         */
         void judge(Pack pack, Blocks blocks) throws IOException {
             boolean linked = true;
             cards = pack.cards;
@@ -1184,7 +1219,10 @@ public final class Verify {
             return agreed && tx.isSignedFor(lock.founders()) ? null : "genesis";
         }
 
-        /** Returns the flaw code if the transaction does not spend the lane's lock correctly, or else null. */
+        /**
+         * Checks that the transaction correctly spends the lane's previous output, with the required seals. Returns an
+         * error code, or null if the check passes.
+         */
         private String openingFault(Transaction tx) {
             if (!id.equals(tx.asset())) {
                 return "unknown-lane";
@@ -1198,7 +1236,10 @@ public final class Verify {
             return lock.sealed(tx.fulfillments.get(0).signatures()) ? null : "seals";
         }
 
-        /** Returns the flaw code if the transaction's output does not lock the lane correctly, or else null. */
+        /**
+         * Checks that the transaction's output has the expected condition, which determines who must sign the lane's
+         * next transaction. Returns an error code, or null if the check passes.
+         */
         private String closingFault(Transaction tx, Lock after) {
             Map<String, Object> output = object(tx.outputs.get(0));
             Map<String, Object> condition = object(output.get("condition"));
@@ -1231,8 +1272,9 @@ public final class Verify {
         }
 
         /**
-         * Verifies an epoch transaction and returns its flaw code, or null. The lane enters the next version if the
-         * amendment and the lock are valid, even if there are other flaws.
+         * Verifies a transaction that switches the lane to the next version of the consortium document. Returns an
+         * error code, or null if the transaction is valid. As long as its amendment and its output condition are valid,
+         * the lane switches despite any other errors.
          */
         private String judgeEpoch(Transaction tx, Batch batch) {
             Amendment amendment = batch.amendment;
@@ -1299,7 +1341,10 @@ public final class Verify {
             return numbered == batch.numbers.isEmpty() ? "numbers" : null;
         }
 
-        /** Verifies a change, or the group that starts with it, and returns the number of changes processed. */
+        /**
+         * Verifies the change at index {@code first} of the batch. If that change starts an atomic group, verifies the
+         * whole group. Returns the number of changes processed.
+         */
         private int judgeFrom(Transaction tx, Batch batch, int first) {
             List<Change> run = batch.changes.subList(first, first + Math.max(1, batch.run(first)));
             List<Runnable> undo = new ArrayList<>();
@@ -1403,8 +1448,8 @@ public final class Verify {
         }
 
         /**
-         * Returns the number of changes, starting at this index, that are valid only together. Returns 0 if the change
-         * declares a group whose members do not follow in order.
+         * Returns the size of the atomic group of changes that starts at this index, or 1 for a change without a group.
+         * Returns 0 if the group's changes do not all appear here, consecutively and in order.
          */
         int run(int first) {
             Change head = changes.get(first);
@@ -1428,9 +1473,12 @@ public final class Verify {
         }
     }
 
-    // ---- proofs of the ledger's nodes -------------------------------------------------------------------------------
+    // ---- proofs that transactions are in ledger blocks --------------------------------------------------------------
 
-    /** The validators of one consortium version, and the hash that identifies them in block headers. */
+    /**
+     * The Tendermint validators that one consortium version lists. Block headers identify this validator set by {@code
+     * hash}.
+     */
     record Validators(List<String> keys, List<Long> powers, String hash) {
         static Validators of(Epoch epoch) {
             List<Long> powers = new ArrayList<>();
@@ -1447,20 +1495,25 @@ public final class Verify {
 
     /** The blocks of a pack, hashed and signed as in Tendermint 0.31.5. Each block is verified once. */
     static final class Blocks {
-        /** The time of the block that the last valid proof referred to. */
+        /**
+         * The timestamp of the block that contains the transaction just verified. Each successful proof check
+         * overwrites it.
+         */
         String time;
 
         private final String chain;
-        /** The validators of each consortium version, starting with the first. */
+        /** The Tendermint validator set of each consortium version, oldest first. */
         private final List<Validators> validators;
 
         private final Map<Long, Block> byHeight = new HashMap<>();
         private long validBlocks;
 
         /**
-         * The data of a block that proofs need. {@code headerFault} is null if its headers are valid, and {@code
-         * voteFault} is null if the votes of {@code signers} are valid. {@code signers} is null if no consortium
-         * version lists the block's validators.
+         * A checked block, reduced to the data needed to verify that a transaction is in it.
+         *
+         * @param headerFault the error code from checking the headers, or null if they are valid
+         * @param signers the block's validator set, or null if no consortium version lists that set
+         * @param voteFault the error code from checking the validators' votes, or null if they are valid
          */
         record Block(BlockHeader head, String results, String headerFault, Validators signers, String voteFault) {}
 
@@ -1483,7 +1536,10 @@ public final class Verify {
                     .formatted(chain, validBlocks, signers);
         }
 
-        /** Verifies one line. Returns the block's height, or -1 if the line is unreadable and therefore ignored. */
+        /**
+         * Parses and verifies the block on one line of {@code blocks.jsonl}. Returns its height, or -1 if the line is
+         * unreadable and therefore ignored.
+         */
         private long read(byte[] line, long last) {
             try {
                 Map<String, Object> tree = fields(readCanonical(line), "header", "next", "commit");
@@ -1551,8 +1607,9 @@ public final class Verify {
         }
 
         /**
-         * Returns the block's flaw code, or null. The validators of the previous and the next version are also
-         * accepted, because the ledger does not switch validators exactly at the epoch.
+         * Checks that the block was signed by the Tendermint validators of the given consortium version. Returns an
+         * error code, or null if the block is valid. The validators of the previous and the next version are also
+         * accepted, because Tendermint does not switch validators at the exact moment when a lane switches versions.
          */
         private String fault(Block block, int version) {
             if (block.headerFault != null) {
@@ -1563,7 +1620,12 @@ public final class Verify {
             return block.signers != null && allowed.contains(block.signers) ? block.voteFault : "proof-validators";
         }
 
-        /** Returns the flaw code for the proof of a transaction that falls under the given version, or null. */
+        /**
+         * Verifies the proof that a transaction is in a ledger block. Returns an error code, or null if the proof is
+         * valid.
+         *
+         * @param version the consortium version that applies to the transaction
+         */
         String fault(byte[] line, byte[] transaction, int version) {
             if (line == null) {
                 return "proof-missing";
@@ -1632,7 +1694,10 @@ public final class Verify {
             return reached != null && toHex(reached).equals(root);
         }
 
-        /** Returns the root of a tree with the given number of leaves, or null if the path has the wrong length. */
+        /**
+         * Computes the Merkle root from a leaf and its path of sibling hashes. Returns null if the path has the wrong
+         * length for a tree with {@code size} leaves.
+         */
         private static byte[] rootFrom(byte[] leaf, long index, long size, List<byte[]> path) {
             if (size == 1) {
                 return path.isEmpty() ? leaf : null;
@@ -1691,7 +1756,10 @@ public final class Verify {
             return value == 0 ? new byte[0] : join(uvarint(number * 8L + 1), little);
         }
 
-        /** Encodes a string or byte string of a header as its length and its bytes. An empty value yields no bytes. */
+        /**
+         * Prefixes the value with its length, as Tendermint encodes strings and byte arrays in a block header. An empty
+         * value yields no bytes.
+         */
         static byte[] sized(byte[] value) {
             return value.length == 0 ? value : join(uvarint(value.length), value);
         }
@@ -1785,8 +1853,10 @@ public final class Verify {
     // ---- a change ---------------------------------------------------------------------------------------------------
 
     /**
-     * A change: its header, the author's signature, and the approvals and refusals. {@code touches} maps each touch key
-     * to null if the change creates the item, or else to the id of the change that wrote the previous version.
+     * A change: its header, the author's signature, and the approvals and refusals.
+     *
+     * @param touches the items that the change writes, by touch key. Each value is the id of the change that previously
+     *     wrote the item, or null for a new item.
      */
     record Change(
             String id,
@@ -1908,7 +1978,10 @@ public final class Verify {
             return canonicalJson(header.get("parties"));
         }
 
-        /** Returns whether the organization is a party. If a card lists no parties, they are always the founders. */
+        /**
+         * Returns whether the organization is a party of this change's card. If the header lists no parties, the
+         * consortium's founding members are the parties.
+         */
         boolean includes(String organization, Epoch epoch) {
             Object listed = header.get("parties");
             return listed == null ? epoch.isFounder(organization) : list(listed).contains(organization);
@@ -1930,7 +2003,10 @@ public final class Verify {
             return erasesCard() ? Document.SECTIONS : header.containsKey("erasure") ? Set.of(section()) : Set.of();
         }
 
-        /** Returns whether this change is an erasure that lists the organization as a holder that is not a party. */
+        /**
+         * Returns whether this change is an erasure with the organization in its {@code others} list. That list names
+         * the organizations that hold the data although they are not parties of the card.
+         */
         private boolean namesOther(String organization) {
             return header.containsKey("erasure")
                     && list(object(header.get("erasure")).get("others")).contains(organization);
@@ -2033,8 +2109,15 @@ public final class Verify {
         }
 
         /**
-         * Returns whether the answer has a valid signature and the right basis, and comes from a party or listed holder
-         * other than the author.
+         * Returns whether an approval or refusal of this change is valid. It must meet all of these conditions:
+         *
+         * <ul>
+         *   <li>Its signature is valid.
+         *   <li>Its signer is a party of the card or, for an erasure, is listed as holding the data.
+         *   <li>Its signer is not the change's author.
+         *   <li>An approval states what was reviewed: {@code content} if the signer can read the section, and otherwise
+         *       {@code header}.
+         * </ul>
          */
         private boolean counts(Answer answer, Epoch epoch) {
             String basis = epoch.document.reads(answer.organization, section()) ? "content" : "header";
@@ -2068,7 +2151,12 @@ public final class Verify {
         }
     }
 
-    /** An approval or a refusal. The basis is null for a refusal. */
+    /**
+     * An organization's signed approval or refusal of a change.
+     *
+     * @param basis the part of the change that the approver reviewed, {@code content} or {@code header}; null for a
+     *     refusal
+     */
     record Answer(String change, String organization, String basis, Object findings, byte[] signature) {
         private static final Pattern CODE = Pattern.compile("[a-z][a-z0-9-]{1,62}");
         private static final Pattern POINTER = Pattern.compile("(/[A-Za-z0-9_~-]{0,64}){0,16}");
@@ -2109,7 +2197,7 @@ public final class Verify {
             return findings;
         }
 
-        /** Returns the codes of the findings, separated by commas. */
+        /** Returns the codes of the problems that the reviewer reported, separated by commas. */
         String codes() {
             return String.join(
                     ", ",
@@ -2118,13 +2206,20 @@ public final class Verify {
                             .toList());
         }
 
-        /** Tries all versions so far, because a late refusal comes without the header that names its version. */
+        /**
+         * Verifies the signature of a refusal that arrived after its change was put in a batch. The signed bytes
+         * include the consortium version from the change's header. A late refusal is stored without that header, so
+         * this method tries every version up to the given epoch.
+         */
         boolean verifiesForAnyVersion(Epoch epoch) {
             return epoch.documents().stream().anyMatch(made -> verifies(epoch, made.version));
         }
 
         /**
-         * Returns whether the answer is signed for the given version, with the organization's key in the given epoch.
+         * Returns whether the signature on this approval or refusal is valid.
+         *
+         * @param epoch supplies the signer's public key
+         * @param version the consortium version, which is part of the signed bytes
          */
         boolean verifies(Epoch epoch, Object version) {
             Member member = epoch.document.members.get(organization);
@@ -2244,7 +2339,11 @@ public final class Verify {
         }
     }
 
-    /** The condition on all outputs of an epoch: the seal policy, satisfied with either seal keys or recovery keys. */
+    /**
+     * The BigchainDB output condition that determines who must sign a lane's next transaction. It is the same
+     * throughout an epoch. The signers must satisfy the seal policy, either with their seal keys or with their recovery
+     * keys.
+     */
     static final class Lock {
         private final Document document;
         private final Map<String, Object> details;
@@ -2264,8 +2363,8 @@ public final class Verify {
         }
 
         /**
-         * Returns the condition of the genesis transaction. It needs the signatures of all members or, if there are
-         * more than 64, of the members in the seal policy.
+         * Returns the condition for who must sign a lane's first transaction. Normally all members must sign. In a
+         * consortium with more than 64 members, only the members that the seal policy names must sign.
          */
         Map<String, Object> founders() {
             List<Map<String, Object>> keys = new ArrayList<>();
@@ -2306,7 +2405,10 @@ public final class Verify {
             return document.seal.satisfiedBy(sealing) || document.seal.satisfiedBy(recovering);
         }
 
-        /** Derives a lane's genesis transaction from the document, without its id and signatures. */
+        /**
+         * Builds the expected first transaction of a lane from the consortium document. The result has no id and no
+         * signatures.
+         */
         Map<String, Object> genesis(int lane) {
             Map<String, Object> data = new HashMap<>();
             data.put("v", 1L);
@@ -2374,7 +2476,7 @@ public final class Verify {
         }
     }
 
-    /** Builds and parses conditions in the JSON form that transactions use. */
+    /** Builds and parses crypto-conditions in the JSON form that transactions use. */
     static final class Conditions {
         static Map<String, Object> key(String publicKey) {
             return Map.of("type", "ed25519-sha-256", "public_key", Base58.encode(base64(publicKey, 32)));
@@ -2758,7 +2860,7 @@ public final class Verify {
         return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
     }
 
-    // ---- shapes -----------------------------------------------------------------------------------------------------
+    // ---- checks of JSON structure -----------------------------------------------------------------------------------
 
     /** Checks that the value is an object with exactly the given fields, and returns it. */
     static Map<String, Object> fields(Object tree, String... names) {

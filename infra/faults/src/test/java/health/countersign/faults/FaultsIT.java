@@ -22,8 +22,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Runs the fault injection test for the first random seed, with few changes. The long-running tests run two seeds, plus
- * one on a real cluster.
+ * Runs small fault injection campaigns. By default, there is one run, with seed 1 and few changes. With {@code
+ * CAMPAIGNS=all}, more seeds are run, including one on a real cluster.
  */
 class FaultsIT {
     /** Matches an approval up to the start of its signature. */
@@ -69,8 +69,8 @@ class FaultsIT {
         campaign("--cluster", "--runs", "1");
 
         assertThat(completedSeeds()).hasSize(1);
-        // Verify.java checked the pack while the cluster existed. Check it again with the product's verifier, without
-        // the cluster.
+        // The standalone verifier checked the pack while the cluster still existed. Now delete the cluster, and check
+        // that the product's verifier accepts the pack without it.
         deleteCluster();
         Path pack = directory.resolve("evidence-1").resolve("pack.zip");
         assertThat(CountersignMain.commandLine().execute("verify", "--pack", pack.toString()))

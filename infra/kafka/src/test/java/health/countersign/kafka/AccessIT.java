@@ -54,7 +54,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Tests that the brokers allow each component exactly what the access plan grants. */
+/** Tests that the Kafka brokers give each component exactly the permissions listed in {@link AccessPlan}. */
 @ExtendWith(ThreeBrokerClusterExtension.class)
 class AccessIT {
     private static final Duration POLL = Duration.ofSeconds(10);

@@ -39,7 +39,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * Kills a broker while records are being written, and checks that acknowledged records survive and writing continues.
- * The test writes to topics from which no service of another test receives these records.
+ * Other tests share the brokers, so the topics are chosen such that those tests' services never receive these records.
  */
 @ExtendWith(ThreeBrokerClusterExtension.class)
 @LongRunning
@@ -157,7 +157,7 @@ class BrokerLossIT {
         producer.beginTransaction();
         for (int number : numbers) {
             var unused = producer.send(
-                    new ProducerRecord<>( // the commit fails if this send failed
+                    new ProducerRecord<>( // the future can be ignored: if the send fails, so does the commit
                             Topic.BATCHES.wire(),
                             number % ThreeBrokerClusterExtension.LANES,
                             new byte[] {'k'},

@@ -51,8 +51,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs a change from proposal to assembled transaction through the services' own code. Each component has exactly the
- * planned ACLs.
+ * Tests that the Kafka ACLs in {@code AccessPlan} are enough for the services to work. With only those ACLs, the
+ * services' real code takes a change from its proposal to an assembled ledger transaction.
  */
 @ExtendWith(ThreeBrokerClusterExtension.class)
 class ServicesIT {

@@ -65,8 +65,8 @@ class ChartReadmeTest {
     }
 
     /**
-     * Returns the default of each Helm value, keyed by its dotted path. An object that the README's table lists as a
-     * whole counts as one value.
+     * Returns the default of each Helm value, keyed by its dotted path. A nested object is not split into its fields if
+     * the README documents it in a single table row.
      */
     private static Map<String, String> leaves(String prefix, JsonNode tree, Map<String, String> documented) {
         Map<String, String> leaves = new TreeMap<>();

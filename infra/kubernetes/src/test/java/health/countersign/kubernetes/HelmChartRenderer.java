@@ -68,8 +68,8 @@ final class HelmChartRenderer {
     }
 
     /**
-     * Runs Helm's strict lint. It accepts no extra values, so it runs on a copy of the chart whose defaults are
-     * overlaid with the given values.
+     * Lints the chart in strict mode with the given values. The Helm library's lint call has no parameter for values,
+     * so this method copies the chart and merges them into the copy's {@code values.yaml}.
      */
     static LintResult lint(Path values, Path scratch) throws IOException {
         Path copy = copyTo(scratch, content -> content);

@@ -168,8 +168,9 @@ class InstallationIT {
     }
 
     /**
-     * Asserts that the change or its automatic resubmission is committed. A change that was encrypted for keys that
-     * have since been rotated is rejected, and its author submits it again.
+     * Asserts that the change is committed, possibly after a resubmission. If keys are rotated while a change is
+     * pending, the change is rejected because it was encrypted for the old keys. Its author then resubmits it
+     * automatically.
      */
     private void assertEventuallyCommitted(String change) throws Exception {
         OutcomeCollector.Outcome outcome = await(outcomes.of(change));
@@ -272,8 +273,8 @@ class InstallationIT {
     }
 
     /**
-     * Returns whether the test's proxy pod ({@code gate}) can connect to the service's port. The pod's namespace is
-     * allowed to reach the APIs and nothing else.
+     * Returns whether the test's proxy pod ({@code gate}) can connect to the service's port. Pods in that namespace
+     * should be able to reach only the API ports.
      */
     private boolean reaches(String service, int port) {
         String connect = "import socket; socket.create_connection((%s, %d), 5)".formatted("\"" + service + "\"", port);

@@ -25,8 +25,8 @@ record KubernetesTestNamespace(String namespace) {
                     + " 'eval \"$(infra/kubernetes/cluster env)\"' names it";
 
     /**
-     * How long to wait for the Kubernetes cluster, which may still be starting, when the build does not allow skipping
-     * these tests.
+     * How long to wait for the Kubernetes cluster to start. The tests wait only in builds that do not allow them to be
+     * skipped.
      */
     private static final Duration STARTUP_TIMEOUT = Duration.ofMinutes(20);
 

@@ -14,7 +14,7 @@ import java.util.Map;
 record PodFolder(KubernetesObject program, List<KubernetesObject> release) {
     static final String MOUNT_PATH = "/etc/countersign/";
 
-    /** Placeholder for any content that the chart does not provide. */
+    /** Dummy content for mounted files that come from outside the chart, such as the keys in an operator's Secrets. */
     private static final String PLACEHOLDER = "0123456789abcdef0123456789abcdef\n";
 
     Path writeTo(Path directory) throws IOException {

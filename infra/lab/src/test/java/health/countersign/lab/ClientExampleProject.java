@@ -17,8 +17,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A standalone Maven project, generated from the example in the Java client's README. Its own local repository holds
- * the client as if it were installed. All other artifacts come from this build's repository, and none from the network.
+ * A standalone Maven project, generated from the example in the Java client's README. It builds without network access.
+ * The client is placed in the project's own local Maven repository, as if by {@code mvn install}. All other artifacts
+ * come from the Maven repository of the main build.
  */
 record ClientExampleProject(Path directory) {
     private static final Path ROOT = Path.of("").toAbsolutePath().getParent().getParent();
@@ -113,7 +114,8 @@ record ClientExampleProject(Path directory) {
     }
 
     /**
-     * Returns the coordinates of a plugin in the version that this build uses, which is therefore available offline.
+     * Returns a Maven plugin's coordinates, with the version that this build uses. That version is already downloaded,
+     * so it works offline.
      */
     private static String plugin(String name) throws IOException {
         Matcher version = Pattern.compile("<artifactId>" + name + "</artifactId>\\s*<version>(.+?)</version>")

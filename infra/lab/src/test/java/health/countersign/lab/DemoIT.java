@@ -131,8 +131,8 @@ class DemoIT {
     }
 
     /**
-     * Returns each card and its history as one organization reports them. Timestamps are zeroed, because an event that
-     * was resent has a different timestamp in each copy.
+     * Returns each card and its history as one organization reports them. Timestamps are set to zero so that results
+     * can be compared. They could otherwise differ, because an event gets a new timestamp when it is resent.
      */
     private static Map<String, JsonObject> cards(ConsortiumClients clients) {
         Map<String, JsonObject> cards = new TreeMap<>();

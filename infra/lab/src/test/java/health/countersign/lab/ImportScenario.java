@@ -66,8 +66,8 @@ record ImportScenario(String title, List<Line> lines) {
     }
 
     /**
-     * Splits the scenario at each {@code then} line into imports that run one after another. The last import states the
-     * expected content of the cards.
+     * Splits the scenario into consecutive imports, starting a new one at each {@code then} line. The lines that
+     * describe the expected content of the cards are in the last part.
      */
     List<ImportScenario> nights() {
         List<ImportScenario> nights = new ArrayList<>(List.of(new ImportScenario(title, new ArrayList<>())));
@@ -87,8 +87,8 @@ record ImportScenario(String title, List<Line> lines) {
     }
 
     /**
-     * Writes the scenario's files to a folder. Returns their paths, and those of the sample files that are stored next
-     * to the repository.
+     * Writes the scenario's inline input files to a folder, and returns the paths of all files to import. These include
+     * any sample files that the scenario names, which are stored outside the repository.
      */
     List<String> writeFiles(Path folder) throws IOException {
         Map<String, List<String>> contents = new LinkedHashMap<>();

@@ -49,8 +49,9 @@ class ManyOrganizationsIT {
             String card = await(ConsortiumFixtures.open(
                             clients, AUTHOR, UUID.randomUUID().toString()))
                     .card();
-            // Apply an amendment (an update of the consortium document) as a barrier: a service that has seen it has
-            // also processed all earlier changes on the lane.
+            // Make sure that every service has caught up before checking which ones have the card. This call updates
+            // the consortium document and waits until all services have seen the update. By then, they have also
+            // processed all earlier changes on the lane.
             FirstAmendmentSubmitter.apply(files);
 
             eventually(() -> assertThat(local.addresses().services().keySet())

@@ -144,8 +144,8 @@ class RecordQuestionsIT {
     }
 
     /**
-     * Shows, in the browser, the card that the demo's attacks targeted. It is the only card with a payment, apart from
-     * the sample patient's.
+     * Navigates the browser to the card that the demo's attacks targeted. To find it, this method looks for the only
+     * card that has a payment and does not belong to the sample patient.
      */
     private void openAttackedRecord(OrganizationId organization) throws Exception {
         String victim = null;

@@ -28,7 +28,10 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 
-/** Checks each item in the data that release 9781805c stored, through the public interfaces of a running consortium. */
+/**
+ * Asserts that all data written by the earlier release 9781805c is still intact. The assertions use only the public
+ * interfaces of a running consortium.
+ */
 record Release9781805cAssertions(ConsortiumDirectoryLayout files, ConsortiumClients clients) {
     private static final OrganizationId HOSPITAL = new OrganizationId("hospital-a");
     private static final OrganizationId CLINIC = new OrganizationId("clinic");

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests that this version can open the data directory of a local consortium that a released version ran. */
+/** Tests that the current code can start a local consortium from a data directory written by an earlier release. */
 class ReleasedDataIT {
     private static final OrganizationId HOSPITAL = new OrganizationId("hospital-a");
     private static final String CARD = "8c93fc7f-74fe-40e7-aa3e-fe374d40cdea";

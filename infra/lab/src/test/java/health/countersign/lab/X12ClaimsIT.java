@@ -121,7 +121,7 @@ class X12ClaimsIT {
 
     @AfterAll
     static void stop() {
-        CLIENTS.clear(); // Failsafe retries a failed test in the same JVM.
+        CLIENTS.clear(); // Failsafe retries failed tests in the same JVM, and a retry must not reuse closed clients.
         vertx.close().await();
         cli.close();
     }

@@ -76,8 +76,8 @@ class KeycloakIT {
     }
 
     /**
-     * Restarts the hospital without Keycloak as a token issuer, because other test classes share it and run without
-     * Keycloak.
+     * Removes Keycloak from the hospital's trusted token issuers and restarts its service. Other test classes use the
+     * same service and run without Keycloak.
      */
     @AfterAll
     static void removeIssuer(ProxiedConsortiumFixture organizations) throws IOException {

@@ -65,7 +65,7 @@ final class KeycloakRealm {
         Stream.of(roles).forEach(role -> assignRole("/users/" + account + "/role-mappings", role));
     }
 
-    /** Adds the client scope with which services request the audience hospital-a. */
+    /** Adds a Keycloak client scope that a service can request to get a token with the audience {@code hospital-a}. */
     void addAudienceScope() {
         addClientScope("for-hospital-a", JsonArray.of(audienceMapper()));
     }

@@ -16,8 +16,8 @@ import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 
 /**
- * Injects the {@link ProxiedConsortiumFixture}, which are started once for all test classes. It fails a test class if
- * any response was not valid FHIR.
+ * JUnit extension that injects a {@link ProxiedConsortiumFixture}. The fixture is started once and shared by all test
+ * classes. After each class, the extension reports a failure if any recorded response was not valid FHIR.
  */
 final class OrganizationsExtension implements ParameterResolver, AfterAllCallback {
     private static final Namespace NAMESPACE = Namespace.create(OrganizationsExtension.class);

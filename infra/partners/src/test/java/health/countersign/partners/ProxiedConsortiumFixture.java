@@ -67,7 +67,7 @@ final class ProxiedConsortiumFixture implements AutoCloseable {
     }
 
     /**
-     * Creates a consortium in the directory, starts all its components, and applies the first amendment (update) of its
+     * Creates a consortium in the directory, starts all its components, and applies the first amendment to its
      * consortium document.
      */
     static ProxiedConsortiumFixture start(Vertx vertx, ReverseProxy proxy, Path directory) throws IOException {

@@ -61,8 +61,8 @@ class SampleRecordsIT {
     }
 
     /**
-     * Checks that two longer Synthea records read back unchanged. They cover what the built-in sample patients lack:
-     * allergies, and more entries in one section than fit in a change.
+     * Checks that two longer Synthea records read back unchanged. Unlike the built-in sample patients, they include
+     * allergies, and a section that is too large for a single change.
      */
     @LongRunning
     @ParameterizedTest

@@ -46,7 +46,7 @@ record ThirdPartyScriptRunner(Path interpreter, Path packages, Path scripts) {
         requireSuccess(
                 List.of(node.toString(), "-e", "process.exit(parseInt(process.versions.node) < 20 ? 1 : 0)"), NODE);
         Path scripts = scripts(folder);
-        // Omit the packages that only React Native uses, which are nine tenths of the total.
+        // Skip the npm packages that only React Native needs. They make up 90% of the installation.
         String flags = "--omit=optional --legacy-peer-deps --ignore-scripts --no-audit --no-fund";
         List<String> install = new ArrayList<>(List.of(npm.toString(), "ci"));
         install.addAll(List.of(flags.split(" ")));

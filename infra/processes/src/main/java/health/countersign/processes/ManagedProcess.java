@@ -47,7 +47,7 @@ public final class ManagedProcess {
      */
     public static ManagedProcess start(ProcessSpec spec) {
         List<String> command = new ArrayList<>();
-        // Use a separate session, so that Ctrl-C in our terminal does not reach the process.
+        // Start the process in its own Unix session, so that Ctrl-C in our terminal does not reach it.
         ExecutableLocator.onPath("setsid").ifPresent(setsid -> command.add(setsid.toString()));
         command.addAll(spec.command());
         Path log = log(spec.directory(), spec.name());

@@ -9,7 +9,8 @@ import org.junit.jupiter.api.Test;
 
 class FreePortAllocatorTest {
     /**
-     * The number of ports that the other process reserves. It is large enough that purely random choices would collide.
+     * The number of ports that the other process reserves. With this many, an allocator that ignored reservations would
+     * almost certainly pick one of them.
      */
     private static final int THEIRS = 1_000;
 

@@ -86,8 +86,8 @@ class ManagedProcessTest {
         started.await("ticks", TIMEOUT, () -> ticks() > 0);
 
         started.pause();
-        // Accept process state T (stopped), and also D: the shell may be waiting for a child that was stopped before
-        // its exec.
+        // A paused shell is normally in process state T (stopped). It can also be in state D (uninterruptible wait), if
+        // the pause caught its child process between fork and exec.
         started.await("stands still", TIMEOUT, () -> state().startsWith("T") || state().startsWith("D"));
         long ticks = ticks();
         started.resume();

@@ -9,11 +9,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 /**
- * Checks a test's prerequisites on this machine. If one is missing, the test is skipped with a message, or fails if all
- * prerequisites are required.
+ * Checks that this machine has a test's prerequisites. If one is missing, the test is normally skipped with a message.
+ * With {@code REQUIRE_REAL_PARTS=true}, it fails instead.
  */
 public final class TestPrerequisiteCheck {
-    /** The environment variable to set to {@code true} where all prerequisites must be present, as in CI. */
+    /**
+     * The environment variable that, if {@code true}, makes tests fail instead of being skipped when a prerequisite is
+     * missing. CI sets it.
+     */
     public static final String REQUIRED = "REQUIRE_REAL_PARTS";
 
     private static final Set<String> REPORTED = ConcurrentHashMap.newKeySet();

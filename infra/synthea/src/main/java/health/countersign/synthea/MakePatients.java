@@ -79,8 +79,9 @@ public final class MakePatients {
     }
 
     /**
-     * Selects bundles greedily. Each step takes the bundle that adds the most new resource types; ties go to the one
-     * whose size is closest to its share of the remaining entries.
+     * Selects {@code keep} bundles with about {@code entries} entries in total. Each step takes the bundle that adds
+     * the most new resource types. A tie goes to the bundle closest to the ideal size, which is the number of entries
+     * still needed divided by the number of bundles still needed.
      */
     private static List<Bundle> choose(List<Bundle> made, int keep, int entries) {
         List<Bundle> left = new ArrayList<>(made.stream().filter(bundle -> bundle.size() <= MANY).toList());

@@ -17,8 +17,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests the rules with a real pharmacy claim of a bundled patient and the insurer's claim response, as the billing
- * office sees them.
+ * Tests the billing office's review rules on a pharmacy claim and the insurer's response to it. Both come from one of
+ * the built-in sample patients.
  */
 class BillingRulesTest {
     private static final JsonNode BUNDLE = InMemoryCardView.bundle(BillingRulesTest.class, "pharmacy.json");

@@ -123,8 +123,8 @@ class EmbeddedBrokerKillIT {
     }
 
     /**
-     * At startup, the broker must finish the Kafka transactions that were in progress when it was killed, on all of
-     * their partitions.
+     * Checks that a restarted broker finishes the Kafka transactions that were open when it was killed. No partition
+     * may be left with a pending transaction.
      */
     @Test
     void offsetsOfTransactionsThatWereOpenAtTheKillDoNotStayPending() throws Exception {

@@ -26,8 +26,8 @@ public final class FaultHooks {
     }
 
     /**
-     * Makes the given fault command the current one. If the JVM is already halting, which takes a while on a busy
-     * machine, this method never returns.
+     * Activates the given fault command. If the previous command has already triggered a crash, this method blocks
+     * until the JVM dies, which can take a while on a busy machine.
      */
     static synchronized void arm(FaultCommand command) {
         armed = new ArmedFault(command);

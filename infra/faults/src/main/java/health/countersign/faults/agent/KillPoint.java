@@ -10,7 +10,10 @@ import net.bytebuddy.description.method.MethodDescription;
 import net.bytebuddy.matcher.ElementMatcher;
 import net.bytebuddy.matcher.ElementMatchers;
 
-/** The places in the code where a test can crash a program. Each lies between two external side effects. */
+/**
+ * The places in the code where a test can crash a program. Each lies between two actions that are visible outside the
+ * process, such as writing to Kafka and posting to the ledger.
+ */
 public enum KillPoint {
     BEFORE_PRODUCE(Moment.BEFORE, "org.apache.kafka.clients.producer.KafkaProducer", "doSend"),
     /**
@@ -43,7 +46,10 @@ public enum KillPoint {
      */
     AFTER_JOURNAL(Moment.AFTER, "health.countersign.store.engine.WriteJournal", "append"),
     BEFORE_VIEW_COMMIT(Moment.BEFORE, "health.countersign.store.engine.JournaledTransaction", "commit"),
-    /** The crash point at which the database has committed a write that the write-ahead journal still contains. */
+    /**
+     * The crash point at which a service has committed a write to its database, but has not yet removed the write from
+     * its write-ahead journal.
+     */
     AFTER_VIEW_COMMIT(Moment.AFTER, "health.countersign.store.engine.JournaledTransaction", "commit"),
     /**
      * The crash point at which a subscriber has been sent an event, but not yet the updated cursor. The cursor is the

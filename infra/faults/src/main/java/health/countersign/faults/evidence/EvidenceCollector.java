@@ -36,15 +36,20 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * Saves the data of a fault injection run to a folder, so that the invariants can be checked. The files have one JSON
- * object per line.
+ * Saves the data of a fault injection run to a folder, so that the invariants can be checked. These files have one JSON
+ * object per line:
  *
- * <p>{@code submissions.jsonl} has the changes that were sent. {@code streams/N.jsonl} has the events of each
- * subscriber. {@code lanes/N.jsonl} has the transactions as the ledger returns them. {@code outcomes/N.jsonl} has the
- * values of the outcomes topic. If the test deleted Kafka's data, {@code outcomes/N-before-loss.jsonl} has the earlier
- * values. {@code losses.jsonl} lists the data losses injected so far. {@code histories/ORGANIZATION-COPY.jsonl} has the
- * card histories of each replica. {@code written.jsonl} has the unique strings that the privacy tests wrote to cards.
- * {@code sights.jsonl} has everything that each replica shows of those cards.
+ * <ul>
+ *   <li>{@code submissions.jsonl}: the changes that were sent
+ *   <li>{@code streams/N.jsonl}: the events that each subscriber received
+ *   <li>{@code lanes/N.jsonl}: the transactions, as the ledger returns them
+ *   <li>{@code outcomes/N.jsonl}: the record values of Kafka's outcomes topic
+ *   <li>{@code outcomes/N-before-loss.jsonl}: that topic's earlier values, if the test deleted Kafka's data
+ *   <li>{@code losses.jsonl}: the data losses injected so far
+ *   <li>{@code histories/ORGANIZATION-COPY.jsonl}: the card histories that each replica reports
+ *   <li>{@code written.jsonl}: the unique strings that the privacy tests wrote to cards
+ *   <li>{@code sights.jsonl}: everything that each replica returns for those cards
+ * </ul>
  *
  * <p>The folder also gets {@code consortium.json}. It gets {@code pack.zip} only if the ledger can supply commit
  * proofs.

@@ -61,9 +61,14 @@ public record LossInjector(SystemUnderTest system, BlockingChangeSender traffic,
     }
 
     /**
-     * Simulates a long outage of one validator. The validator stops while changes are waiting for approvals. During the
-     * outage, those changes are committed and their deadline passes. Kafka also drops the changelog tombstones that
-     * marked the changes as finished. The validator then restarts.
+     * Simulates a long outage of one validator, in these steps:
+     *
+     * <ol>
+     *   <li>The validator stops while changes are waiting for approvals.
+     *   <li>Those changes are committed without it, and their deadline passes.
+     *   <li>Kafka drops the changelog tombstones that marked the changes as finished.
+     *   <li>The validator restarts with its outdated local state.
+     * </ol>
      */
     private void simulateLongAbsence(int target) {
         List<RunningProcess> validators = system.programs().of(ProgramKind.VALIDATOR);
@@ -157,8 +162,8 @@ public record LossInjector(SystemUnderTest system, BlockingChangeSender traffic,
     }
 
     /**
-     * Deletes one file of an organization's database, unless the file belongs to the access audit log. A service cannot
-     * rebuild that log.
+     * Deletes one of an organization's database files, so that its service has to rebuild the data. Files of the access
+     * audit log are skipped, because that log cannot be rebuilt.
      */
     private static void deleteView(Path path) throws IOException {
         if (Files.isRegularFile(path) && !path.getFileName().toString().startsWith("reads-of-")) {

@@ -92,9 +92,9 @@ public final class InvariantChecker {
             }
         }
         outcomes.forEach((change, types) -> {
-            // Treat the outcomes expired and rejected as equivalent if the validators lost their state. After such a
-            // loss, they replay Kafka with newer ledger data and can report a second, different outcome for a change.
-            // Both outcomes mean that the change is not committed.
+            // Validators that lost their state replay Kafka against a ledger that has moved on. They can then report
+            // one change as both expired and rejected. Tolerate this, because both outcomes mean that the change is not
+            // committed.
             boolean equivalent = replayed && !types.contains("change-committed");
             if (types.size() > 1 && !equivalent) {
                 addViolation("I5", "change %s has conflicting outcomes: %s".formatted(change, types));

@@ -9,9 +9,9 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * Checks that a card still accepts changes after a data loss (invariant I11). Each change sent after the loss must be
- * committed, or lose a conflict to a committed change. Any other outcome is a violation, because the test bases every
- * update on the current version. The only competing changes are those that the services resubmit automatically.
+ * Checks that a card still accepts changes after a data loss (invariant I11). The test bases every update on the
+ * current version, so each change sent after the loss should be committed. The only acceptable failure is a version
+ * conflict with a committed change. Such a conflict can occur because services resubmit earlier changes automatically.
  */
 record PostLossLivenessInvariant(String loss, String card) {
     /**

@@ -50,8 +50,8 @@ public final class AmendmentWorkload implements AutoCloseable {
     private static final Ed25519 ED25519 = Ed25519.preferred();
 
     /**
-     * Two equivalent expressions for one approval policy. The test replaces one with the other. Pending changes then
-     * refer to an outdated policy, but still need the same approvals.
+     * Two ways to write the same approval policy. By switching from one to the other, the test makes the policy in
+     * pending changes outdated without altering who must approve them.
      */
     private static final List<String> POLICIES = List.of("any(role:medical)", "1 of (role:medical)");
 
@@ -178,8 +178,9 @@ public final class AmendmentWorkload implements AutoCloseable {
     }
 
     /**
-     * Returns whether all founding members are parties of the card. This workload changes the parties of such cards
-     * only, because {@link PrivacyWorkload} relies on the parties of the other cards.
+     * Returns whether all founding members are parties of the card. This workload adds the new member only to such
+     * cards. It leaves cards with fewer parties alone, because {@link PrivacyWorkload} needs their parties to stay the
+     * same.
      */
     private boolean hasAllFounders(Object card) {
         JsonObject json =
@@ -231,8 +232,8 @@ public final class AmendmentWorkload implements AutoCloseable {
     }
 
     /**
-     * Signs a new version of the consortium document on behalf of every member that it lists. Each member signs with
-     * its recovery keys from both the current version and the new version.
+     * Signs a new version of the consortium document on behalf of every member that it lists. A member whose recovery
+     * key changes in this version signs with both the old and the new key.
      */
     private Amendment sign(Amendment amendment) throws IOException {
         byte[] bytes = amendment.signedBytes();

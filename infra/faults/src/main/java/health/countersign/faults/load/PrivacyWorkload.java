@@ -21,10 +21,16 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Runs three privacy scenarios concurrently during a fault injection test. In the first, a patient grants and then
- * revokes a consent. In the second, a patient grants a consent and then has her entries erased. Both use a card with
- * two parties. In the third, a patient's records are sent as a FHIR transaction. Requests are retried if they fail
- * because of a fault or an update of the consortium document.
+ * Runs three privacy scenarios concurrently during a fault injection test.
+ *
+ * <ul>
+ *   <li>A patient grants a consent and then revokes it.
+ *   <li>A patient grants a consent and then has her entries erased.
+ *   <li>A patient's records are sent as a FHIR transaction.
+ * </ul>
+ *
+ * <p>The two consent scenarios each use a card with two parties. Requests are retried if they fail because of a fault
+ * or an update of the consortium document.
  */
 public final class PrivacyWorkload implements AutoCloseable {
     private static final Duration RECEIPTS_TIMEOUT = Duration.ofMinutes(2);
@@ -91,8 +97,8 @@ public final class PrivacyWorkload implements AutoCloseable {
     }
 
     /**
-     * Has each organization that holds the data approve the erasure, retrying until the author's service has received
-     * the approval. Returns whether the erasure was committed.
+     * Approves the erasure on behalf of each organization that holds the data, and returns whether the erasure was
+     * committed. Each approval is resent until the organization that requested the erasure has received it.
      */
     private boolean approveErasure(String erasure) {
         Buffer approval = JsonObject.of("approve", true).toBuffer();
@@ -155,10 +161,12 @@ public final class PrivacyWorkload implements AutoCloseable {
     }
 
     /**
-     * Gives a non-party organization access to the card through a Consent, which has the same id as the Patient. One
-     * entry is added before the Consent and one after it. The method waits only until the organization can read the
-     * second entry. The organization fetches the first entry in the background, and might not receive it before the
-     * test revokes the Consent or erases the data.
+     * Adds a Consent that lets an organization read the card without being a party. The Consent reuses the Patient's
+     * id. This method also adds one entry before the Consent and one after it, and waits until the organization can
+     * read the later entry.
+     *
+     * <p>It does not wait for the earlier entry, which the organization fetches in the background. The test may
+     * therefore revoke the Consent or erase the data before that entry arrives.
      */
     private void grantConsent(Card card) {
         addNote(card);

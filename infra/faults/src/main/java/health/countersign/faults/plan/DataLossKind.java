@@ -1,8 +1,8 @@
 package health.countersign.faults.plan;
 
 /**
- * The kinds of permanent data loss that a fault test can inject. They are injected in the order declared here. Kafka's
- * data is lost last, because it is needed to rebuild an organization's database.
+ * The kinds of permanent data loss that a fault test can inject. They are injected in the order declared here. The loss
+ * of Kafka's data comes last, because an organization needs that data to recover from the loss of its database.
  */
 public enum DataLossKind {
     /**

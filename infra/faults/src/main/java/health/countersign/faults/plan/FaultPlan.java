@@ -24,14 +24,14 @@ public record FaultPlan(long seed, List<PlannedFault> faults, List<DataLossKind>
     private static final int KILL_POINT_ODDS = 4;
 
     /**
-     * The number of faults per run whose kind is chosen round-robin, based on the run's random seed. A few runs with
-     * consecutive seeds therefore cover every kind of fault.
+     * The number of faults per run that are picked in rotation instead of at random. Each seed continues in the list of
+     * fault kinds where the previous seed stopped, so a few consecutive seeds cover every kind.
      */
     private static final int ROUND_ROBIN = 3;
 
     /**
-     * The number of data losses that each run injects. Their kinds are chosen round-robin, based on the run's random
-     * seed. Two runs with consecutive seeds therefore cover every kind.
+     * The number of data losses that each run injects. Each seed continues in the list of loss kinds where the previous
+     * seed stopped, so two consecutive seeds cover every kind.
      */
     private static final int LOSSES = 2;
 
@@ -86,9 +86,9 @@ public record FaultPlan(long seed, List<PlannedFault> faults, List<DataLossKind>
     }
 
     /**
-     * Picks a random kind of fault. {@code KILL_EVERYBODY} (kill all programs) is replaced with {@code KILL_AT_POINT}
-     * (crash one program) if the latter is supported. Killing all programs takes as long as all other faults of a run
-     * together. Plans therefore get that fault from their round-robin choices instead.
+     * Picks a random kind of fault, but avoids {@code KILL_EVERYBODY}, which takes as long as all other faults of a run
+     * together. If that kind is drawn, {@code KILL_AT_POINT} is used instead where supported. {@code KILL_EVERYBODY} is
+     * still tested, because some faults are picked in rotation; see {@link #ROUND_ROBIN}.
      */
     private static FaultKind randomKind(Random random, List<FaultKind> kinds) {
         FaultKind kind = kinds.get(random.nextInt(kinds.size()));

@@ -37,8 +37,9 @@ class FaultCommandFileTest {
     }
 
     /**
-     * Checks that a command sent a second time must be acknowledged again. The program may be about to apply a crash
-     * command that was sent in between.
+     * Checks that an old acknowledgment does not count when the same command is sent again. Suppose a test sends "no
+     * fault", "crash" and "no fault". If the first acknowledgment still counted, the test would continue while the
+     * program might be about to crash.
      */
     @Test
     void repeatedCommandNeedsNewAcknowledgment() {

@@ -47,7 +47,10 @@ class FaultPlanTest {
         assertThat(kinds).isEqualTo(ALL);
     }
 
-    /** Checks that the first seed includes the loss of Kafka's latest records, because CI runs that seed. */
+    /**
+     * Checks that the plan for seed 1 includes the fault in which Kafka loses its latest records. CI runs that seed, so
+     * this ensures that CI covers the fault.
+     */
     @Test
     void firstSeedIncludesLogTruncation() {
         assertThat(plan(1).faults()).extracting(PlannedFault::kind).contains(FaultKind.LOSE_LOG_END);

@@ -5,9 +5,9 @@ import health.countersign.ledger.UnsignedTransaction;
 import java.util.Optional;
 
 /**
- * A simulated attack that tries to pass off approvals of changes as seals (batch signatures). The first attempt
- * attaches existing approvals to a batch. The second signs the batch with the keys meant for approvals. The ledger must
- * reject both transactions.
+ * A simulated attack that tries to pass off approvals of changes as seals on a batch. The first attempt attaches
+ * existing approvals to a batch. The second signs the batch with the keys meant for approvals. The ledger must reject
+ * both transactions.
  */
 final class ApprovalAsSealAttack extends Attack {
     ApprovalAsSealAttack() {

@@ -59,7 +59,8 @@ public final class AttackRunner {
         } catch (TimeoutException timeout) {
             return Attack.Result.succeeded("timed out waiting for the result of the attack");
         } catch (Exception failure) {
-            // Report any failure as not blocked, because an attack that did not run proves nothing.
+            // If the attack itself throws, report it as "not blocked". An attack that did not run proves nothing about
+            // the defenses.
             return Attack.Result.succeeded("the attack could not be carried out: " + failure);
         }
     }

@@ -189,10 +189,11 @@ public final class UpCommand extends ConsoleCommand {
     }
 
     /**
-     * Returns an action that applies the first amendment (an update of the consortium document) to a newly created
-     * consortium. For an existing consortium the action does nothing, because an amendment would prevent a rollback to
-     * an earlier software release. Call this method before startup. It treats the consortium as new only if the
-     * consortium file does not exist yet.
+     * Returns an action that applies the first amendment to a new consortium's document. For an existing consortium the
+     * action does nothing, because an amended consortium cannot be rolled back to an earlier software release.
+     *
+     * <p>Call this method before startup creates the consortium file. Once that file exists, the consortium no longer
+     * counts as new.
      */
     private static Runnable amendmentStep(Console console, ConsortiumDirectoryLayout files) {
         if (Files.exists(files.consortium())) {

@@ -78,10 +78,10 @@ public final class DemoSession implements AutoCloseable {
     }
 
     /**
-     * Subscribes to the events of additional organizations, and returns the current consortium document. The document
-     * can restrict an organization's new cards to a list of partner organizations. In that case, no single member
-     * receives the events of all cards. This method therefore adds a subscription for each founding medical
-     * organization that has a partner list.
+     * Adds the event subscriptions needed to follow all new cards, and returns the current consortium document. One
+     * subscription is not enough if organizations share their new cards only with a list of partners, because then no
+     * member sees every card. This method therefore subscribes as each founding medical organization that has such a
+     * list.
      */
     public ConsortiumDocument listenAsAuthors() {
         ScenarioRoleSelector founders =

@@ -3,8 +3,8 @@ package health.countersign.lab.load;
 /** Samples the number of changes that were sent but not yet completed during a load run. */
 final class BacklogSampler {
     /**
-     * The tolerated growth of the backlog of uncompleted changes, in seconds. Multiplied by the send rate, it gives a
-     * number of changes.
+     * How much the backlog may grow and still count as steady, in seconds' worth of sent changes. At 100 changes per
+     * second, for example, it may grow by 50 changes.
      */
     private static final double SLACK_SECONDS = 0.5;
 

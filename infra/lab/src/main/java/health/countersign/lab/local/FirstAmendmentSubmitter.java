@@ -52,8 +52,8 @@ public final class FirstAmendmentSubmitter {
     }
 
     /**
-     * Submits the first amendment (an update of the consortium document) unless it is already in force. Then blocks
-     * until every service has seen it take effect on all lanes.
+     * Submits the first amendment to the consortium document, unless it is already in force. Then blocks until every
+     * service has seen it take effect on all lanes.
      *
      * @throws CommandFailure if a key is missing, a service rejects a request, or the operation takes more than five
      *     minutes

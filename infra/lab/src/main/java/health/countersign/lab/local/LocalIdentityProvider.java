@@ -88,8 +88,8 @@ public final class LocalIdentityProvider {
     }
 
     /**
-     * Registers the addresses of the organizations' web pages and of the dashboard. Only these addresses are issued an
-     * authorization code.
+     * Registers the addresses of the organizations' web pages and of the dashboard. The provider sends OAuth
+     * authorization codes only to these addresses.
      */
     void registerPages(Map<OrganizationId, URI> addresses, URI dashboardAddress) {
         services = Map.copyOf(addresses);

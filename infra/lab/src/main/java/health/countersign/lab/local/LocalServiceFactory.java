@@ -96,9 +96,13 @@ final class LocalServiceFactory {
     }
 
     /**
-     * Returns the settings of the notification service. One instance serves all organizations, so its files are stored
-     * outside the organizations' folders. Its key file protects the cursors with which subscribers resume an event
-     * stream. Its audit log, next to the consortium file, records who was notified about which card.
+     * Returns the settings of the notification service. One instance serves all organizations, so these files are
+     * stored outside the organizations' folders:
+     *
+     * <ul>
+     *   <li>The key that protects event stream cursors, which subscribers use to resume a stream.
+     *   <li>The audit log of who was notified about which card. It is stored next to the consortium file.
+     * </ul>
      */
     NotificationSettings notificationSettings(OrganizationSettingsWriter organization) throws IOException {
         Map<String, String> environment = Map.of(

@@ -17,7 +17,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class ScenarioRoleSelectorTest {
-    /** A consortium without a billing office can still receive changes. The demo reports which role is missing. */
+    /**
+     * Checks that a missing role causes an error only when the demo needs that role, and that the error names it. For
+     * example, changes can still be sent to a consortium that has no billing office.
+     */
     @Test
     void missingRoleFailsOnlyWhenItIsUsed(@TempDir Path directory) throws Exception {
         FoundingAgreement defaults = FoundingAgreement.localExample();

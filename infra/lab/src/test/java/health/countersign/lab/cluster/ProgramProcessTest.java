@@ -14,8 +14,8 @@ class ProgramProcessTest {
     Path logs;
 
     /**
-     * Checks that a stopped program cannot be restarted. Otherwise, a caller that is interrupted while restarting
-     * programs would leave orphaned processes.
+     * Checks that a stopped program cannot be restarted. Otherwise, a restart that races with a shutdown could start a
+     * process that nothing ever stops.
      */
     @Test
     void stoppedProgramCannotBeRestarted() {

@@ -124,8 +124,8 @@ class SeparateProgramsIT {
     }
 
     /**
-     * Returns the default consortium definition with fewer readers per section. Only the identity section is readable
-     * by all, so each other section has a member that may not read it.
+     * Returns the default consortium definition with stricter read access. Every section except identity is hidden from
+     * at least one member, so that the test can look for leaks from it.
      */
     private static FoundingAgreement restrictedAgreement() {
         FoundingAgreement defaults = FoundingAgreement.localExample();

@@ -39,7 +39,10 @@ import org.junit.jupiter.api.io.TempDir;
 class HostileInputIT {
     private static final OrganizationId HOSPITAL = new OrganizationId("hospital-a");
 
-    /** Heap limit: far more than a consortium with a few cards needs, and far less than the corpus would fill. */
+    /**
+     * The maximum heap usage after each test. A consortium with a few cards needs far less, but one that kept the
+     * malformed input in memory would need far more.
+     */
     private static final long MAX_BYTES = 512L * 1024 * 1024;
 
     @TempDir

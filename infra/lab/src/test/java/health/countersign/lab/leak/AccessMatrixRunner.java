@@ -70,8 +70,8 @@ public final class AccessMatrixRunner implements AutoCloseable {
     }
 
     /**
-     * Removes the request path from a response before it is scanned for leaks. An error response echoes the path, which
-     * contains the value that the caller asked for.
+     * Removes the request path from a response before it is scanned for leaks. Error responses echo the path, so a
+     * value that the caller itself sent would otherwise look like a leak.
      */
     private static byte[] withoutPath(Buffer response, AccessMatrixCase matrixCase) {
         return response.toString(ISO_8859_1)

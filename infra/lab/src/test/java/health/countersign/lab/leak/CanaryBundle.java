@@ -24,8 +24,8 @@ import java.util.zip.GZIPInputStream;
 
 /**
  * A realistic patient bundle in which each field is replaced by a canary, a value that occurs nowhere else. This covers
- * text, names, ids, references, codes, timestamps and measurements. Only the fields in {@link #STRUCTURAL_FIELDS} are
- * unchanged, and monetary amounts, which must add up.
+ * text, names, ids, references, codes, timestamps and measurements. The only exceptions are the {@link
+ * #STRUCTURAL_FIELDS} and monetary amounts. Amounts keep their values so that totals still add up.
  */
 public final class CanaryBundle {
     /**
@@ -120,8 +120,8 @@ public final class CanaryBundle {
                     || canaries.contains(plain)
                     || WORD.matcher(plain).find();
         }
-        // Integers and booleans need no marker value, because they only count and order entries. Measurements are
-        // decimals, and do need one.
+        // Decimals are measurements, so they must be unique marker values. Integers and booleans are exempt, because
+        // they hold only structural data, such as counts and sequence numbers.
         return !(value instanceof Double) || canaries.contains(value.toString());
     }
 
@@ -200,8 +200,8 @@ public final class CanaryBundle {
     }
 
     /**
-     * Makes a timestamp unique by giving it its own fraction of a second. The second is unchanged, which preserves the
-     * chronological order.
+     * Makes a timestamp unique by giving it a distinct fractional part. The whole seconds are unchanged, which
+     * preserves the chronological order.
      */
     private String timestamp(String text, String second, String zone) {
         String timestamp = shared("moment " + text, number -> second + ".%06d".formatted(number) + zone);

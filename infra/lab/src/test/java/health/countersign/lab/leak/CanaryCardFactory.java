@@ -34,8 +34,9 @@ public final class CanaryCardFactory {
     }
 
     /**
-     * Creates a card for the given parties, and adds an Observation and a Consent. The ids of these two are not secret
-     * from any party, because a party may request proof that an entry exists.
+     * Creates a card for the given parties, and adds an Observation and a Consent. The test does not treat it as a leak
+     * if a party sees the ids of these two resources. Even a party that cannot read an entry may request proof that it
+     * exists.
      */
     public String open(Parties parties) throws Exception {
         String patient = canaries.create(Section.IDENTITY, parties);
@@ -83,8 +84,8 @@ public final class CanaryCardFactory {
     }
 
     /**
-     * Proposes a change that reviewers refuse. The change declares an invented business event, and has field names
-     * chosen by the sender.
+     * Submits an invalid change that reviewers refuse. The change has canaries in unusual places, such as in JSON field
+     * names and in the name of the business event that it declares.
      */
     public void proposeInvalid(String card) throws Exception {
         JsonObject external =

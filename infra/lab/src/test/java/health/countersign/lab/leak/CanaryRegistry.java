@@ -81,8 +81,9 @@ public final class CanaryRegistry {
     }
 
     /**
-     * Returns whether an organization may request a citation (selected fields with their proofs) from a section of a
-     * card. The section's readers may, and so may parties that write claims.
+     * Returns whether an organization may request a citation from a section of a card. A citation discloses selected
+     * fields of an entry, with proofs. It is available to the section's readers and to parties that write insurance
+     * claims.
      */
     public boolean mayCite(OrganizationId requester, Section section, Parties parties) {
         return reads(requester, section, parties)

@@ -79,8 +79,10 @@ public final class CanaryScanner {
     }
 
     /**
-     * Returns the Base64 characters that depend only on these bytes, when they start {@code before} bytes into a
-     * three-byte group.
+     * Returns the text to search for if {@code raw} is part of a longer Base64-encoded value. Characters at either end
+     * are dropped if they also depend on the neighboring bytes.
+     *
+     * @param before the offset, from 0 to 2, at which {@code raw} starts within one of Base64's three-byte groups
      */
     private static byte[] base64(byte[] raw, int before, Base64.Encoder encoder) {
         byte[] shifted = new byte[before + raw.length];
@@ -124,7 +126,7 @@ public final class CanaryScanner {
                 inflated.write(next);
             }
         } catch (IOException truncated) {
-            // Search the data that was inflated before the stream was truncated or became invalid.
+            // The stream is truncated or invalid. Return the bytes inflated so far, so that they are still searched.
         }
         return inflated.toByteArray();
     }

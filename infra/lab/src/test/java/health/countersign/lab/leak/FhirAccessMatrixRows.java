@@ -42,7 +42,7 @@ final class FhirAccessMatrixRows {
      */
     static Map<String, Runnable> rows(EndpointRequests all, EndpointRequests own, Predicate<Section> reads) {
         Map<String, Runnable> rows = new LinkedHashMap<>();
-        rows.put("* /fhir/", () -> {}); // handles CORS and checks the token
+        rows.put("* /fhir/", () -> {}); // this route only handles CORS and checks the access token
         rows.put("GET /fhir/metadata", () -> all.expect(HttpMethod.GET, "/fhir/metadata", 200));
         rows.put(
                 "GET /fhir/.well-known/smart-configuration",

@@ -18,8 +18,9 @@ import java.util.Map;
 import java.util.function.ToIntFunction;
 
 /**
- * The access matrix of caller, section and route for one organization's service. The expected responses are listed here
- * by hand. The service itself reports its routes, and a route without a row here fails the test.
+ * Lists the expected response of one organization's service for each combination of caller, section and route. The list
+ * is written by hand. The test compares it with the routes that the running service reports, and fails if a route is
+ * missing.
  */
 public final class MemberAccessMatrix {
     private static final String CARD = "/v1/cards/%s";
@@ -60,8 +61,8 @@ public final class MemberAccessMatrix {
         this.canaries = canaries;
         this.committedChanges = committedChanges;
         this.callers = callers;
-        rows.put("* *", () -> {}); // limits and tracing, which run before all other handlers and send no response
-        rows.put("* /v1/", () -> {}); // checks the token
+        rows.put("* *", () -> {}); // limits and tracing: these handlers run first and send no response
+        rows.put("* /v1/", () -> {}); // this route only checks the access token
         for (String path : OPEN) {
             rows.put("GET " + path, () -> expectPublic(path));
         }
@@ -110,7 +111,7 @@ public final class MemberAccessMatrix {
     private void addConsortium() {
         String amendments = "/v1/consortium/amendments";
         rows.put("GET " + amendments, () -> expectPublic(amendments));
-        rows.put("* /v1/consortium/status", () -> {}); // allows cross-origin requests
+        rows.put("* /v1/consortium/status", () -> {}); // this route only handles CORS
         for (String path : List.of("/v1/consortium/status", "/v1/consortium/epochs")) {
             rows.put("GET " + path, () -> expectOwn(HttpMethod.GET, path, 200));
         }
@@ -138,8 +139,8 @@ public final class MemberAccessMatrix {
     }
 
     /**
-     * Returns the expected status of an emergency access request with an empty body: 400 if the organization may read
-     * the medical section, otherwise 403.
+     * Returns the status to expect for an emergency access request with an empty body. An organization that may not
+     * read the medical section gets 403. Any other organization gets 400, because the body is invalid.
      */
     private int emergencyStatus() {
         return canaries.reads(service, Section.MEDICAL, Parties.ALL) ? 400 : 403;
@@ -150,7 +151,7 @@ public final class MemberAccessMatrix {
         rows.put(
                 "DELETE /v1/proposals/:change",
                 () -> expectOwn(HttpMethod.DELETE, "/v1/proposals/" + "ab".repeat(32), 404));
-        rows.put("* /v1/trace/:anything", () -> {}); // allows cross-origin requests
+        rows.put("* /v1/trace/:anything", () -> {}); // this route only handles CORS
         rows.put("GET /v1/trace/:anything", this::traces);
     }
 
@@ -198,8 +199,8 @@ public final class MemberAccessMatrix {
     }
 
     /**
-     * Adds the test cases for the anonymized log of who read a card. The services of other parties may fetch this log.
-     * Among the organization's own users, only patients may.
+     * Adds the test cases for the anonymized log of who read a card. Two kinds of callers may fetch this log: the
+     * services of the card's other parties, and this organization's patients. Its other users may not.
      */
     private void anonymizedReads() {
         cardsByParties().forEach((parties, card) -> {
@@ -225,9 +226,11 @@ public final class MemberAccessMatrix {
     }
 
     /**
-     * Adds the test cases for {@code /v1/trace}, which looks up changes by id. A non-party gets an empty list, as for
-     * an unknown id. No case uses an id that is secret from this organization, because failed lookups are written to
-     * its access audit log.
+     * Adds the test cases for {@code /v1/trace}, which looks up changes by id. An organization that is not a party of
+     * the card gets an empty list, as if the id did not exist.
+     *
+     * <p>No case looks up an id that this organization must not know. Even a failed lookup writes the id to the
+     * organization's access audit log, where the test would mistake it for a leak.
      */
     private void traces() {
         for (Change change : committedChanges.samples()) {
@@ -246,8 +249,9 @@ public final class MemberAccessMatrix {
     }
 
     /**
-     * Adds the test cases for fetching a citation (selected fields with their proofs) by change id. Users of other
-     * organizations may also fetch one. If this service does not have the content, it responds with 404.
+     * Adds the test cases for fetching a citation by change id. A citation discloses selected fields of an entry, with
+     * proofs, and users of other organizations may request it too. The expected status is 404 if the service under test
+     * does not have the change's content.
      */
     private void changeCitations() {
         for (Change change : committedChanges.samples()) {
@@ -257,8 +261,8 @@ public final class MemberAccessMatrix {
     }
 
     /**
-     * Adds the test cases for fetching a citation (selected fields with their proofs) by FHIR reference. If this
-     * service does not have the content, it cannot confirm the reference and responds with 409.
+     * Adds the test cases for fetching a citation by FHIR reference, such as {@code Encounter/123}. The service needs
+     * the change's content to confirm the reference, so the expected status is 409 if it does not have that content.
      */
     private void referenceCitations() {
         for (Change change : committedChanges.samples()) {
@@ -271,8 +275,12 @@ public final class MemberAccessMatrix {
     }
 
     /**
-     * Adds the test cases for listing visits. The caller must be allowed to request citations (selected fields with
-     * their proofs) from the medical section. A service that may not read that section responds only to its own users.
+     * Adds the test cases for listing a patient's visits. A request succeeds only if both of these conditions hold:
+     *
+     * <ul>
+     *   <li>The caller may request citations, which disclose selected fields, from the medical section.
+     *   <li>The service's organization may read that section, or the caller is one of its own users.
+     * </ul>
      */
     private void visits() {
         cardsByParties().forEach((parties, card) -> {

@@ -38,7 +38,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Fails if a service has a route, or FHIR declares an interaction, that has no row in {@code route-access.txt}. */
+/**
+ * Checks that {@code route-access.txt} has a row for every HTTP route and for every interaction that the FHIR API
+ * declares.
+ */
 @ExtendWith(VertxExtension.class)
 class RouteAccessTableTest {
     private static final Map<String, String> INTERACTIONS = Map.of(
@@ -58,8 +61,8 @@ class RouteAccessTableTest {
     @Test
     void organizationHasOneRowForEachRouteOfItsOpenApiDocumentAndItsFhirApi(Vertx vertx) throws Exception {
         Set<String> routes = new TreeSet<>(ApiRoutes.documented(MemberApiRouter.document()));
-        // Merge the two routes of each FHIR operation. It is mounted with both $ and %24, because some clients escape
-        // the dollar sign.
+        // Count each FHIR operation only once. Its route is registered twice, with $ and with %24, because some clients
+        // escape the dollar sign.
         ApiRoutes.mounted(fhirRouter(vertx)).forEach(route -> routes.add(route.replace("%24", "$")));
 
         assertThat(routes(Service.ORGANIZATION)).containsExactlyInAnyOrderElementsOf(routes);

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The routes of a running program, as its routers log them at startup. A new route therefore appears here
- * automatically.
+ * The HTTP routes of a running program. They are parsed from the program's startup log, so a newly added route is
+ * picked up automatically.
  *
  * @param port the port that serves the routes
  * @param routes the routes in matching order, such as {@code GET /v1/cards}

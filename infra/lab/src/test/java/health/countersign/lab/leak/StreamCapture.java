@@ -44,8 +44,9 @@ public final class StreamCapture implements AutoCloseable {
     }
 
     /**
-     * Opens both event streams for a caller. It subscribes to all events, and also with a filter that explicitly names
-     * data that the caller may not read.
+     * Opens the WebSocket and the server-sent event stream for a caller, and subscribes to all events on both. The
+     * WebSocket gets a second subscription with {@code filter}, which deliberately asks for data that the caller may
+     * not read.
      */
     public static StreamCapture open(Vertx vertx, URI notification, TestCaller caller, JsonObject filter) {
         StreamCapture streamCapture = new StreamCapture(vertx, caller);

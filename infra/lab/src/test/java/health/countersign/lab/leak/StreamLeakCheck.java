@@ -31,7 +31,10 @@ final class StreamLeakCheck {
         this.committedChanges = committedChanges;
     }
 
-    /** Subscribes as each caller, both to everything and with a filter that names all sections and cards. */
+    /**
+     * Checks which events each caller receives. Each caller subscribes twice: once without a filter, and once with a
+     * filter that explicitly asks for every section and card.
+     */
     void check(List<TestCaller> callers) {
         JsonObject greedy = json(
                 "{sections: ?, cards: ?}",

@@ -42,7 +42,10 @@ public record TestCaller(Kind kind, OrganizationId organization, Optional<String
         String token(OrganizationId organization, Set<String> scopes);
     }
 
-    /** Returns callers of every kind, including each member, for an organization's service. */
+    /**
+     * Returns the callers with which to test an organization's service. They cover every member and every {@link Kind}
+     * of token.
+     */
     public static List<TestCaller> forService(
             OrganizationId service, LocalKeyTokenIssuer issuer, ConsortiumDocument document) {
         return all(
@@ -51,7 +54,10 @@ public record TestCaller(Kind kind, OrganizationId organization, Optional<String
                 document);
     }
 
-    /** Returns callers of every kind, including each member, for the shared notification service. */
+    /**
+     * Returns the callers with which to test the shared notification service. They cover every member and every {@link
+     * Kind} of token.
+     */
     public static List<TestCaller> forNotification(LocalKeyTokenIssuer issuer, ConsortiumDocument document) {
         OrganizationId firstMember = document.organizations().get(0).id();
         return all(

@@ -64,8 +64,8 @@ class WhereIsMyClaimIT {
         colleague.navigate(page.url());
         assertThat(colleague.locator("#detail .facts")).containsText(change);
 
-        // Read the submission time after a search by change id, which shows the event stream's time. A service that had
-        // to resend the change reports a later time.
+        // Search by change id before reading the submission time, so that the page shows the time from the event
+        // stream. The time that the service reports can be later, if the service had to resend the change.
         find(page, change);
         assertThat(page.locator("#found-text")).hasText(change + ": 1 change");
         assertThat(page.locator("#detail details").first()).containsText("signature");

@@ -19,9 +19,9 @@ import java.util.UUID;
 import java.util.regex.Pattern;
 
 /**
- * A test scenario for a patient whose card belongs to the organizations hospice and lab. She lets the organization
- * practice read her card for a while, and later has its medical section erased. The organization ward is not a party,
- * because an attacker has its original keys.
+ * A test scenario in which a patient grants temporary access to her card and later has its medical section erased. The
+ * card's parties are the organizations "hospice" and "lab", and "practice" gets the temporary access. The scenario
+ * leaves out "ward", because the test gives that organization's original keys to an attacker.
  */
 final class ConsentAndErasureScenario {
     private static final Pattern PROPOSED = Pattern.compile("proposed the erasure (\\w+)");
@@ -86,9 +86,9 @@ final class ConsentAndErasureScenario {
     }
 
     /**
-     * Asserts that the organization "practice" cannot read entries written after the consent ended. Before calling it,
-     * amend the consortium document after the last entry. A service that has applied that amendment has also applied
-     * all earlier entries.
+     * Asserts that the organization "practice" cannot read entries written after the consent ended. Before calling this
+     * method, write the entries and then amend the consortium document. The method waits until the practice has applied
+     * that amendment, which proves that a missing entry is not just late.
      */
     void assertPracticeLostAccess() throws IOException {
         consortium.awaitVersion("practice");
@@ -167,8 +167,8 @@ final class ConsentAndErasureScenario {
 
     /**
      * Destroys the old private keys of every organization that held the erased data. Call it once all of them have
-     * rotated their keys. The lab has already lost its old keys. The hospice is restarted to show that a service starts
-     * without them.
+     * rotated their keys. The organization "lab" already lost its old keys earlier in the test. Finally, this method
+     * restarts "hospice" to check that a service can start without its old keys.
      */
     void destroyReplacedKeys() {
         for (String holder : HOLDERS) {

@@ -97,8 +97,8 @@ final class MultiHostConsortium implements AutoCloseable {
     }
 
     /**
-     * Adjusts an organization's generated settings. Management ports are replaced by free ones, because commands
-     * connect to them and the configured ports may be in use.
+     * Adjusts an organization's generated settings for the test. The generated management ports may already be in use,
+     * so they are replaced with free ports that CLI commands can connect to.
      */
     private void completeSettings(String id) throws IOException {
         Files.delete(settings(id, LabProgramKind.NOTIFICATION));
@@ -141,8 +141,8 @@ final class MultiHostConsortium implements AutoCloseable {
     }
 
     /**
-     * Admits a new member and starts its service. The ward proposes the amendment (a new version of the consortium
-     * document). The new member, the ward and the given members sign it.
+     * Admits a new member and starts its service. The organization "ward" proposes the necessary amendment to the
+     * consortium document. It is signed by "ward", the new member and the members in {@code others}.
      */
     void join(String id, String... others) throws IOException {
         prepare(id);
@@ -192,8 +192,8 @@ final class MultiHostConsortium implements AutoCloseable {
     }
 
     /**
-     * Waits until the next version of the consortium document takes effect at the members that stay for the whole
-     * scenario.
+     * Waits until the next version of the consortium document takes effect. Only the members that never leave the
+     * consortium during the test are checked.
      */
     void awaitNextVersion() {
         version++;

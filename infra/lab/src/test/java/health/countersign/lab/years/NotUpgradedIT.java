@@ -38,7 +38,10 @@ class NotUpgradedIT {
     private Path launcher;
     private MultiHostConsortium consortium;
 
-    /** Builds the release in the cache directory that {@code infra/compare} also uses. */
+    /**
+     * Checks out and builds the previous release. The build is cached in a directory shared with the tools in {@code
+     * infra/compare}.
+     */
     @BeforeEach
     void buildTheRelease() {
         String commit = CommandRunner.run(ROOT, "git", "rev-parse", RELEASE).strip();

@@ -38,14 +38,15 @@ class TenYearsIT {
     private ScenarioInfrastructure infrastructure;
     private MemberApiDriver ward;
 
-    /** A card whose parties are the founding organizations and never change. */
+    /** A card shared by the founding organizations. The test never changes its parties. */
     private Card old;
 
     private Card withHistory;
     private Card withoutHistory;
 
     /**
-     * An entry written before its card got a new party without access to the history. The new party must not see it.
+     * An entry that must stay hidden from an organization that becomes a party of its card later. That organization is
+     * added without access to the card's history.
      */
     private String hiddenEntry;
 
@@ -121,7 +122,8 @@ class TenYearsIT {
 
     /**
      * Simulates a key theft and rotates the stolen keys. The attacker submits one card before the rotation and one
-     * after. The first is committed, which proves that only the rotation stops the second.
+     * after. The first card is a control: its commit shows that the attack works, so the second card can fail only
+     * because of the rotation.
      */
     private void keysAreStolen() throws IOException, SQLException {
         StolenKeyAttacker attacker =
@@ -157,8 +159,9 @@ class TenYearsIT {
     }
 
     /**
-     * Simulates the clinic losing its seal key while every batch requires its seal. Nothing is committed until the
-     * members' offline recovery keys seal a new consortium document that replaces the key.
+     * Simulates the clinic losing its seal key. Every batch requires the clinic's seal, so nothing can be committed,
+     * not even the amendment that replaces the key. The members recover by sealing that amendment with their offline
+     * recovery keys.
      */
     private void requiredSealKeyIsLost() throws IOException {
         consortium.awaitVersion("clinic");
@@ -200,7 +203,8 @@ class TenYearsIT {
         consortium.amend("ward", "--remove practice", "hospice", "lab");
         MemberApiDriver expelled = consortium.driver("practice");
         String later = ward.addObservation(withoutHistory);
-        // Start another epoch as a barrier: a service that has applied it has also applied all earlier changes.
+        // Make sure that the expelled practice has caught up before checking what it can see. Once it has applied this
+        // extra amendment, it has also applied all earlier changes.
         consortium.amend("ward", "--policy medical=any(role:medical)", "hospice");
         consortium.awaitVersion("practice");
         assertThat(expelled.get(withoutHistory.path()).body())

@@ -18,8 +18,8 @@ record ChartWarningFormatter(PatientChart chart) {
     private static final String READER_ONLY = "reader-only";
 
     /**
-     * The default warning text. It is printed if the server flags a problem with a card and no specific text exists for
-     * that problem. Examples are a failed verification and a missing attachment.
+     * The warning printed for card problems that have no text of their own, such as a failed verification or a missing
+     * attachment.
      */
     private static final String DEFAULT_TEXT = "some data is missing here or failed verification";
 
@@ -42,9 +42,8 @@ record ChartWarningFormatter(PatientChart chart) {
     }
 
     /**
-     * Returns the warning to print for a problem that the server flagged on a card. The returned entry's key is the
-     * warning's heading, and its value is the warning's text. A message from the server, such as one about a possible
-     * duplicate patient, is used as the text if present.
+     * Returns the heading and text of the warning for a problem that the server flagged on a card. If the server
+     * supplied a message, for example about a possible duplicate patient, that message is the text.
      */
     private static Map.Entry<String, String> row(JsonNode flag) {
         return flag.has("message")

@@ -40,10 +40,10 @@ public record ConsortiumInitializer(ConsortiumDirectoryLayout files, Ed25519 ed2
     }
 
     /**
-     * Records the given Tendermint chain as the consortium's ledger, and returns the resulting consortium. If the
-     * members have not agreed on a chain yet, they all sign the given one.
+     * Records which Tendermint chain the consortium's ledger runs on, and returns the resulting consortium. If no chain
+     * is recorded yet, the given one is added with every member's signature.
      *
-     * @throws CommandFailure if the members have already signed a different chain
+     * @throws CommandFailure if a different chain is already recorded
      */
     public Consortium onChain(Consortium consortium, BlockchainTrustAnchor chain) throws IOException {
         if (consortium.chain().isEmpty()) {
@@ -58,8 +58,8 @@ public record ConsortiumInitializer(ConsortiumDirectoryLayout files, Ed25519 ed2
     }
 
     /**
-     * Creates the consortium in a temporary directory and moves it into place once it is complete. An interruption
-     * therefore never overwrites existing keys.
+     * Creates the consortium's files in a temporary directory, and moves them into place once they are complete.
+     * Existing keys are never overwritten, even if the process is interrupted.
      */
     private Consortium create(FoundingAgreement agreement) throws IOException {
         requireNoLeftovers();

@@ -58,7 +58,7 @@ public final class ConsortiumSettingsWriter {
 
     /**
      * Opens the directory, and creates the consortium and the token issuer if they do not exist yet. If a Tendermint
-     * chain is given, all members sign it as the consortium's ledger.
+     * chain is given, it is recorded as the chain that the ledger runs on, and all members sign that record.
      */
     public static ConsortiumSettingsWriter openOrCreate(
             ConsortiumDirectoryLayout files, FoundingAgreement agreement, Optional<BlockchainTrustAnchor> chain)

@@ -29,8 +29,14 @@ public final class MemberContactResolver {
     private final Map<OrganizationId, Contact> known = new TreeMap<>();
 
     /**
-     * Loads each member's address and the public keys for its access tokens. Amendments to the consortium agreement
-     * take precedence. Next comes the file that the founding members signed, and last come the local settings files.
+     * Loads each member's address and the public keys for its access tokens. The sources are, from highest to lowest
+     * priority:
+     *
+     * <ol>
+     *   <li>amendments to the consortium agreement
+     *   <li>the file that the founding members signed
+     *   <li>the local settings files
+     * </ol>
      */
     public MemberContactResolver(ConsortiumDirectoryLayout files, OrganizationId self, ConsortiumHistory history)
             throws IOException {

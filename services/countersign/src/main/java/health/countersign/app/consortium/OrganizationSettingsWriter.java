@@ -193,9 +193,9 @@ public record OrganizationSettingsWriter(
     }
 
     /**
-     * Returns the organization's ledger settings. The list of ledger nodes starts at a different node for each
-     * organization. An organization prefers its first node, as if it ran that node itself, and uses the others as
-     * fallbacks.
+     * Returns the organization's ledger settings. An organization uses the first ledger node in its list, and falls
+     * back to the others. The list is rotated for each organization, to imitate a setup in which each one runs its own
+     * node.
      */
     private Map<String, Object> ledger(InfrastructureEndpoints endpoints) {
         List<InfrastructureEndpoints.LedgerAddress> nodes = new ArrayList<>(endpoints.ledger());

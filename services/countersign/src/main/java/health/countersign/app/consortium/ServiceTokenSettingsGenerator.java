@@ -33,7 +33,7 @@ final class ServiceTokenSettingsGenerator {
 
     /** The location from which a service reads the other services' public token keys. */
     enum KeySets {
-        /** The service reads copies of the keys in its own folder, so the folder can be moved to another machine. */
+        /** The keys are copied into the service's own folder, so that the folder can be moved to another machine. */
         COPIED,
         /**
          * The service reads each public key from the folder of the organization that owns it. Nothing is copied, so 200

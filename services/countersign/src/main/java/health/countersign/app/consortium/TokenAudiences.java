@@ -25,8 +25,8 @@ public record TokenAudiences(boolean separate, String notification) {
     }
 
     /**
-     * Returns the audience ({@code aud}) values for programs that all run on one machine. Each organization has its
-     * own, except for the notification service, which all organizations share.
+     * Returns the audience ({@code aud}) values for programs that all run on one machine. Each organization's service
+     * has its own audience. The shared notification service uses {@link #COMMON}.
      */
     static TokenAudiences ofOneMachine() {
         return new TokenAudiences(true, COMMON);

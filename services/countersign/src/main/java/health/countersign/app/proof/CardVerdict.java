@@ -62,7 +62,7 @@ public record CardVerdict(
 
     /**
      * Returns report lines about each of the card's changes: who approved the change, and whether the pack has its
-     * content. The lines are not indented, because indentation marks an error in the report.
+     * content. The lines are not indented, because the report indents only errors.
      */
     List<String> evidence() {
         List<String> lines = new ArrayList<>();

@@ -28,16 +28,15 @@ final class PackBlockVerifier {
     private long lastHeight = -1;
 
     /**
-     * A ledger block and the results of checking its signatures.
+     * A ledger block whose signatures were checked against each known Tendermint validator set.
      *
-     * @param flaws the results. The key is a Tendermint chain id with one set of validator nodes. The value is the
-     *     verification error, or empty if those nodes signed the block.
+     * @param flaws for each validator set, the verification error, or empty if that set signed the block
      */
     private record VerifiedBlock(BlockProof proof, Map<BlockchainTrustAnchor, Optional<ProofError>> flaws) {
         /**
-         * Returns why the block failed verification, or empty if it is valid. Each element of {@code allowed} lists a
-         * set of ledger nodes (Tendermint validators). The block is valid if one of these sets signed it. At most one
-         * set can match, because a block names its signers' set.
+         * Returns why the block failed verification, or empty if it is valid. The block must be signed by one of the
+         * {@code allowed} Tendermint validator sets. At most one of them can match, because the block header identifies
+         * the set that signed it.
          */
         Optional<ProofError> flaw(List<BlockchainTrustAnchor> allowed) {
             Optional<ProofError> wrongValidators = Optional.of(ProofError.VALIDATORS);
@@ -60,7 +59,8 @@ final class PackBlockVerifier {
     }
 
     /**
-     * Creates a verifier that knows the ledger's Tendermint validators in every consortium version.
+     * Creates a verifier that checks blocks against the Tendermint validators listed in the consortium's current and
+     * earlier versions.
      *
      * @param latest the consortium's latest epoch; the consortium must specify a Tendermint chain
      */
@@ -102,8 +102,8 @@ final class PackBlockVerifier {
      *
      * @param line the proof as a line of the pack, or empty if it is missing
      * @param version the consortium version in effect at the transaction. Each version lists the ledger nodes that sign
-     *     blocks. The nodes of the previous and next versions are also accepted, because the ledger does not switch
-     *     nodes exactly when an epoch starts.
+     *     blocks. The nodes of the previous and next versions are also accepted, because Tendermint does not switch
+     *     nodes at the exact moment when a lane switches versions.
      */
     Proof verify(Optional<byte[]> line, Transaction tx, int version) {
         if (line.isEmpty()) {

@@ -92,8 +92,10 @@ final class ErasureStatusCommand extends ServiceCommand {
 
     /**
      * Verifies each organization's signed confirmation that it erased the data. The result maps each organization id to
-     * the state of its confirmation. The public keys are fetched after the status report, so they include any newly
-     * rotated key that signed a confirmation.
+     * the state of its confirmation.
+     *
+     * <p>A confirmation in {@code report} may be signed with a new key from a recent rotation. The public keys are
+     * therefore fetched after the report, so that they include such a key.
      */
     private Map<String, ReceiptState> verifyReceipts(ChangeId id, ErasureReportFormatter report) {
         Epoch latest = new ConsortiumApiClient(caller).history().latest();

@@ -127,8 +127,8 @@ public final class ExportCommand extends ServiceCommand {
     }
 
     /**
-     * Adds the patient data of the given cards to the pack. Call this before exporting the ledger transactions. That
-     * order ensures that the pack has the transaction of every exported change.
+     * Adds the patient data of the given cards to the pack. Call this before exporting the ledger transactions.
+     * Otherwise, a change committed between the two steps would be exported without its transaction.
      */
     private void exportContents(Vertx vertx, PackExporter export, NavigableSet<CardId> requested) throws IOException {
         if (requested.isEmpty()) {

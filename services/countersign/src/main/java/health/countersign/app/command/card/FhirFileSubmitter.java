@@ -73,8 +73,8 @@ record FhirFileSubmitter(Console console, CallerOptions caller, boolean onlyCall
     }
 
     /**
-     * Returns a function that gives the submitting organization for each section. The function gives the same result on
-     * every run, so that reimported entries are matched with their earlier versions.
+     * Returns a function that chooses which organization submits each section's entries. The choice must be the same on
+     * every run, or reimported entries would not be matched with their earlier versions.
      */
     private Function<Section, OrganizationId> authors() {
         OrganizationId self = caller.organization();

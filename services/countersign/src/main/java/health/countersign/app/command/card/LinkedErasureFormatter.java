@@ -11,8 +11,8 @@ final class LinkedErasureFormatter {
     private LinkedErasureFormatter() {}
 
     /**
-     * Returns console lines for the erasure report's two optional JSON fields. The field {@code linked} yields one line
-     * for each other card of the same patient. The field {@code flags} yields one line for each warning.
+     * Returns one console line for each of the patient's other cards, and one for each warning. They come from the
+     * erasure report's optional fields {@code linked} and {@code flags}.
      */
     static List<String> lines(JsonObject erasure) {
         return Stream.concat(

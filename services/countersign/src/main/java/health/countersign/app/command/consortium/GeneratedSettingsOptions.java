@@ -38,7 +38,7 @@ final class GeneratedSettingsOptions {
         return ProgramPorts.from(port);
     }
 
-    /** Returns the ports for a directory that holds the given number of organizations. */
+    /** Assigns ports to the programs of the given number of organizations, starting at the configured first port. */
     ProgramPorts ports(int organizations) {
         return ProgramPorts.from(port, organizations);
     }

@@ -27,8 +27,8 @@ import picocli.CommandLine.Parameters;
 
 /**
  * {@code countersign consortium join}: joins an existing consortium. The new organization runs it to sign the amendment
- * (membership change) that admits it. The command also writes the settings of that organization's programs. Founding
- * members use {@code sign} and {@code finish} instead.
+ * that makes it a member. The command also writes the settings of that organization's programs. Founding members use
+ * {@code sign} and {@code finish} instead.
  */
 @Command(
         name = "join",

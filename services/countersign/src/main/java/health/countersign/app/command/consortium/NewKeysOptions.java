@@ -43,7 +43,7 @@ final class NewKeysOptions {
     }
 
     /**
-     * Generates new keys for the organization and adds them to the amendment (consortium update) being drafted. Every
+     * Generates new keys for the organization and adds them to the consortium amendment that is being drafted. Every
      * call generates fresh keys. Keys from earlier calls stay on disk, so that amendments drafted with them can still
      * be signed.
      */

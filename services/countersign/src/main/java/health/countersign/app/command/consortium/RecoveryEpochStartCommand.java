@@ -33,9 +33,9 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * {@code countersign consortium unlock}: starts a new epoch after too many members have lost their batch-signing (seal)
- * keys. A lane enters a new epoch through a ledger transaction, which members normally sign with those keys. This
- * command signs the transaction with the organization's offline recovery key instead.
+ * {@code countersign consortium unlock}: starts a new epoch when too many members have lost their seal keys. Each lane
+ * needs a ledger transaction to enter a new epoch, and members normally sign it with their seal keys. This command
+ * signs it with the organization's offline recovery key instead.
  */
 @Command(
         name = "unlock",
@@ -112,9 +112,9 @@ final class RecoveryEpochStartCommand extends ConsortiumFileCommand {
     }
 
     /**
-     * Returns the amendments (updates of the consortium agreement) that enough members have signed. The result includes
-     * both the amendments in effect and those waiting to take effect. An amendment counts as in effect once lane 0 uses
-     * it, because lane 0 always switches first.
+     * Returns all amendments to the consortium agreement that have enough signatures, whether they are already in
+     * effect or still pending. An amendment counts as in effect once lane 0 uses it, because lane 0 always switches
+     * first.
      */
     private List<AmendmentFile> agreedAmendments(ConsortiumApiClient service, ConsortiumHistory history) {
         return Stream.concat(

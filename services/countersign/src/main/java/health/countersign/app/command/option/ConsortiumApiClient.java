@@ -31,8 +31,8 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * Client for the consortium endpoints of an organization's service. It verifies the signatures on each amendment (new
- * version of the consortium agreement) instead of trusting the service.
+ * Client for the consortium endpoints of an organization's service. It verifies the signatures on each amendment to the
+ * consortium agreement instead of trusting the service.
  */
 public final class ConsortiumApiClient {
     static final String AMENDMENTS = "/v1/consortium/amendments";
@@ -160,8 +160,8 @@ public final class ConsortiumApiClient {
     }
 
     /**
-     * Sends the signatures on a consortium amendment to all members. Returns the amendment with the other members'
-     * signatures added.
+     * Posts a signed amendment to the organization's service, which passes the signatures on to all members. Returns
+     * the amendment with the other members' signatures added.
      */
     public Amendment publish(Amendment amendment) {
         return read(

@@ -62,9 +62,9 @@ final class MembershipTracker {
     }
 
     /**
-     * Returns whether the organization joined after the consortium was founded and has apparently never written to
-     * Kafka. Every running member publishes a report to Kafka for each epoch that it sees. An organization without such
-     * a report is therefore assumed to be new.
+     * Returns whether the organization is a new member that has apparently never written to Kafka. Founding members
+     * never count as new. A running member reports to Kafka each epoch that it sees, so any other organization counts
+     * as new until Kafka has such a report from it.
      */
     boolean isNew(OrganizationId organization) {
         Epoch epoch = inForce();

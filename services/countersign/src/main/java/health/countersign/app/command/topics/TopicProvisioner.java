@@ -14,8 +14,9 @@ import java.util.function.Function;
 import org.apache.kafka.common.KafkaException;
 
 /**
- * Creates a consortium's Kafka topics and ACLs. This code is kept out of the command classes, because every run of the
- * program loads all of them. As a result, {@code countersign verify} can run without the Kafka libraries.
+ * Creates a consortium's Kafka topics and ACLs. This is a separate class so that {@code countersign verify} can run
+ * without the Kafka libraries. Every run of the program loads all command classes, so those classes must not use Kafka
+ * directly.
  */
 final class TopicProvisioner {
     private TopicProvisioner() {}
