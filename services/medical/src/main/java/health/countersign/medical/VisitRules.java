@@ -22,8 +22,8 @@ final class VisitRules {
     private VisitRules() {}
 
     /**
-     * Returns the rule that flags a resource that begins shortly before or after its visit. The maximum distance that
-     * counts as short is configured per resource type.
+     * Returns the rule that flags a resource whose start time is shortly before or after the visit that it references.
+     * {@link #farFromVisit} flags larger gaps. The boundary between the two rules is configured per resource type.
      */
     static ReviewRule outsideVisit(RuleSettings settings) {
         return ReviewRule.perEntry(
@@ -35,7 +35,10 @@ final class VisitRules {
                         .isPresent()));
     }
 
-    /** Returns the rule that flags an entry that begins too far from its visit to have been part of it. */
+    /**
+     * Returns the rule that flags a resource that starts so long before or after its visit that it cannot belong to
+     * that visit.
+     */
     static ReviewRule farFromVisit(RuleSettings settings) {
         return ReviewRule.perEntry(
                 "far-from-visit",

@@ -21,15 +21,15 @@ import java.util.Set;
 /**
  * Settings of the notification service.
  *
- * @param consortium file with the signed consortium document and its annex
+ * @param consortium file with the signed consortium document and the ids of its lanes
  * @param catalogue JSON file that maps codes to the messages shown with refusals; without it, only the codes are shown
  * @param cursorKey key that authenticates cursors and encrypts subscriptions; at least 32 bytes, and the same on all
  *     replicas and across restarts
  * @param window how many notifications (about a kilobyte each) and how many finished changes are held in memory; older
- *     ones are read from the log again
+ *     ones are reread from Kafka
  * @param services the URLs at which browsers reach the organizations' services, such as {@code
- *     https://records.hospital-a.example}; the dashboard queries them for claim identifiers, and events use them to
- *     link to the Provenance of a change
+ *     https://records.hospital-a.example}. The dashboard looks up claim identifiers there. Notifications use these URLs
+ *     to link to the Provenance of a change.
  * @param stream limits and options for subscribers
  * @param webhooks how events are sent to webhook endpoints
  */
@@ -74,8 +74,8 @@ public record NotificationSettings(
     /**
      * Limits and options for subscribers.
      *
-     * @param heartbeat how often a WebSocket is pinged and sent its current position
-     * @param slow how long a subscriber can block waiting data before it is disconnected
+     * @param heartbeat how often the server pings a WebSocket client and sends it the current cursor
+     * @param slow how long a subscriber may leave data unread before the server disconnects it
      * @param session how long a WebSocket lasts before it must authenticate again; also how long a browser's
      *     EventSource can reconnect with the ticket that opened its stream
      * @param connections maximum number of WebSockets and, separately, of SSE streams

@@ -38,7 +38,7 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
 
-/** Wires the notification service: the log, the streams, the webhooks and the dashboard. */
+/** Wires the notification service: the Kafka reader, the notification streams, the webhooks and the dashboard. */
 public final class NotificationVerticle extends VerticleBase {
     private final NotificationSettings settings;
     private final VerticleDependencies platform;

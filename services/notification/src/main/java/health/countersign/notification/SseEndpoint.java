@@ -108,8 +108,9 @@ final class SseEndpoint {
     }
 
     /**
-     * Rejects a request for an SSE stream. If a reconnecting EventSource should try again later, it gets an empty
-     * stream with a retry delay instead of an error. Any status other than 200 would make it give up.
+     * Rejects a request for an SSE stream. A browser's EventSource gives up permanently on any status other than 200.
+     * So if it is reconnecting and the problem is temporary, the response is an empty stream that tells it when to
+     * retry.
      */
     private static void reject(RoutingContext context, Problem problem) {
         if (problem.retryable() && isReconnect(context)) {

@@ -18,19 +18,23 @@ import java.util.Optional;
 record SseEventIdFactory(
         CursorCodec cursors, OrganizationId subscriber, Optional<Ticket> ticket, StreamTicketService tickets) {
     /**
-     * How long an SSE event id that is visible to page scripts authorizes a browser to reconnect. It equals the maximum
-     * lifetime of an access token, because a script could leak the id into a logged URL.
+     * How long a browser can use the SSE event id of a notification to reconnect. The id works as a credential, and a
+     * script on the page could leak it into a URL that gets logged. The id therefore has the same maximum lifetime as
+     * an access token.
      */
     private static final Duration VISIBLE_ID_LIFETIME = Duration.ofMinutes(10);
 
-    /** Returns an event id that page scripts can see. It authorizes a reconnect only for a short time. */
+    /**
+     * Returns the SSE event id to send with a notification. Scripts on the page can read this id, so the browser can
+     * reconnect with it only for a short time.
+     */
     String visibleId(SubscriptionPosition at) {
         return id(at, tickets.now().plus(VISIBLE_ID_LIFETIME));
     }
 
     /**
-     * Returns an event id that only the browser's EventSource sees, not page scripts. It authorizes a reconnect for the
-     * whole session.
+     * Returns an SSE event id with which the browser can reconnect for the whole session. It is meant for the browser's
+     * EventSource, and is never attached to the notifications that the page's scripts receive.
      */
     String hiddenId(SubscriptionPosition at) {
         return id(at, ticket.map(tickets::sessionEnd).orElse(Instant.MAX));

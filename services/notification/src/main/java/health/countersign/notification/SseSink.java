@@ -89,8 +89,8 @@ final class SseSink implements Subscription.Sink {
     }
 
     /**
-     * Sends an SSE event id with which the browser's EventSource can reconnect until its session ends. The ids sent
-     * with notifications also allow a reconnect, but they expire sooner.
+     * Sends a long-lived SSE event id, with which the browser can reconnect until its session ends. It replaces the id
+     * of the last notification, which allows a reconnect only for a short time.
      */
     void sendSessionId() {
         if (sentVisibleId && ids.ticket().isPresent() && isReady()) {

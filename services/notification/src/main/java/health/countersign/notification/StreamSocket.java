@@ -184,7 +184,7 @@ final class StreamSocket {
         return message;
     }
 
-    /** Sends the position of each subscription and pings the client. */
+    /** Pings the client and sends it the current cursor of each of its subscriptions. */
     void heartbeat() {
         if (!isFull()) {
             sinks.values().forEach(sink -> send(sink.positionMessage("heartbeat", sink.progress())));

@@ -70,7 +70,10 @@ final class StreamTicketService {
         return Base64Url.encode(key.encrypt(content.toBuffer().getBytes(), ""));
     }
 
-    /** Returns the ticket if it has not expired and is presented to this replica for the first time. */
+    /**
+     * Uses up a one-time ticket and returns its contents. Returns empty if the ticket has expired or has already been
+     * used on this replica.
+     */
     Optional<Ticket> redeem(String text) {
         Instant now = now();
         used.values().removeIf(end -> !now.isBefore(end));

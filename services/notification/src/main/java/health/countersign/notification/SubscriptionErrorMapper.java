@@ -17,9 +17,8 @@ import java.util.Set;
 /** Maps the failures that prevent a subscription from starting to problem responses. */
 record SubscriptionErrorMapper(CursorCodec cursors) {
     /**
-     * The JSON pointers to the top-level fields of a subscription request. They are used to classify parse errors. An
-     * error at one of these pointers is reported as a malformed request. An error elsewhere is reported as an invalid
-     * filter value.
+     * The JSON pointers to the top-level fields of a subscription request. A parse error in one of these fields is
+     * reported as a malformed request. Any other parse error is reported as an invalid filter value.
      */
     private static final Set<String> REQUEST_POINTERS = Set.of("", "/type", "/id", "/window", "/cursor", "/filter");
 

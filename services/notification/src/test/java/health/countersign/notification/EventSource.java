@@ -102,7 +102,7 @@ final class EventSource implements AutoCloseable {
                 read(lines);
             }
         } catch (IOException lost) {
-            // The caller's loop reconnects.
+            // The connection was lost. The calling loop will reconnect.
         }
     }
 

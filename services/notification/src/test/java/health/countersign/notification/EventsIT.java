@@ -185,8 +185,9 @@ class EventsIT {
     }
 
     /**
-     * The service must reject every query value that the OpenAPI document forbids, and must not report an allowed one
-     * as malformed. An allowed value that names something unknown gets another problem code.
+     * Checks that the service and its OpenAPI document agree on which query values are valid. The service must reject
+     * every value that the document forbids. It may also reject a valid value, for example one that names something
+     * unknown, but not with the problem code {@code malformed}.
      */
     @Test
     void queryValidationMatchesOpenApiDocument() throws Exception {

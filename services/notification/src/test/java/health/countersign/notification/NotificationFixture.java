@@ -273,8 +273,8 @@ final class NotificationFixture implements AutoCloseable {
     }
 
     /**
-     * Publishes the consortium amendment that starts the epoch of {@code next}, and signed statements that the given
-     * lanes have entered that epoch.
+     * Moves the consortium to the epoch of {@code next}. Publishes the amendment and then, for each given lane, a
+     * signed statement that the lane has entered the new epoch.
      */
     void enter(TestMembers next, int... lanes) {
         append(Topic.CONSORTIUM, 0, new Event.AmendmentSigned(next.amendment()));

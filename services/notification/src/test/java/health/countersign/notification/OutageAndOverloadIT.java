@@ -58,7 +58,8 @@ class OutageAndOverloadIT {
         listener.socket().resume();
 
         assertThat(listener.closed().get(120, TimeUnit.SECONDS)).isEqualTo((short) 1013);
-        // The server stops reading from a client that does not read, so later subscriptions were never created.
+        // Some subscribe requests were never processed, because the server stops reading from a client that has stopped
+        // reading. So expect a "closing" message only for each confirmed subscription.
         assertThat(listener.messages("closing"))
                 .isNotEmpty()
                 .hasSameSizeAs(listener.messages("subscribed"))
@@ -116,7 +117,10 @@ class OutageAndOverloadIT {
         resumed.close();
     }
 
-    /** Simulates a power failure: new records reuse the offsets of records that were delivered and then lost. */
+    /**
+     * Simulates a power failure in which the broker loses records that a subscriber has already received. New records
+     * reuse the lost offsets, and must still be delivered.
+     */
     @Test
     void deliversRecordsThatReuseTruncatedOffsets() throws Exception {
         RecordingWebSocket live = fixture.listen(TestMembers.RIVERSIDE, "?cursor=now");

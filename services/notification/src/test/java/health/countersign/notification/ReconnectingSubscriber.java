@@ -27,7 +27,7 @@ final class ReconnectingSubscriber {
         this.cursor = cursor;
     }
 
-    /** Returns the cursor after everything that the service has read. */
+    /** Returns a cursor that points just past the last event that the service has read from Kafka. */
     static String now(NotificationFixture fixture) {
         RecordingWebSocket listener = fixture.listen(TestMembers.RIVERSIDE, "?cursor=now");
         until(() -> !listener.messages("subscribed").isEmpty());

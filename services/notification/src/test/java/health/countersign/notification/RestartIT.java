@@ -15,7 +15,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Checks that a restarted process reads only the records that the latest notifications need, and older ones on demand.
+ * Checks that a restarted service rereads only enough of Kafka to rebuild its latest notifications. It reads older
+ * records only when a subscriber asks for them.
  */
 @LongRunning
 class RestartIT {

@@ -78,7 +78,7 @@ public record TestMembers(TestEpoch members) {
         return members.amendment();
     }
 
-    /** Returns an organization's signed statement that the lane has entered this object's epoch. */
+    /** Returns an organization's signed statement that the lane has entered the epoch of this test consortium. */
     public Event entered(int lane) {
         return new EpochEntered(members.witness(lane, ST_MARY));
     }

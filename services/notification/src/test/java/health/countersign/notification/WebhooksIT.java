@@ -47,8 +47,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Tests webhooks on a real Kafka broker. Delivery attempts never time out here, so a test fails if an unresponsive
- * endpoint delays the others.
+ * Tests webhooks on a real Kafka broker. The delivery timeout is so long that it never expires during a test. If an
+ * unresponsive endpoint held up other endpoints, their events would therefore never arrive, and the test would fail.
  */
 class WebhooksIT {
     /** The number of notifications for one change: submitted, approved twice, decided, sealed, committed. */

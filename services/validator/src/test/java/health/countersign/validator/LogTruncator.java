@@ -68,9 +68,9 @@ final class LogTruncator {
     }
 
     /**
-     * Makes the changelog drop its tombstones, as it does after days.
+     * Forces Kafka to remove the changelog's tombstones now, which normally takes days.
      *
-     * @param write changes the state, because Kafka does not compact without new writes
+     * @param write an action that causes a write to the changelog. Kafka does not compact a topic without new writes.
      */
     void loseTombstones(Runnable write) {
         set(new ConfigResource(ConfigResource.Type.BROKER, ""), Map.of("log.cleaner.backoff.ms", "100"));

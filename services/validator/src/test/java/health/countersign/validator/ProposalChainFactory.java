@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Builds the proposals for whole cards, each depending on earlier ones without waiting for their commit. */
+/**
+ * Builds sequences of proposals that create a card and fill it. Later proposals depend on earlier ones, but can be sent
+ * before those are committed.
+ */
 final class ProposalChainFactory {
     private static final Duration DEADLINE = Duration.ofHours(1);
 

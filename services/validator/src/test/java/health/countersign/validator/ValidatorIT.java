@@ -73,7 +73,7 @@ class ValidatorIT {
             RunningService one = fixture.validator("one");
             fixture.awaitCommitted(before);
             List<Proposal> more = commitFollowUps(fixture, before, before.get(2));
-            // A second validator restores its state from the new log alone.
+            // A second validator has no local state, and must restore it from the recreated Kafka topics alone.
             await(one.stop());
             fixture.validator("two");
             commitFollowUps(fixture, before, more.get(1));
@@ -97,8 +97,8 @@ class ValidatorIT {
     }
 
     /**
-     * The validator must discard its local state if, while it was down, another validator ran and Kafka removed the
-     * tombstones from the changelog.
+     * A validator is down while another one keeps working. Kafka then removes the changelog's tombstones. When the
+     * first validator restarts, it cannot tell which entries were deleted, so it must discard its local state.
      */
     @Test
     void discardsLocalStateAfterTombstonesExpire() {

@@ -90,8 +90,8 @@ public record PackVerifier(PackReader pack, SignatureVerifier signatures, Option
             new PackLaneVerifier(0, consortium.lanes().get(0), verifier, Set.of(), true)
                     .verify(lines, Optional.empty(), proofs, () -> {});
         } catch (MalformedPackException truncated) {
-            // Ignore a malformed file for lane 0 during this search for epochs. The error is reported later if lane 0
-            // itself is verified. The other lanes are verified with the epochs found so far.
+            // The file of lane 0 is malformed. Stop searching it for epochs, and verify the other lanes with the epochs
+            // found so far. The malformed file is reported later, if lane 0 is one of the lanes to verify.
         }
     }
 

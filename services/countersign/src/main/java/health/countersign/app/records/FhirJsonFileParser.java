@@ -66,8 +66,8 @@ final class FhirJsonFileParser {
     }
 
     /**
-     * Returns the offset at which a run of characters ends. The run starts at {@code from}. If {@code space} is true,
-     * the run is whitespace. Otherwise it is the rest of the line.
+     * Scans forward from the offset {@code from} and returns the offset at which it stops. If {@code space} is true, it
+     * stops at the first character that is not whitespace. Otherwise it stops at the end of the line.
      */
     private int end(int from, boolean space) {
         int end = from;

@@ -37,8 +37,8 @@ final class FullUrlGenerator {
     }
 
     /**
-     * Returns a hash of all entries in a file. The hash is part of the fullUrl that is generated for a Patient without
-     * an id. As a result, two identical Patient resources count as different patients if their files differ.
+     * Returns a hash of all entries in a file. When a Patient has no id, this hash goes into its generated fullUrl. Two
+     * identical Patient resources therefore count as two people if they come from files with different contents.
      */
     private String fileDigest(String name) {
         return fileDigests.computeIfAbsent(

@@ -18,7 +18,8 @@ public final class ReasonCounts {
     }
 
     /**
-     * Returns one line per reason, for example {@code 3  its type is not supported: Slot (such as entry 2 of a.json)}.
+     * Returns one line per reason. A line has the number of entries, the reason and an example entry, as in {@code 3
+     * its type is not supported: Slot (such as entry 2 of a.json)}.
      */
     public Stream<String> lines() {
         return counts.entrySet().stream().map(reason -> line(reason.getKey(), reason.getValue()));

@@ -94,8 +94,8 @@ final class BatchBundle {
     }
 
     /**
-     * Returns the bytes of a resource as they appear in its input file, with one exception. A reference is rewritten if
-     * the server could not resolve it from this Bundle.
+     * Returns the JSON to send for a resource. The bytes are copied from the input file. Only references that the
+     * server would be unable to resolve are rewritten.
      */
     private byte[] resource(ResourceWithAuthor each, Map<SourceResource, StoredLocation> locations) {
         byte[] body = each.entry().body().array();

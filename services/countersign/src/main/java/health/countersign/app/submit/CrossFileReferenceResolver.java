@@ -39,8 +39,8 @@ final class CrossFileReferenceResolver {
     }
 
     /**
-     * Finds the folders in which two files use the same id for different resources. Every other folder is treated as a
-     * single export, whose files can reference each other's resources by id.
+     * Finds the folders that cannot be treated as a single export. Normally, the files in a folder can reference each
+     * other's resources by id. That does not work if two of the files use the same id for different resources.
      */
     private void findConflictingFolders(List<SourceEntry> entries) {
         Map<String, SourceEntry> first = new HashMap<>();
@@ -94,9 +94,9 @@ final class CrossFileReferenceResolver {
     }
 
     /**
-     * Records the source FHIR server of a referenced resource, because that resource might not name its server. The
-     * server's URL is taken from an absolute reference. For a relative reference, it is taken from the fullUrl of the
-     * referencing entry.
+     * Records which FHIR server a reference points to, because the referenced resource might not state where it came
+     * from. An absolute reference contains the server's URL. A relative reference points to the server in the fullUrl
+     * of {@code from}.
      */
     private void recordServer(SourceEntry from, String text) {
         Matcher address = ADDRESS.matcher(text);

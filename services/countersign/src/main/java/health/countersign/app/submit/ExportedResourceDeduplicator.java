@@ -15,9 +15,10 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Merges the versions of a resource that appears in several exports, such as nightly files. Like the server, it matches
- * versions by id, patient and clinical code. Without merging, a repeated import would look like a request to restore an
- * older version.
+ * Combines the copies of a resource from several exports, such as nightly files, into one resource with several
+ * versions. Otherwise, importing the files a second time would send the old copies again, and the server would take
+ * them as requests to restore old versions. Like the server, this class matches copies by id, patient and clinical
+ * code.
  */
 final class ExportedResourceDeduplicator {
     private final Map<String, List<SourceResource>> byName = new HashMap<>();
@@ -58,8 +59,8 @@ final class ExportedResourceDeduplicator {
     }
 
     /**
-     * Returns whether two resources are about the same patients. Two resources without a subject match only if their
-     * type is not patient-specific, such as Practitioner.
+     * Returns whether two resources are about the same patients. If neither names a patient, the result is true only
+     * for a type such as Practitioner, which never belongs to a patient.
      */
     private boolean hasSameSubjects(SourceResource other, SourceResource item) {
         Set<Object> people = subjects(item);

@@ -120,8 +120,8 @@ final class PatientGroupSubmitter {
     }
 
     /**
-     * Waits until the organization {@code author} has received this import's earlier changes from the other
-     * organizations. Before that, {@code author} cannot submit entries that reference the resources in those changes.
+     * Waits until {@code author} has received the changes that this import has already submitted through other
+     * organizations. An organization cannot reference a resource that it has not received yet.
      */
     private Future<Void> awaitOthersChanges(OrganizationId author) {
         List<Future<String>> lookups = changes.entrySet().stream()

@@ -109,8 +109,8 @@ final class PatientGrouper {
             }
         }
         groups.values().forEach(placed::addAll);
-        // Group the remaining resources, which no patient's data references. If a resource's file has exactly one group
-        // of patients, the resource joins that group. Otherwise the file's remaining resources form their own group.
+        // Find a group for each resource that no patient's data references. If all patients in the resource's file are
+        // in one group, add the resource to that group. Otherwise, put the file's leftover resources into a new group.
         Map<String, Set<SourceResource>> rest = new LinkedHashMap<>();
         items.stream().filter(item -> !placed.contains(item)).forEach(item -> {
             String file = item.latest().file();

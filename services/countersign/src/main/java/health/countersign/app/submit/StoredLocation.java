@@ -14,8 +14,8 @@ record StoredLocation(CardId card, String type, String id) {
     /**
      * Determines where an entry was stored, based on the FHIR server's response.
      *
-     * @param name the {@code Type/id} in the response. This id can differ from the entry's id on its card. If another
-     *     entry already uses that id, the server responds with a derived, globally unique id.
+     * @param name the {@code Type/id} in the response. Normally it contains the id that the entry has on its card. If
+     *     another entry has the same id, the server returns a globally unique id derived from it instead.
      * @param sent the entry's id in the input file
      */
     static StoredLocation of(CardId card, String type, String name, String sent) {

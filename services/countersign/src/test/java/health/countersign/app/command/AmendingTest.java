@@ -335,7 +335,10 @@ class AmendingTest {
         assertThat(directory.wrappingKeys()).hasSize(3).doesNotContain(before.get(2));
     }
 
-    /** Stubs the status response. In it, the clinic's keys have been in force since timestamp 1,000. */
+    /**
+     * Stubs the response to {@code GET /v1/consortium/status}. The response reports that the clinic's current keys took
+     * effect at timestamp 1000.
+     */
     private void stubStatus(String organization, int laneVersion, int oldestUndecided) {
         service.overrides.put("/v1/consortium/status", """
                 {"organization": "%s", "lanes": [{"version": 3}, {"version": %d}], "waiting": [{"since": %d}],

@@ -62,8 +62,8 @@ final class AmendedConsortiumFixture {
     }
 
     /**
-     * Adds changes to the card in each consortium version. One change stays pending across two epochs, and another
-     * makes the newly joined member a party of the card.
+     * Amends the consortium twice, and adds changes to the card along the way. One change is proposed in version 1 but
+     * not committed until version 3. Another change makes the newly joined member a party of the card.
      */
     AmendedConsortiumFixture withHistory() {
         enterSecond().lane.add(addition(SECOND, HOSPITAL_B), addition(SECOND, CLINIC));

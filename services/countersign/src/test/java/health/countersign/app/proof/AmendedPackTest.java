@@ -133,8 +133,9 @@ class AmendedPackTest {
     }
 
     /**
-     * Checks that the ledger may switch its Tendermint validators one consortium version early or late. The five
-     * transactions of lane 0 fall in versions 1, 1, 2, 3 and 4. Version 3 lists the new validator.
+     * Checks that verification tolerates a ledger that replaces its Tendermint validators one consortium version too
+     * early or too late. In this test, version 3 of the consortium document introduces the new validator. Lane 0 has
+     * five transactions, which belong to versions 1, 1, 2, 3 and 4.
      */
     @ParameterizedTest
     @CsvSource({"0, 5", "1, 1", "2, 0", "3, 0", "4, 0", "5, 1"})
@@ -230,7 +231,10 @@ class AmendedPackTest {
                 "[]");
     }
 
-    /** Appends one corrupted transaction for each pair of a search string and its replacement. */
+    /**
+     * Appends corrupted copies of the batch to the lane, each in its own transaction. {@code pairs} alternates between
+     * a string to find in the batch's JSON and its replacement. Each pair produces one copy.
+     */
     private static void corrupt(TestLaneBuilder lane, Batch batch, String... pairs) {
         for (int i = 0; i < pairs.length; i += 2) {
             String text = CanonicalJson.text(batch.tree());

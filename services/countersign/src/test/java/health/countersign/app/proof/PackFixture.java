@@ -183,7 +183,7 @@ public final class PackFixture {
         return new Refusal(change, name, reasons, members.key(name, "approval").sign(bytes));
     }
 
-    // ---- lanes and packs --------------------------------------------------------------------------------------------
+    // ---- lanes and packs ----
 
     /**
      * Returns a lane's transactions, with one sealed batch for each given change. The changes are not validated, which
@@ -198,8 +198,8 @@ public final class PackFixture {
     }
 
     /**
-     * Returns the lane's next sealed transaction. It contains the given change, and refusals that arrived after their
-     * own changes were batched.
+     * Returns a sealed transaction that adds the given change to the lane. It also carries the refusals in {@code
+     * late}, which are refusals of changes in earlier batches.
      */
     Transaction next(List<Transaction> chain, EndorsedChange change, Refusal... late) {
         String head = chain.get(chain.size() - 1).id();

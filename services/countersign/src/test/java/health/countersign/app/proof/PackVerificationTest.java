@@ -183,8 +183,9 @@ class PackVerificationTest {
     }
 
     /**
-     * Verifies two packs and returns both exit codes. The first run uses the given text as the trusted consortium file,
-     * where an invalid file is a usage error. The second run embeds the text in the pack.
+     * Runs pack verification twice with the given text as a consortium file, and returns both exit codes. The first run
+     * passes the text as the user's trusted consortium file, so invalid text is a usage error. The second run puts the
+     * text inside the pack.
      */
     private static List<Integer> exitCodesWith(String consortium) throws Exception {
         Path file = Files.writeString(directory.resolve("edited.json"), consortium);
@@ -253,8 +254,8 @@ class PackVerificationTest {
     }
 
     /**
-     * Checks that a pack can be verified without the Kafka libraries, which auditors do not have. This could break
-     * easily, because all command classes are loaded on every run.
+     * Checks that a pack can be verified without the Kafka libraries, which auditors do not have. The CLI loads the
+     * classes of all commands at startup, so a Kafka dependency in any command could break verification.
      */
     @Test
     void verifyingNeedsNoKafka() throws Exception {

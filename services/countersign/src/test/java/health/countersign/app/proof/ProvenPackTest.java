@@ -245,7 +245,10 @@ class ProvenPackTest {
                 }));
     }
 
-    /** Parses JSON into a tree whose top-level object, commit and votes are mutable. */
+    /**
+     * Parses JSON into a map that a test can modify. The nested {@code commit} object and its {@code votes} list can be
+     * modified too.
+     */
     @SuppressWarnings("unchecked")
     private static Map<String, Object> tree(byte[] json) {
         Map<String, Object> tree = new TreeMap<>((Map<String, Object>) StrictJson.read(json, JsonLimits.BODY));
@@ -266,7 +269,10 @@ class ProvenPackTest {
         Collections.swap(votes(block), 0, 1);
     }
 
-    /** Removes Tendermint validator votes from the block until {@code missing} of its four votes are absent. */
+    /**
+     * Removes Tendermint validator votes from the block. {@code missing} is how many of the four votes should be absent
+     * afterward.
+     */
     private static void dropVotes(Map<String, Object> block, int missing) {
         List<Object> votes = votes(block);
         for (int i = 0; Collections.frequency(votes, null) < missing; i++) {

@@ -28,7 +28,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Reviews a resource that is proposed for a card with the rules of a hospital, a billing office and an insurer. */
+/** Runs the review rules of a hospital, a billing office and an insurer on a proposed resource. */
 final class RuleSetRunner {
     private static final Set<Section> ALL = EnumSet.allOf(Section.class);
     private static final Set<Section> NOT_MEDICAL = EnumSet.complementOf(EnumSet.of(Section.MEDICAL));

@@ -65,9 +65,9 @@ public record DeliveryResult(
     }
 
     /**
-     * Runs the next step of a message's delivery, and combines that step's result with this one. The step is skipped if
-     * this result is {@code blocking}, which means that later messages must wait. The combined result lists the
-     * resources of both steps. It counts as delivered only if both steps succeeded.
+     * Runs the next step of delivering a message, and returns the combined result of both steps. The combined result
+     * lists the resources of both, and counts as delivered only if both succeeded. If this result is {@code blocking},
+     * the next step does not run.
      */
     public Future<DeliveryResult> then(Supplier<Future<DeliveryResult>> next) {
         if (blocking) {

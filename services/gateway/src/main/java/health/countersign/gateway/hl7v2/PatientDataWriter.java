@@ -85,9 +85,9 @@ record PatientDataWriter(FhirServer fhir, PatientUpdate subject, String organiza
     }
 
     /**
-     * Writes only the clinical data of an HL7 v2 message whose Patient update was refused. The data is written only if
-     * the message's demographics clearly match the stored Patient. The message stays marked as refused, so that an
-     * operator notices that the Patient was not updated.
+     * Writes the clinical data of an HL7 v2 message after the message's update to the Patient was refused. Nothing is
+     * written unless the demographics in the message clearly match the stored Patient. Either way, the message is
+     * marked as refused, so that an operator notices that the Patient was not updated.
      */
     private Future<DeliveryResult> withoutUpdate(ObjectNode patient, List<ObjectNode> stored, String cause) {
         DeliveryResult refusal = DeliveryResult.refused(

@@ -62,9 +62,9 @@ record PatientMatch(Optional<ObjectNode> patient, Optional<String> conflict) {
     }
 
     /**
-     * Selects one of the stored Patients that have the HL7 v2 message's first patient identifier. Patients whose
-     * demographics contradict the message are excluded. Any such exclusion makes the match stricter: the selected
-     * Patient's name must then equal the name in the message.
+     * Chooses among the stored Patients that have the first patient identifier in the HL7 v2 message. A Patient is
+     * ruled out if its demographics contradict the message. If any Patient is ruled out, another one is chosen only if
+     * its name matches the name in the message.
      */
     private static PatientMatch byFirstIdentifier(PatientUpdate update, List<ObjectNode> addressed) {
         ObjectNode sent = update.patient().create();
@@ -91,8 +91,9 @@ record PatientMatch(Optional<ObjectNode> patient, Optional<String> conflict) {
     }
 
     /**
-     * Selects a stored Patient by one of the HL7 v2 message's secondary identifiers. A Patient is skipped if it has a
-     * different value in the system of the message's primary identifier. Such a Patient is a separate registration.
+     * Selects a stored Patient by the HL7 v2 message's other identifiers, after the first identifier matched nobody.
+     * Patients that were registered separately are skipped. For example, if the first identifier is a hospital's record
+     * number 123, a Patient with that hospital's record number 456 is skipped.
      */
     private static PatientMatch byOtherIdentifier(PatientUpdate update, List<ObjectNode> candidates) {
         ObjectNode sent = update.patient().create();

@@ -56,9 +56,14 @@ final class UpdateBundleBuilder {
     }
 
     /**
-     * Returns the ids under which a resource might already be stored. The first id is derived from {@link
-     * ResourceUpdate#key}. An Observation has two more ids, because a lab test can be repeated. One is derived from the
-     * test and its effective time. The other is the id that the first result of that test gets.
+     * Returns the ids under which a resource might already be stored. Most resources have one possible id. An
+     * Observation has three, because a lab test can be repeated:
+     *
+     * <ol>
+     *   <li>The id derived from {@link ResourceUpdate#key}, as for any other resource.
+     *   <li>The id for a repeat of the test, derived from the test and its effective time.
+     *   <li>The id for the first result of the test.
+     * </ol>
      */
     static List<String> ids(String patient, ResourceUpdate entry) {
         String id = id(patient, entry.type(), entry.key());

@@ -139,7 +139,7 @@ public final class Journal {
     /**
      * Records the result of a delivery attempt, unless the message has been erased in the meantime.
      *
-     * @param pause the delay before the next attempt, if the message is waiting
+     * @param pause the delay before the next attempt, if the delivery will be retried
      * @param blocking whether later messages about the same patient continue to wait for this one
      */
     public Future<Void> recordAttempt(

@@ -34,9 +34,8 @@ record MessageRepository(JournalDatabase file, JournalCipher key, InstantSource 
                     clock.millis());
         } else if (existing.get().state() == MessageState.REJECTED
                 && incoming.rejection().isEmpty()) {
-            // Erase the stored copy of this message, so that the message is stored again at the end of the queue. The
-            // gateway rejected that copy earlier, but now accepts the message because of new settings or a newer
-            // release.
+            // The gateway rejected this same message earlier, but accepts it now because of new settings or a newer
+            // release. Erase the rejected copy, and store the message again at the end of the queue.
             erase(existing.get());
             file.update("DELETE FROM messages WHERE id = ?", id);
             return store(format, incoming);

@@ -26,8 +26,8 @@ public enum MessageState {
     DISCARDED;
 
     /**
-     * Returns whether a message in this state blocks the delivery of later messages about the same patient. The result
-     * of a delivery attempt can still mark an individual message as non-blocking.
+     * Returns whether a message in this state normally holds up later messages about the same patient. A delivery
+     * result can override this for a single message and let the later ones through.
      */
     public boolean isBlocking() {
         return this == QUEUED || this == WAITING || this == REFUSED;

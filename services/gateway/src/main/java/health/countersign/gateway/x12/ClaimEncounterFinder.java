@@ -63,8 +63,9 @@ record ClaimEncounterFinder(MemberServiceConnection service, X12Settings setting
     }
 
     /**
-     * Returns the cards of the Patients that match a claim. The map's key is a card id, and the value is the Patient
-     * id. The cards are not looked up by patient identifier, because twins can share one.
+     * Finds the card of each Patient that matches a claim, and returns a map from card id to Patient id. A card is
+     * found through the change that wrote the Patient. Searching by patient identifier would be unsafe, because twins
+     * can share an identifier.
      */
     private Future<Map<String, String>> cards(List<MatchedPatient> patients) {
         Map<String, String> cards = new LinkedHashMap<>();

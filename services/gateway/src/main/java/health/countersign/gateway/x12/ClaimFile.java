@@ -18,8 +18,8 @@ import java.util.stream.Stream;
  * A parsed file of X12 claims.
  *
  * @param problems the errors that reject the whole file, a functional group or a transaction set
- * @param messages the messages for the gateway to store, one per claim, in order. If there are problems, a final
- *     message represents the whole file.
+ * @param messages the messages for the gateway to store, one per claim, in order. If {@code problems} is not empty, the
+ *     list ends with an extra message for the file as a whole.
  */
 record ClaimFile(List<FunctionalGroup> parts, List<String> problems, List<IncomingMessage> messages) {
     static final int MAX_CLAIMS = 5_000;
@@ -128,8 +128,8 @@ record ClaimFile(List<FunctionalGroup> parts, List<String> problems, List<Incomi
                     claim.group().header().get(6),
                     claim.bht().get(3),
                     claim.claimLevel().first("REF", "D9").get(2));
-            // Store the claim without patient identifiers, so that an undeliverable claim does not block later claims
-            // for the same patient. Senders usually fix such a claim by sending a new one with the same claim number.
+            // Do not tag the message with patient identifiers. With them, an undeliverable claim would hold up the
+            // patient's later claims. Those usually include the sender's fix: a new claim with the same claim number.
             messages.add(new IncomingMessage(
                     content,
                     claim.isInstitutional() ? "837I" : "837P",

@@ -105,8 +105,8 @@ final class GatewayFixture {
     }
 
     /**
-     * Starts a wait that ignores exceptions of other threads. A worker of the previous test can finish after its Vert.x
-     * instance has closed, and Awaitility would report that as a failure of the current test.
+     * Returns an Awaitility builder that ignores uncaught exceptions in other threads. A worker thread of the previous
+     * test can throw after its Vert.x instance has closed. By default, Awaitility would then fail the current test.
      */
     static ConditionFactory await() {
         return Awaitility.await().dontCatchUncaughtExceptions();

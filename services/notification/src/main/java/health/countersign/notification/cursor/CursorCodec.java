@@ -14,17 +14,22 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Encodes a subscription position as an opaque string (a cursor) and decodes it.
+ * Converts a subscription position to and from an opaque string, called a cursor. A cursor contains, in this order:
  *
- * <p>A cursor starts with its format version and 8 bytes that identify the Kafka log. Variable-length integers follow:
- * the sequence number, the lane count, the offsets, and the earlier offsets from which pending changes are reread. If a
- * browser opened the stream with a one-time ticket, an expiry time and 16 bytes that identify the ticket follow. Next
- * comes the append time, in seconds, of the latest delivered event. The last 16 bytes are an HMAC-SHA256 over all of
- * this, the consortium and the subscriber. A cursor therefore cannot be forged, modified, or used by another
- * organization or in another consortium.
+ * <ol>
+ *   <li>The format version.
+ *   <li>8 bytes that identify the Kafka log. Format version 1 lacks them.
+ *   <li>The position, as variable-length integers: the sequence number, the lane count, the offsets, and the earlier
+ *       offsets from which pending changes are reread.
+ *   <li>Only if a browser opened the stream with a one-time ticket: an expiry time, and 16 bytes that identify the
+ *       ticket.
+ *   <li>The Kafka append time of the latest delivered event, in seconds. Earlier releases do not write it, and read
+ *       only the position.
+ *   <li>16 bytes of an HMAC-SHA256 over all of the above, the consortium and the subscriber.
+ * </ol>
  *
- * <p>Earlier releases read only the position and do not write the append time. Format version 1 does not identify the
- * log.
+ * <p>Because of the HMAC, a cursor cannot be forged, modified, or used by another organization or in another
+ * consortium.
  */
 public final class CursorCodec {
     private static final int VERSION = 2;

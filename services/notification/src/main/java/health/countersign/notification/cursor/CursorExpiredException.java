@@ -26,7 +26,7 @@ public final class CursorExpiredException extends RuntimeException {
         return gaps;
     }
 
-    /** Moves the position past all gaps. */
+    /** Moves the subscriber's position past all offset ranges that Kafka has deleted. */
     public void skip(SubscriptionPosition position) {
         gaps.forEach(gap -> position.lane(gap.lane().lane()).skip(gap.lane().topic(), gap.until()));
     }

@@ -6,9 +6,9 @@ import health.countersign.notification.event.PositionedNotification;
 import health.countersign.platform.log.Topic;
 
 /**
- * A subscriber's position in one lane. It holds the first undelivered position in each of the five Kafka topics that a
- * change passes through. Each topic is delivered in order, so these positions show exactly what was delivered, however
- * the topics were interleaved.
+ * Tracks how far a subscriber has read in one lane. A lane's events are spread over five Kafka topics. For each topic,
+ * this class stores the position of the first undelivered notification. That is enough to tell exactly what was
+ * delivered, because each topic is delivered in order, no matter how the topics are interleaved.
  */
 public final class LaneOffsets {
     private final long[] offsets;
@@ -61,7 +61,7 @@ public final class LaneOffsets {
         indexes[topic] = position.index() + 1;
     }
 
-    /** Rewinds to just before the notification. */
+    /** Moves the subscriber's position back, so that the given notification counts as undelivered. */
     public void rewindBefore(PositionedNotification positioned) {
         EventPosition position = positioned.notification().eventPosition();
         int topic = LifecycleTopics.index(position.topic());

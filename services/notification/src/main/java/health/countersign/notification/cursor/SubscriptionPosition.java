@@ -67,8 +67,8 @@ public final class SubscriptionPosition {
     }
 
     /**
-     * Sets the Kafka append time of the latest delivered event, unless a later time is already stored. The given time
-     * is an upper bound, so the event may be older.
+     * Records that no event delivered so far was appended to Kafka after the given time. Does nothing if a later time
+     * is already recorded.
      */
     public SubscriptionPosition upTo(Instant time) {
         latest = time.isAfter(latest) ? time : latest;
@@ -93,14 +93,14 @@ public final class SubscriptionPosition {
         return latest;
     }
 
-    /** Rewinds after the log truncated a partition at the given offset. */
+    /** Moves this position back after Kafka has truncated a partition at the given offset. */
     public void truncate(TopicLane lane, long from) {
         lane(lane.lane()).truncate(lane.topic(), from);
     }
 
     /**
-     * Returns the offset from which a partition must be reread to resume from this position. It can lie before the
-     * position, because pending changes must be read again.
+     * Returns the offset at which to start reading a partition when the subscription resumes. The offset can point to
+     * records that were already delivered. They are read again to rebuild the state of changes that are still pending.
      */
     public long lookback(TopicLane lane) {
         return lanes.get(lane.lane()).lookback()[LifecycleTopics.index(lane.topic())];

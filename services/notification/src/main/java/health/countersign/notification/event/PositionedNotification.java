@@ -1,8 +1,8 @@
 package health.countersign.notification.event;
 
 /**
- * A notification with the offsets of its lane at the time it was emitted. The arrays are shared and must not be
- * modified.
+ * A notification, together with the Kafka offsets that had been reached in its lane's topics when it was emitted. The
+ * offset arrays are shared and must not be modified.
  */
 public final class PositionedNotification {
     private final Notification notification;

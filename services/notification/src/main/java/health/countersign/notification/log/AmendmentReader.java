@@ -72,8 +72,8 @@ final class AmendmentReader {
     }
 
     /**
-     * Opens the Kafka reader of the amendments topic, if it is not open yet. Also reopens a reader that failed because
-     * its offset no longer exists. This is safe, because reading an event twice has no effect.
+     * Starts reading the amendments topic, unless a reader is already running. If the previous reader failed because
+     * its offset no longer exists, a new one starts from the beginning. Reading an event twice does no harm.
      */
     private Future<Void> open() {
         if (opening.isComplete() && reader.map(open -> open.ended().failed()).orElse(true)) {

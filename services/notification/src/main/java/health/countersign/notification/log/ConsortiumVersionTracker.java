@@ -92,8 +92,8 @@ public final class ConsortiumVersionTracker {
     }
 
     /**
-     * Returns when an organization first reported that the epoch had started on lane 0. The time is the Kafka append
-     * time of that signed report. Empty for the first epoch.
+     * Returns when the epoch was first reported to have started on lane 0. Organizations publish such reports as signed
+     * statements, and the result is the Kafka append time of the first one. Empty for the consortium's initial epoch.
      */
     public Optional<Instant> since(Epoch epoch) {
         return fingerprint(epoch).map(entered::get);

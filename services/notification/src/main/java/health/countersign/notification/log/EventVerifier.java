@@ -40,14 +40,14 @@ record EventVerifier(Consortium consortium, ConsortiumVersionTracker versions, S
     private static final Logger LOG = LoggerFactory.getLogger(EventVerifier.class);
 
     /**
-     * The outcome of verifying one poll, in log order.
+     * The result of verifying the events from one Kafka poll. Both lists are in log order.
      *
-     * @param unverified the events that no known consortium version verifies
+     * @param unverified the events that failed verification under every known version of the consortium document
      */
     record VerificationResult(List<VerifiedEvent> accepted, List<VerifiedEvent> unverified) {
         /**
-         * Logs the unverified events as ignored and returns the accepted ones. Call it once all consortium versions
-         * have been read.
+         * Returns the accepted events, and logs a warning for each event that failed verification. Call it only after
+         * all versions of the consortium document have been read.
          */
         List<VerifiedEvent> finish() {
             unverified.forEach(logged -> LOG.atWarn()
@@ -92,8 +92,8 @@ record EventVerifier(Consortium consortium, ConsortiumVersionTracker versions, S
         }
         result.unverified().add(candidate);
         if (candidate.event() instanceof BatchDrafted) {
-            // The batch is invalid, so ignore its changes but still accept its Kafka event. Seals are delivered only
-            // after the event of their batch, so dropping the event would delay them.
+            // Pass the event on even though its batch is invalid, but without the batch's changes. A seal waits for the
+            // event of the batch that it signs, so dropping this event would delay the batch's seals.
             result.accepted().add(candidate);
         }
     }
@@ -146,8 +146,8 @@ record EventVerifier(Consortium consortium, ConsortiumVersionTracker versions, S
     }
 
     /**
-     * Returns whether the event is a seal made with an organization's offline recovery key. Such keys sign only the
-     * transactions that start an epoch, which produce no notifications.
+     * Returns whether the event is a seal made with an organization's offline recovery key. A recovery key signs only
+     * transactions that start an epoch, and subscribers are not notified of those transactions.
      */
     private boolean isRecoverySeal(Event event) {
         return event instanceof BatchSealed sealed && isValidSeal(sealed.seal(), Organization.Keys::recovery);
@@ -163,9 +163,13 @@ record EventVerifier(Consortium consortium, ConsortiumVersionTracker versions, S
     }
 
     /**
-     * Verifies a proposed, unsigned batch against one consortium version. Returns empty if the batch belongs to another
-     * version. Also returns empty if the batch and its Kafka event state different positions in the lane. Organizations
-     * refuse to sign such a batch.
+     * Verifies a proposed, unsigned batch against one consortium version. Returns empty in these cases:
+     *
+     * <ul>
+     *   <li>The batch belongs to another version.
+     *   <li>The lane position inside the batch differs from the one in the Kafka event that carries it. Organizations
+     *       refuse to sign such a batch.
+     * </ul>
      */
     private Optional<VerifiedEvent> verifyDraft(
             VerifiedEvent candidate, BatchDrafted drafted, EpochTransactionRules epochContext) {

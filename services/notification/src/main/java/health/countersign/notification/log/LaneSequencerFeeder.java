@@ -25,8 +25,8 @@ import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 
 /**
- * Passes polled Kafka records to each lane's sequencer, which puts the events of several topics into one order. A poll
- * completes only when its sequencer can accept more. This backpressure keeps memory use bounded.
+ * Passes Kafka records to each lane's sequencer, which merges the events of several topics into one order. While a
+ * sequencer is full, the Kafka reader has to wait before it hands over more records. This keeps memory use bounded.
  */
 final class LaneSequencerFeeder implements LaneHandler {
     /** Receives the notifications that the sequencers emit. */
@@ -51,7 +51,7 @@ final class LaneSequencerFeeder implements LaneHandler {
 
         /** Called when the log has truncated a partition at the given offset. */
         default void onTruncation(TopicLane lane, long from) {
-            // Ignored by default, so the listener keeps the notifications that it has already received.
+            // By default, do nothing. The listener keeps the notifications that it received before the truncation.
         }
     }
 
@@ -68,8 +68,11 @@ final class LaneSequencerFeeder implements LaneHandler {
     private boolean closed;
 
     /**
-     * A snapshot of a lane's Kafka offsets, used to decide whether an awaited event is missing. It is taken when an
-     * event starts to wait for an earlier one. It holds two offsets per topic: the read position and the end offset.
+     * The Kafka offsets of a lane at the moment when an event began to wait for an earlier event. If the earlier event
+     * has not appeared by the time the reader reaches {@code ends}, it is considered missing.
+     *
+     * @param offered how far each topic had been read
+     * @param ends the end offset of each topic
      */
     private record SuspectedGap(Map<TopicLane, Long> offered, Map<TopicLane, Long> ends) {}
 

@@ -27,8 +27,8 @@ import java.util.stream.IntStream;
 /**
  * Opens replays of past notifications from Kafka, each with its own Kafka reader.
  *
- * @param cacheFactory creates a lane's cache of change states. Its second argument is a lookup for changes that were
- *     submitted before the replay's start.
+ * @param cacheFactory creates the cache in which a replay tracks the changes of one lane. Its arguments are the lane
+ *     number and a function that looks up changes older than the replay's first record.
  * @param live returns, for a lane, the sequencer that orders newly arriving events in this process
  */
 record LogReplayFactory(
@@ -51,8 +51,9 @@ record LogReplayFactory(
     }
 
     /**
-     * Moves a subscriber's position past all Kafka records appended before the given time. Pending changes from the
-     * skipped records can still produce notifications, as long as this process has them cached.
+     * Moves a subscriber's position past all Kafka records appended before the given time. A change that was proposed
+     * in the skipped records may still be pending. The subscriber is notified of its remaining steps as long as this
+     * process has the change in its cache.
      */
     @Override
     public Future<Void> skip(SubscriptionPosition position, Instant until) {
@@ -71,9 +72,10 @@ record LogReplayFactory(
     }
 
     /**
-     * Rewinds a subscriber's position to the first Kafka record that is newer than the last event delivered to that
-     * subscriber. This repairs the position after a log truncation that this process did not notice. After a
-     * truncation, new records reuse old offsets and would otherwise be skipped.
+     * Repairs a subscriber's position in case Kafka truncated a log without this process noticing. After a truncation,
+     * new records reuse offsets that the subscriber has already passed, so the subscriber would miss them. This method
+     * uses timestamps instead: it moves the position back to the first record that is newer than the last delivered
+     * event.
      */
     static Future<Void> mend(EventLog log, SubscriptionPosition position) {
         return position.latest().equals(Instant.EPOCH)

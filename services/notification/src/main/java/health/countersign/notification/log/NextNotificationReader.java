@@ -17,8 +17,8 @@ public final class NextNotificationReader {
     /** Opens replays, which reread from Kafka the notifications that are no longer in memory. */
     public interface ReplayFactory {
         /**
-         * Starts a replay after the given position. Fails with {@link CursorExpiredException} if the log has deleted
-         * any of those records.
+         * Starts rereading the Kafka records that follow the given position. Fails with {@link CursorExpiredException}
+         * if Kafka has deleted any of them.
          */
         Future<LogReplay> open(SubscriptionPosition position, Runnable signal);
 
@@ -38,7 +38,7 @@ public final class NextNotificationReader {
         /** Signals that more notifications may be available. */
         void onAvailable();
 
-        /** Reports ranges that the log deleted while the stream was running. */
+        /** Reports offset ranges that Kafka deleted before the running subscription could read them. */
         void lost(List<CursorExpiredException.Gap> gaps);
 
         /** Reports any other failure to read the log. */

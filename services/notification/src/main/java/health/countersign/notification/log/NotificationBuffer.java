@@ -63,8 +63,8 @@ public final class NotificationBuffer {
     }
 
     /**
-     * Marks all subscriber positions issued so far as possibly stale, because they may lie past records that Kafka has
-     * since truncated.
+     * Marks all positions handed out to subscribers so far as possibly stale. Kafka may have truncated a log since
+     * then, in which case their offsets are too high.
      */
     void markPositionsStale() {
         since = Instant.MAX;
@@ -80,8 +80,8 @@ public final class NotificationBuffer {
     }
 
     /**
-     * Handles the truncation of a partition at the given offset. The log will reuse those offsets, so the buffered
-     * entries are stale and are dropped.
+     * Empties the buffer after Kafka has truncated a partition at the given offset. The buffered entries can no longer
+     * be used, because new records will reuse the truncated offsets.
      */
     void truncate(TopicLane lane, long from) {
         SubscriptionPosition current = now();
@@ -172,8 +172,9 @@ public final class NotificationBuffer {
     }
 
     /**
-     * Returns the earliest position from which a new subscriber can start. Before the first eviction, this position can
-     * be older than every buffered notification.
+     * Returns the earliest position from which a new subscriber can start. As long as the buffer has not evicted any
+     * entry, this is the {@code start} position passed to the constructor. That position can be older than every
+     * notification in the buffer.
      */
     public SubscriptionPosition oldest() {
         return first == 0

@@ -171,7 +171,7 @@ public final class NotificationPipeline {
                 vertx, log, source, document().lanes(), (lane, fallback) -> createCache(fallback), sequencers::lane);
     }
 
-    /** Returns the number of events that refer to a change or batch that the log does not contain. */
+    /** Returns the number of events that refer to a change or batch that could not be found in Kafka. */
     public double unattributed() {
         return IntStream.range(0, document().lanes())
                 .mapToLong(lane -> sequencers.lane(lane).cache().unattributed())

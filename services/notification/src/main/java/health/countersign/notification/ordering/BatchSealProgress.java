@@ -37,7 +37,10 @@ final class BatchSealProgress {
         return signers;
     }
 
-    /** Returns whether the batch has enough seals. The seal policy of the batch's own consortium version decides. */
+    /**
+     * Returns whether enough organizations have sealed the batch, according to the policy of the consortium version
+     * that the batch belongs to.
+     */
     boolean isSealed() {
         return epoch.document().resolvedSealPolicy().satisfiedBy(signers);
     }

@@ -46,8 +46,9 @@ public final class ChangeNotificationDeriver {
     private final Function<ChangeId, Optional<NotifiedStepTracker>> fallback;
     private final Map<ChangeId, NotifiedStepTracker> open = BoundedMap.fifo(MAX_OPEN);
     /**
-     * The states of changes that are not tracked as pending, by change id. These are finished changes, which can still
-     * get late review responses, and changes submitted before reading began.
+     * The state of the changes that are not tracked as pending, by change id. Finished changes are kept here, because
+     * late review responses can still arrive for them. So are changes that were submitted before the first Kafka record
+     * that was read.
      */
     private final Map<ChangeId, NotifiedStepTracker> past;
 
@@ -63,7 +64,7 @@ public final class ChangeNotificationDeriver {
      * Creates an empty cache.
      *
      * @param maxFinished how many finished changes to retain
-     * @param fallback looks up changes that were submitted before this reader's start
+     * @param fallback looks up a change that was submitted before the first event that this cache receives
      */
     public ChangeNotificationDeriver(
             ReasonCodeMessageCatalog catalog,
@@ -75,9 +76,9 @@ public final class ChangeNotificationDeriver {
     }
 
     /**
-     * Tells the cache that reading starts in the middle of the Kafka topics. The cache then does not track a change as
-     * pending if the change predates the first record read from the {@code outcomes} topic. The outcome of such a
-     * change may be in the unread part of that topic.
+     * Tells the cache that the Kafka topics are not being read from the beginning. The outcome of an old change may
+     * then be in the skipped records, and the change would look pending forever. To avoid this, the cache does not
+     * treat a change as pending if it is older than the first record read from the {@code outcomes} topic.
      */
     public void startMidLog() {
         startedMidLog = true;
@@ -130,12 +131,16 @@ public final class ChangeNotificationDeriver {
         past.put(change, lifecycle);
     }
 
-    /** Returns the number of events that refer to a change or batch that the log does not contain. */
+    /** Returns the number of events that refer to a change or batch that could not be found in Kafka. */
     public long unattributed() {
         return unattributed;
     }
 
-    /** Applies an event and returns its notifications. {@code frontier} holds the lane's offsets before the event. */
+    /**
+     * Updates the cached state with an event, and returns the notifications that the event produces.
+     *
+     * @param frontier for each of the lane's topics, the offset that had been reached just before the event
+     */
     List<Notification> apply(VerifiedEvent verified, long[] frontier) {
         Event event = verified.event();
         if (startedMidLog && firstOutcome.isEmpty() && verified.position().topic() == Topic.OUTCOMES) {

@@ -52,9 +52,15 @@ record EventDependency(Topic topic, Object key) {
     }
 
     /**
-     * Returns the events that must be emitted before this one and are still outstanding. A review response needs its
-     * proposal. The validator's decision on a change needs the responses that it lists. A proposed batch needs the
-     * proposals in it. A seal needs its batch and the decisions on that batch's changes. A commit needs its seals.
+     * Returns the events that the given event is still waiting for. They must be emitted first:
+     *
+     * <ul>
+     *   <li>A review response waits for the proposal.
+     *   <li>The validator's decision on a change waits for the review responses that it lists.
+     *   <li>A proposed batch waits for the proposals in it.
+     *   <li>A seal waits for its batch, and for the decisions on the changes in that batch.
+     *   <li>A commit waits for its seals.
+     * </ul>
      */
     static List<EventDependency> of(VerifiedEvent verified, ChangeNotificationDeriver state) {
         Event event = verified.event();
@@ -106,9 +112,11 @@ record EventDependency(Topic topic, Object key) {
     }
 
     /**
-     * Returns the events that must be emitted before a seal. These are the sealed batch and, for each of its changes,
-     * the proposal and the validator's decision. The proposals are listed explicitly, because a resumed subscription
-     * can process an already delivered batch before its proposals.
+     * Returns the events that must be emitted before a seal: the batch, the proposals in the batch, and the validator's
+     * decision on each proposal.
+     *
+     * <p>A batch normally waits for its proposals, but a seal cannot rely on that. When a resumed subscription rereads
+     * a batch that it has already delivered, it can process the batch before the proposals.
      */
     private static List<EventDependency> ofSeal(Digest message, ChangeNotificationDeriver state) {
         Optional<BatchSealProgress> batch = state.batch(message);

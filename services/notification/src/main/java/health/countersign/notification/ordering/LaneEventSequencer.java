@@ -23,28 +23,31 @@ import java.util.function.ToLongFunction;
  * Merges the Kafka topics of one lane into a single sequence. The order depends only on the topics' contents, not on
  * who reads them, when, or how fast. The order within a topic is preserved.
  *
- * <p>Records are sorted by their append time. {@link #DELAY} is added to that time for every topic except {@code
- * outcomes}. An outcome therefore need not wait for records that may still arrive in other topics.
+ * <p>Records are sorted by their append time. Records outside the {@code outcomes} topic are sorted as if they had been
+ * appended {@link #DELAY} later. This head start lets an outcome be emitted without waiting for records that may still
+ * arrive in other topics.
  *
- * <p>An event's {@link EventDependency dependencies} were appended before it and are emitted first. If a dependency is
- * not found, the event is emitted anyway. It is dropped only if its recipients cannot be determined.
+ * <p>An event can {@link EventDependency depend} on earlier events, which are then emitted first. If one of them cannot
+ * be found, the event is emitted anyway, provided that its recipients can still be determined.
  */
 public final class LaneEventSequencer {
     /**
-     * The maximum clock skew, and also the maximum delay until an appended Kafka record becomes readable. As long as
-     * neither is exceeded, all replicas emit events in the same order.
+     * The allowance for timing differences. All replicas emit events in the same order as long as clocks differ by no
+     * more than this, and every Kafka record becomes readable within this time after it is appended.
      */
     public static final Duration TOLERANCE = Duration.ofSeconds(1);
 
     /**
-     * The time added to an event's Kafka append time when events of different topics are sorted into one order. It is
-     * not added in the {@code outcomes} topic. It equals {@link #TOLERANCE} plus the duration of an empty Kafka poll.
+     * The head start that the {@code outcomes} topic gets when a lane's topics are merged by timestamp. Events in the
+     * other topics are sorted as if they had been appended this much later. The value is {@link #TOLERANCE} plus the
+     * duration of an empty Kafka poll.
      */
     static final Duration DELAY = TOLERANCE.plusMillis(600);
 
     /**
-     * Limits how far a topic is read ahead to find an event's missing dependency. The search stops when two conditions
-     * hold: the topic's buffer is full, and a buffered record is newer than the waiting event by this duration.
+     * Limits how far to read ahead in a topic when an event is waiting for an earlier event from that topic. The
+     * sequencer gives up once the topic's buffer is full and holds a record that is this much newer than the waiting
+     * event.
      */
     private static final Duration SEARCH_HORIZON = Duration.ofMinutes(1);
 
@@ -59,7 +62,8 @@ public final class LaneEventSequencer {
      *
      * @param from the first offset to read in each of the lane's topics
      * @param delivered tests whether the subscriber has already received the event at a position. Such an event is
-     *     reread only to rebuild state. It does not wait for undelivered events.
+     *     reread only to rebuild state, so the sequencer never holds it back for an event that the subscriber has not
+     *     received.
      */
     public LaneEventSequencer(
             int lane, ChangeNotificationDeriver cache, long[] from, Predicate<EventPosition> delivered) {
@@ -99,9 +103,9 @@ public final class LaneEventSequencer {
     }
 
     /**
-     * Returns the timestamp by which a topic's next event is sorted against the events of other topics. If no event is
-     * buffered, returns the earliest such timestamp that a future event can have. An event dated after {@code now}
-     * sorts first.
+     * Returns a topic's sort key, which decides which topic's event is emitted next. The key is based on the append
+     * time of the topic's next event. If no event is buffered, it is the lowest key that a later event could have. An
+     * event with a timestamp in the future sorts first.
      */
     private Instant orderingTime(Topic topic, Instant now) {
         TopicBuffer buffer = buffers.get(topic);
@@ -113,9 +117,9 @@ public final class LaneEventSequencer {
     }
 
     /**
-     * Returns the topic whose next event must be emitted first. Normally this is the given topic. If that topic's next
-     * event depends on an event in another topic, the result is the other topic. Empty if more records must be read
-     * first.
+     * Returns the topic from which to emit the next event. This is the given topic, unless its next event has to wait
+     * for an event in another topic. In that case, the other topic goes first. Returns empty if more records must be
+     * read before deciding.
      */
     private Optional<Topic> resolveNextTopic(Topic topic, Set<Topic> waiting) {
         Optional<VerifiedEvent> head = buffers.get(topic).head();
@@ -143,7 +147,7 @@ public final class LaneEventSequencer {
     }
 
     /**
-     * Returns whether the topic's next unprocessed record was already delivered to the subscriber, and is reread only
+     * Returns whether the subscriber has already received the topic's next record. Such a record is being reread only
      * to rebuild state.
      */
     private boolean isBehind(Topic topic) {
@@ -188,7 +192,7 @@ public final class LaneEventSequencer {
         return offsets(TopicBuffer::next);
     }
 
-    /** Returns, for each lifecycle topic, the offset before which everything has been emitted. */
+    /** Returns, for each of the lane's topics, the offset of the first record that has not been emitted yet. */
     public long[] frontier() {
         return offsets(TopicBuffer::frontier);
     }
@@ -212,17 +216,23 @@ public final class LaneEventSequencer {
         return cache;
     }
 
-    /** Returns the topic that must be read further, if an event is waiting for an earlier event from it. */
+    /**
+     * If an event is waiting for an earlier event that has not been read yet, returns the topic in which that earlier
+     * event is expected.
+     */
     public Optional<Topic> awaitedTopic() {
         return awaitedTopic;
     }
 
     /**
-     * Stops events from waiting for dependencies that are missing from the given topic. It applies to all events before
-     * the given offsets.
+     * Gives up waiting for events that are missing from the given topic. Events before the offsets in {@code offered}
+     * are then emitted without the missing ones. To be sure that they are really missing, follow these steps:
      *
-     * <p>First call {@link #offered} and fetch the topic's end offset. Then read the topic up to that end offset.
-     * Finally pass the saved result of {@link #offered} to this method.
+     * <ol>
+     *   <li>Save the result of {@link #offered}.
+     *   <li>Fetch the topic's end offset, and read the topic up to there.
+     *   <li>Call this method with the saved result.
+     * </ol>
      */
     public void settle(Topic topic, long[] offered) {
         buffers.get(topic).settle(offered);

@@ -30,8 +30,9 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Tracks which steps of one change, such as approval or commit, have produced a notification. Each step is notified
- * once: only an organization's first review response and the change's first outcome count.
+ * Tracks which steps of one change, such as approval or commit, have produced a notification. This prevents duplicate
+ * notifications. Only the first review response of each organization is reported, and only the first outcome of the
+ * change.
  */
 public final class NotifiedStepTracker {
     private final ChangeRoutingAttributes metadata;
@@ -39,8 +40,9 @@ public final class NotifiedStepTracker {
     private final long[] startOffsets;
     private final Instant submittedAt;
     /**
-     * Whether this process reads all events of the change. It is false if the change was submitted before the first
-     * Kafka record that was read. Later events of the change must then not wait for the earlier, unread ones.
+     * Whether this process sees the change's events from the beginning. It is false if the change was submitted before
+     * the first Kafka record that was read. In that case some early events will never be read, so later events must not
+     * wait for them.
      */
     private final boolean fullHistory;
 
@@ -76,8 +78,8 @@ public final class NotifiedStepTracker {
     }
 
     /**
-     * Returns a copy of this tracker that has only the steps before the given Kafka offsets. A replay from those
-     * offsets uses the copy to recognize resent events as duplicates.
+     * Returns a copy of this tracker as it was at the given Kafka offsets, without any later steps. A replay that
+     * starts at those offsets uses the copy to detect events that only repeat an earlier step.
      */
     NotifiedStepTracker before(long[] from) {
         Predicate<EventPosition> earlier =
@@ -95,7 +97,10 @@ public final class NotifiedStepTracker {
         return metadata;
     }
 
-    /** Returns the lane's offsets at submission. The array must not be modified. */
+    /**
+     * Returns the offset that each of the lane's topics had reached when the change was submitted. The array must not
+     * be modified.
+     */
     long[] startOffsets() {
         return startOffsets;
     }

@@ -31,8 +31,9 @@ final class TopicBuffer {
     private final Map<EventDependency, Integer> satisfied = new HashMap<>();
 
     /**
-     * One offset for each Kafka topic of the lane. An event before its topic's offset no longer waits for dependencies
-     * in this buffer's topic. Those dependencies have all been read or do not exist.
+     * Marks which events no longer need to wait for an earlier event from this buffer. The array has one offset per
+     * topic of the lane. For the events below that offset, waiting is pointless: their dependencies have either been
+     * read already or do not exist.
      */
     private final long[] settled = new long[LifecycleTopics.TOPICS.size()];
 
@@ -116,25 +117,27 @@ final class TopicBuffer {
     }
 
     /**
-     * Returns whether the event at the given position can stop waiting for a dependency in this buffer's topic. It can
-     * stop once this topic has been read far enough. That point is the topic's end at the time when the waiting event
-     * was read.
+     * Returns whether the event at the given position should give up waiting for an earlier event from this buffer's
+     * topic. It should give up once the buffer has received every record that the topic held when the waiting event was
+     * read.
      */
     boolean isSettledFor(EventPosition position) {
         return position.offset() < settled[LifecycleTopics.index(position.topic())];
     }
 
     /**
-     * Stops events from waiting for dependencies in this buffer's topic. It applies to the events before the given
-     * offsets, one offset per topic. Every record that they could depend on has been read.
+     * Lets events in other topics stop waiting for this buffer's topic. Call it once this buffer has received every
+     * record that those events could depend on.
+     *
+     * @param read one offset per topic; the events below these offsets stop waiting
      */
     void settle(long[] read) {
         Arrays.setAll(settled, topic -> Math.max(settled[topic], read[topic]));
     }
 
     /**
-     * Makes events wait for their dependencies again after a Kafka log truncation, which reverses {@link #settle}. It
-     * applies to the given topic from the given offset on, because new events will reuse those offsets.
+     * Undoes {@link #settle} for the offsets that Kafka has truncated from the given topic. New events will reuse those
+     * offsets, and must wait for their dependencies as usual.
      */
     void unsettle(Topic topic, long from) {
         settled[LifecycleTopics.index(topic)] = Math.min(settled[LifecycleTopics.index(topic)], from);

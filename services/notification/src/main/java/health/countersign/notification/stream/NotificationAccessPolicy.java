@@ -13,11 +13,17 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Decides which organizations are notified of a change. A party of the card is notified if it is allowed to read the
- * section or is the author. The change's reviewers are notified, including those that must approve a data erasure.
- * Organizations that the change lists as having the patient's consent to read the card are notified too. If the change
- * replaces the card's parties, all old and new parties are notified. Nobody else is notified, regardless of their
- * filter. Confined to one Vert.x context.
+ * Decides which organizations are notified of a change. Regardless of subscription filters, only these are notified:
+ *
+ * <ul>
+ *   <li>The card's parties that are allowed to read the changed section, and the party that wrote the change.
+ *   <li>The change's reviewers, including those that must approve a data erasure.
+ *   <li>The organizations that have the patient's consent to read the card, as listed in the change. They must also be
+ *       allowed to read the section.
+ *   <li>All old and new parties, if the change replaces the card's parties.
+ * </ul>
+ *
+ * <p>Confined to one Vert.x context.
  */
 public final class NotificationAccessPolicy {
     private final Supplier<Epoch> inForce;

@@ -14,9 +14,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Records who is notified about which cards, before any notification is sent. It writes to the access audit log, or to
- * the service log if that file cannot be written. Records that arrive during a write are batched into the next one.
- * Confined to one event loop.
+ * Records who is notified about which cards, before any notification is sent. The entries go to the access audit log.
+ * If that fails, they go to the application log instead. Entries that arrive during a write are collected and written
+ * together afterward. Confined to one event loop.
  */
 public final class SubscriptionAuditor {
     private static final Logger LOG = LoggerFactory.getLogger(SubscriptionAuditor.class);

@@ -11,13 +11,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * One event to be sent to a webhook endpoint. Once finished, it is a row of the delivery log.
+ * One event to be sent to a webhook endpoint. Finished deliveries are listed in the subscription's delivery log.
  *
  * @param number the delivery's serial number within its subscription, in order of creation
  * @param event the CloudEvent to send; only its id, type, subject and sequence are retained after the delivery has
  *     finished
- * @param section a card section used to recheck access. The organization could read it when the event was created, and
- *     must still be allowed to read it at sending time.
+ * @param section a card section that the subscriber was allowed to read when the event was created. The event is sent
+ *     only if the subscriber still has that permission.
  * @param failures the failed attempts since the delivery was created or the subscription was resumed
  * @param due the earliest time of the next attempt
  * @param attempts the most recent attempts, oldest first

@@ -14,9 +14,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs webhook delivery on the leader replica. It has one sender per subscription and saves the state of all senders,
- * one transaction at a time. The state is stored in a Kafka-backed table that all replicas share. The dispatcher stops
- * when that table is closed.
+ * Runs webhook delivery on the leader replica. It runs one {@link WebhookDeliveryWorker} per subscription. It saves the
+ * workers' state to a Kafka-backed table that all replicas share, one transaction at a time. The dispatcher stops when
+ * that table is closed.
  */
 final class Dispatcher {
     private static final long DUE_MILLIS = 200;
@@ -55,9 +55,9 @@ final class Dispatcher {
     }
 
     /**
-     * Returns whether a webhook subscription must be reloaded because the table row with this key has changed. Rows
-     * that store delivery progress normally need no reload, because this replica wrote them itself. They do need one if
-     * their subscription has been deleted.
+     * Returns whether an update to the table row with this key requires reloading the row's webhook subscription.
+     * Updates to delivery progress are ignored, because this replica wrote them itself. The exception is progress that
+     * belongs to a deleted subscription.
      */
     private boolean needsReload(String key) {
         String prefix = SubscriptionRowStore.prefix(key);
@@ -106,8 +106,8 @@ final class Dispatcher {
     }
 
     /**
-     * Saves the unsaved state of all senders in one transaction. A failure closes the shared table and this dispatcher;
-     * the next leader resumes from the saved state.
+     * Saves the progress of all delivery workers in one Kafka transaction. If that fails, the shared table and this
+     * dispatcher are closed. The next leader replica then resumes from the last successful save.
      */
     private void save() {
         if (closed) {

@@ -24,13 +24,16 @@ public interface NotificationSource {
          */
         boolean isReady();
 
-        /** Receives a notification, with a callback to run once the subscriber has received it. */
+        /**
+         * Accepts a notification for delivery. The listener must run {@code onDelivered} once the subscriber has
+         * received it.
+         */
         void accept(Map<String, Object> event, Runnable onDelivered);
 
-        /** Reports ranges that the event log has deleted. */
+        /** Reports offset ranges that Kafka deleted before their notifications were delivered. */
         void lost(List<Map<String, Object>> missing);
 
-        /** Signals that all past notifications have been received. */
+        /** Signals that the stream has caught up: the listener has received all past notifications. */
         void caughtUp();
 
         /** Signals that the stream has failed and delivers nothing more. Open it again later. */
@@ -39,7 +42,7 @@ public interface NotificationSource {
 
     /** An open stream. */
     interface OpenStream {
-        /** Returns the cursor after all notifications received so far. */
+        /** Returns the cursor from which to resume after the last notification that the listener has received. */
         String cursor();
 
         void pump();

@@ -110,8 +110,7 @@ final class Outbox {
     /** Makes failed events due immediately and resets their retry count. */
     void resetRetries() {
         resetFailures();
-        // Reset the retry counts again after the Kafka transaction commits. The first reset misses failed deliveries
-        // that are still being saved.
+        // The call above misses failed deliveries that are still being saved to Kafka. Repeat it once they are saved.
         pendingWrites.afterCommit().add(this::resetFailures);
     }
 

@@ -16,11 +16,15 @@ import java.util.Optional;
 /**
  * Reads and writes the rows of one webhook subscription in the Kafka-backed table that all replicas share. Keys are
  * {@code <organization>/<id>/<part>}. Values are JSON, encrypted with AES-GCM under a key specific to the subscription.
- * The row key is authenticated too, so a value is not valid in another row.
+ * The row key is used as associated data, so a value that is copied to another row cannot be decrypted.
  *
- * <p>The rows are divided so that replicas do not overwrite each other's data. The definition row is written once, at
- * creation, and holds the initial endpoint, secrets and checkpoint. Any replica can write the rows for an updated
- * endpoint, updated secrets and commands. Only the leader replica writes the other rows.
+ * <p>A subscription is split across several rows, so that replicas do not overwrite each other's data:
+ *
+ * <ul>
+ *   <li>The definition row is written once, at creation. It holds the initial endpoint, secrets and checkpoint.
+ *   <li>Endpoint updates, secret updates and commands have their own rows, which any replica can write.
+ *   <li>All other rows are written only by the leader replica.
+ * </ul>
  */
 final class SubscriptionRowStore {
     static final String DEFINITION = "definition";
@@ -53,7 +57,10 @@ final class SubscriptionRowStore {
         return key.substring(0, key.indexOf('/', key.indexOf('/') + 1) + 1);
     }
 
-    /** Returns the prefixes of all subscriptions whose keys start with the given string. */
+    /**
+     * Finds the subscriptions whose row keys begin with {@code start}, and returns the {@code <organization>/<id>/} key
+     * prefix of each.
+     */
     static List<String> prefixes(KafkaBackedTable table, String start) {
         List<String> found = new ArrayList<>();
         String key = table.rows().ceilingKey(start);

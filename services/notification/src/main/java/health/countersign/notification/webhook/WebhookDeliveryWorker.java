@@ -49,7 +49,7 @@ final class WebhookDeliveryWorker {
     private boolean closed;
     private int inFlight;
 
-    /** Creates a sender, which stays idle until {@link #reload} is called. */
+    /** Creates a worker, which stays idle until {@link #reload} is called. */
     WebhookDeliveryWorker(WebhookDependencies shared, SubscriptionRowStore rows, Runnable requestSave) {
         this.shared = shared;
         this.rows = rows;

@@ -1,5 +1,6 @@
 /**
- * Webhook subscriptions as a REST resource, and their delivery according to Standard Webhooks. Any replica serves
- * {@code SubscriptionsApi}; the leader runs one {@code Sender} per subscription. Start with {@code WebhookCoordinator}.
+ * Manages webhook subscriptions through a REST API, and delivers their events according to Standard Webhooks. Every
+ * replica serves {@code SubscriptionsApi}. Only the leader replica delivers events, with one {@code
+ * WebhookDeliveryWorker} per subscription. Start with {@code WebhookCoordinator}.
  */
 package health.countersign.notification.webhook;

@@ -50,7 +50,10 @@ public final class SequencerDriver {
         return of(cache, script, seed, new long[LifecycleTopics.TOPICS.size()], eventPosition -> false);
     }
 
-    /** Replays the script after a position, using this driver's state for changes that were submitted earlier. */
+    /**
+     * Runs the script again from the given position, as a resumed subscription would. Changes that were submitted
+     * before that position are looked up in this driver's cache.
+     */
     public SequencerDriver replay(LaneEventScript script, long seed, LaneOffsets position) {
         long[] from = position.lookback();
         ChangeNotificationDeriver cache =
@@ -103,7 +106,8 @@ public final class SequencerDriver {
                 readToEnd(sequencer, topic);
                 left.remove(topic);
             } else {
-                // The next record may become readable as late as the tolerance allows.
+                // Simulate the worst case: the next record becomes readable only after the longest delay that the
+                // sequencer tolerates.
                 sequencer.markCurrent(topic, events.get(0).time().plus(LaneEventSequencer.TOLERANCE));
             }
             List<PositionedNotification> fresh = sequencer.advance(LATER);
@@ -131,7 +135,10 @@ public final class SequencerDriver {
         return window;
     }
 
-    /** Returns the ids that a subscriber receives when it resumes from the given position in this driver's buffer. */
+    /**
+     * Returns the ids of the buffered notifications that a subscriber would receive if it resumed from the given
+     * position.
+     */
     public List<String> after(SubscriptionPosition position, Consumer<SubscriptionPosition> each) {
         List<String> received = new ArrayList<>();
         for (long number = window.first(); number < window.end(); number++) {

@@ -226,7 +226,7 @@ class LaneEventSequencerTest {
         return new Event.ProposalExpired(ChangeRef.of(proposal), Instant.EPOCH);
     }
 
-    /** Returns the notifications that are emitted once the clock is long past all offered events. */
+    /** Advances time far beyond all events given to the sequencer, and returns the notifications that it then emits. */
     private static List<PositionedNotification> advance(LaneEventSequencer sequencer) {
         LifecycleTopics.TOPICS.forEach(topic -> sequencer.markCurrent(topic, SequencerDriver.LATER));
         return sequencer.advance(SequencerDriver.LATER);

@@ -36,8 +36,9 @@ import java.util.stream.Stream;
  */
 final class BatchBuilder {
     /**
-     * The number of bytes reserved per change in a batch's JSON for the change's sequence number, which is its position
-     * in the card's history. The same amount is reserved for the name of the field that lists these numbers.
+     * The number of bytes to reserve in a batch's JSON for one sequence number. The batch lists a sequence number for
+     * each change, which gives the change's position in its card's history. The same number of bytes is reserved once
+     * more for the list's field name.
      */
     private static final int NUMBER_BYTES = 96;
 
@@ -295,7 +296,8 @@ final class BatchBuilder {
         }
 
         /**
-         * Returns the encoded size of the changes in bytes, each with its trailing comma and its card sequence number.
+         * Returns how many bytes the changes add to the batch's JSON. This includes a comma and a sequence number for
+         * each change.
          */
         private int size(List<EndorsedChange> endorsed) {
             return endorsed.stream()

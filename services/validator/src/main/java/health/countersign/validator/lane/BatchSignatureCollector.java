@@ -78,8 +78,8 @@ final class BatchSignatureCollector {
     }
 
     /**
-     * Returns the kinds of key that are allowed to sign the transaction. Offline recovery keys are allowed only for a
-     * transaction that starts an epoch. Such a transaction is used to replace lost signing keys.
+     * Returns the kinds of key that are allowed to sign the transaction. Offline recovery keys may sign only a
+     * transaction that starts an epoch. This lets organizations replace signing keys that they have lost.
      */
     private static Stream<Branch> branches(InFlightBatch inFlight) {
         return inFlight.draft().batch().amendment().isPresent() ? Stream.of(Branch.values()) : Stream.of(Branch.SEAL);
@@ -146,8 +146,8 @@ final class BatchSignatureCollector {
     }
 
     /**
-     * Handles a transaction that the ledger refused. It is reassembled with other signatures, or its changes go into a
-     * new batch.
+     * Handles a transaction that the ledger refused. If a signature was the cause, it tries to assemble the transaction
+     * again from other signatures. Otherwise, or if too few signers remain, the changes go into a new batch.
      */
     void onRefused(TransactionRefused refused, LaneOutput output) {
         InFlightBatchStore flight = components.flight();
@@ -182,9 +182,9 @@ final class BatchSignatureCollector {
     }
 
     /**
-     * Removes suspect signatures from the batch after the ledger has reported an invalid signature. All signatures are
-     * verified again, and the invalid ones are removed. If all are valid, the first signature of the refused
-     * transaction is removed instead. Each retry thus omits one more signature.
+     * Chooses which signatures to leave out after the ledger has refused a transaction for an invalid signature. It
+     * verifies all signatures again and drops those that fail. If none fails, it drops the transaction's first
+     * signature as a guess. Each retry thus leaves out one more signature.
      */
     private void dropOffender(InFlightBatch current, InFlightBatchStore.Assembled assembled, LaneOutput output) {
         Set<OrganizationId> invalid = transactions
@@ -283,9 +283,9 @@ final class BatchSignatureCollector {
         components.flight().end();
         ledger.advance(committed.position());
         if (committed.changes().isEmpty()) {
-            // Recheck the pending changes against the ledger, because the commit event lists no changes. This happens
-            // if the transaction starts an epoch. It also happens if an older validator release reported the commit and
-            // could not read the batch.
+            // The commit event does not say which changes were committed, so check the pending changes against the
+            // ledger. The event's list is empty if the transaction starts an epoch, or if the event came from an older
+            // validator release that could not read the batch.
             ledger.markUnsure();
         }
         committed.changes().forEach(change -> components.finalizer().commit(change, output));
@@ -310,9 +310,9 @@ final class BatchSignatureCollector {
     }
 
     /**
-     * Updates the queue of late refusals after a batch is committed. A late refusal is a reviewer's refusal that
-     * arrived after the refused change was put into a batch. Late refusals that are not in the committed batch are
-     * queued for the next batch. The others are removed from the queue.
+     * Updates the queue of late refusals after a batch is committed. A reviewer's refusal is late if it arrives after
+     * the refused change was put into a batch. The refusals that the committed batch contains are removed from the
+     * queue. Those that arrived too late for it are queued for the next batch.
      */
     private void carryOverLateRefusals(InFlightBatch committed) {
         components.late().remove(committed.late());

@@ -5,9 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A persistent multimap from string keys to any number of change ids. A key's ids are stored as one list, because
- * earlier releases can read only that format. The list's length is limited, because it must fit into one Kafka
- * changelog record. Each id beyond the limit is stored in a separate entry.
+ * A persistent multimap from string keys to any number of change ids. Up to {@link #MAX_LISTED} ids per key are stored
+ * as one list, which is the only format that earlier releases can read. The limit keeps the list within one Kafka
+ * changelog record. Each further id gets its own entry.
  */
 record ChangeIdMultimap(LaneStateKeyValueStore table) {
     /**
@@ -19,7 +19,10 @@ record ChangeIdMultimap(LaneStateKeyValueStore table) {
     private static final String OVERFLOW = "more|";
     private static final String COUNT = "count|";
 
-    /** Returns the changes under this key in insertion order. The order is unspecified once the list has overflowed. */
+    /**
+     * Returns the change ids under this key in insertion order. The order is unspecified once the key has had more than
+     * {@link #MAX_LISTED} ids.
+     */
     List<ChangeId> of(String key) {
         List<ChangeId> ids = new ArrayList<>();
         listed(key).forEach(hex -> ids.add(new ChangeId(hex)));

@@ -52,8 +52,8 @@ final class ChangeStateStore {
     }
 
     /**
-     * Returns all pending changes, except those whose proposal the state store has lost. The review responses to such a
-     * change are kept until the author resends the proposal.
+     * Returns all pending changes. If the state store has lost a change's proposal, the change is left out. Its review
+     * responses are set aside until the author resends the proposal.
      */
     List<PendingChange> allOpen() {
         List<ChangeId> ids = new ArrayList<>();
@@ -101,9 +101,9 @@ final class ChangeStateStore {
     }
 
     /**
-     * Records the final outcome of a change. The proposal of a rejected or expired change is retained, because the
-     * ledger may still commit the change. Every call also rewrites the stored copy of the outcome event, in case the
-     * Kafka changelog lost the earlier write.
+     * Records the final outcome of a change. For a rejected or expired change, it takes two precautions. It keeps the
+     * proposal, in case the change turns up on the ledger after all. It also writes the stored outcome event again, in
+     * case the Kafka changelog lost the first write.
      */
     void end(ChangeId id, FinalOutcome finalOutcome) {
         decoded.remove(id);
@@ -128,8 +128,8 @@ final class ChangeStateStore {
     }
 
     /**
-     * Returns the final outcome of a change as reported in Kafka. If the ledger contains the change, the outcome is
-     * always "committed".
+     * Returns the final outcome of a change. A change that is on the ledger always counts as committed. For any other
+     * change, this is the outcome that was reported in Kafka.
      */
     Optional<FinalOutcome> finalOutcome(ChangeId id) {
         Optional<FinalOutcome> received = recordedOutcome(id);

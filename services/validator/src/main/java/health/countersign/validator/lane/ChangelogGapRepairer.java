@@ -56,8 +56,8 @@ final class ChangelogGapRepairer {
     }
 
     /**
-     * Restores a pending change from its copy in the uncommitted batch, and marks the change as approved. The mark
-     * keeps the change from expiring while its batch is being committed.
+     * Restores a lost pending change from its copy in the batch that awaits commit. The change is restored as approved,
+     * so that it cannot expire while the batch is being committed.
      */
     private void endorse(EndorsedChange drafted) {
         EventTimeAndPosition longAgo = new EventTimeAndPosition(Instant.EPOCH, 0);

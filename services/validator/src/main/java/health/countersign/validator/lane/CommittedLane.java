@@ -16,9 +16,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The validator's view of what is committed in a lane. It combines the commit events in Kafka with the transactions
- * that this process has read from the ledger. The view's position is that of the last commit event. The transactions
- * read from the ledger can be ahead of or behind that position.
+ * The validator's view of what is committed in a lane. It has two sources: the commit events in Kafka, and the
+ * transactions that this process reads directly from the ledger. Either source can be ahead of the other. The most
+ * recent commit event determines the lane position that this view reports.
  */
 final class CommittedLane implements LaneState {
     private static final String HEAD = "head";
@@ -72,8 +72,8 @@ final class CommittedLane implements LaneState {
     }
 
     /**
-     * Returns whether the pending changes must be rechecked against the ledger. The ledger may have decided their
-     * outcome without any event in Kafka. This is always true right after the validator starts.
+     * Returns whether the pending changes must be checked against the ledger, because a commit may have affected them
+     * without Kafka reporting it. Always returns true right after the validator starts.
      */
     boolean isUnsure() {
         return unsure;
@@ -90,8 +90,8 @@ final class CommittedLane implements LaneState {
     }
 
     /**
-     * Advances this view to the ledger's latest transaction and epoch, unless a new transaction arrives during the
-     * call.
+     * Advances this view to the ledger's latest transaction and epoch. If another transaction arrives during the call,
+     * the values read might not belong together, so the update is skipped.
      */
     void catchUp() {
         long newSeq = ledger.seq();
@@ -132,13 +132,14 @@ final class CommittedLane implements LaneState {
     }
 
     /**
-     * Returns a committed change that has written a newer version of the touched item, which makes the touch outdated.
-     * The returned change did not necessarily write the version that directly follows the touch's version.
+     * Checks whether a touch is based on an outdated version of its item. If so, returns a committed change that wrote
+     * a newer version. If there are several newer versions, the result is not necessarily the first of them.
      */
     Optional<ChangeId> next(CardId card, Touch touch) {
         return recordedNext(card, touch).or(() -> {
-            // Check that the touch's base version is committed before reading the item's current version. In this
-            // order, the current version cannot be older than the base version.
+            // The ledger state can advance between two reads, so their order matters. First confirm that the touch's
+            // base version is committed. The current version, which is read afterward, then cannot be older than the
+            // base.
             boolean based =
                     isLedgerRead() && touch.base().map(ledger::committed).orElse(true);
             return based
@@ -153,12 +154,12 @@ final class CommittedLane implements LaneState {
     }
 
     /**
-     * Returns whether the card's parties have been replaced, so that the parties listed in the change are outdated.
-     * Returns false while a dependency of the change is not committed.
+     * Returns whether the change lists outdated parties, because its card has since been handed over to other
+     * organizations. Returns false until all dependencies of the change are committed.
      */
     boolean isHandedOver(Header header) {
-        // Check that the change's dependencies are committed before reading the card's parties. In this order, the
-        // result includes any update that the dependencies made to the parties.
+        // A dependency of this change may itself replace the card's parties. So read the parties only after confirming
+        // that all dependencies are committed.
         boolean partiesDiffer = version > 1
                 && !header.opensCard()
                 && unmet(header).isEmpty()

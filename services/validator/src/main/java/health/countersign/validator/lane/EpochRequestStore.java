@@ -18,10 +18,7 @@ final class EpochRequestStore {
         this.requested = table.get(KEY).map(Amendment::of);
     }
 
-    /**
-     * Returns the requested amendment (new version of the consortium document) if it directly follows the given
-     * version.
-     */
+    /** Returns the requested amendment to the consortium document, provided that its version is {@code version + 1}. */
     Optional<Amendment> after(long version) {
         return requested.filter(amendment -> amendment.version() == version + 1);
     }

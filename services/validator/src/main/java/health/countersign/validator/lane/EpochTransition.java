@@ -17,8 +17,8 @@ record EpochTransition(LaneStateMachine.Components components, ProposalProcessor
 
     void run(LaneOutput output) {
         components.late().retainIf(components.check()::hasValidSignature);
-        // Reject the changes that the new epoch invalidates, starting with those that depend on no other invalidated
-        // change. This order makes the author resubmit the changes in dependency order.
+        // Reject the changes that are no longer valid in the new epoch. If one of them depends on another, reject the
+        // dependency first, so that the author also resubmits the dependency first.
         open().filter(change -> components.ledger().unmet(change.header()).stream()
                         .flatMap(need -> components.changes().open(need).stream())
                         .noneMatch(need -> epoch.invalidates(need.header())))

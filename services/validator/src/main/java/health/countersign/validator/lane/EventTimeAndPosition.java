@@ -7,8 +7,8 @@ import java.util.Optional;
  * The time and position of an event in the event log.
  *
  * @param time the time at which the broker appended it
- * @param sent the time by the sender's clock; empty for senders of earlier releases
- * @param order its ascending position among all events of the lane's partition
+ * @param sent the time by the sender's clock; empty if the sender runs an earlier release
+ * @param order a number that increases with each event in the lane's partition
  */
 public record EventTimeAndPosition(Instant time, Optional<Instant> sent, long order) {
     private static final int MAX_EVENTS_PER_RECORD = 1 << 16;
@@ -22,7 +22,10 @@ public record EventTimeAndPosition(Instant time, Optional<Instant> sent, long or
         return sent.filter(time::isBefore).orElse(time);
     }
 
-    /** Returns the log time of the event at the given index within a record. */
+    /**
+     * Returns the time and position of one event in a Kafka record. A record can hold several events, and {@code index}
+     * identifies the event within it.
+     */
     public static EventTimeAndPosition of(Instant time, Optional<Instant> sent, long offset, int index) {
         return new EventTimeAndPosition(time, sent, offset * MAX_EVENTS_PER_RECORD + index);
     }

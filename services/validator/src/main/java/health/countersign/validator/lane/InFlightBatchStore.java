@@ -18,8 +18,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Stores the lane's single uncommitted batch, the organizations' signatures on it and objections to it, and the
- * transaction assembled from the signatures.
+ * Stores the batch that awaits commit. A lane has at most one such batch. Also stores the organizations' signatures and
+ * objections for that batch, and the ledger transaction once it has been assembled.
  */
 final class InFlightBatchStore {
     /** The id of an assembled transaction and the organizations whose signatures it contains. */

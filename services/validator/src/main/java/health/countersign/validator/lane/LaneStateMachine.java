@@ -88,12 +88,13 @@ public final class LaneStateMachine {
     }
 
     /**
-     * Restores the state of a lane from its table.
+     * Restores the state of a lane from its state store.
      *
-     * @param verifiedLane the lane as this process has read it from the ledger; it advances concurrently and may lag
-     *     behind the event log
+     * @param verifiedLane the lane's state according to the ledger. Another thread updates it, and it may lag behind
+     *     the events in Kafka.
      * @param epochs the epochs that this process has read from lane 0
-     * @throws UnsupportedTransactionException if the table belongs to an epoch that this process has not read yet
+     * @throws UnsupportedTransactionException if the stored state belongs to an epoch that this process has not read
+     *     yet
      */
     public LaneStateMachine(
             Consortium consortium,
@@ -163,8 +164,8 @@ public final class LaneStateMachine {
     }
 
     /**
-     * Handles a request to start a new epoch. A batch that is still collecting signatures is abandoned, because its
-     * signatures may never arrive or may come from a stolen key.
+     * Handles a request to start a new epoch. If a batch is still collecting signatures, it is abandoned. The new epoch
+     * may be replacing lost or stolen keys, so those signatures might never arrive or might come from an attacker.
      */
     private void requestEpoch(Amendment amendment, LaneOutput output) {
         long version = components.rules().version();
@@ -182,9 +183,9 @@ public final class LaneStateMachine {
     }
 
     /**
-     * Brings the lane's state up to date with the ledger. Kafka may lack the events for some commits, so the pending
-     * changes are first committed or rejected according to the ledger. The lane then switches to the ledger's current
-     * epoch.
+     * Brings the lane's state up to date with the ledger, which may hold commits that Kafka never reported. Pending
+     * changes that those commits affect are marked as committed or rejected. The lane then switches to the ledger's
+     * current epoch.
      */
     private void syncWithLedger(LaneOutput output) {
         CommittedLane ledger = components.ledger();
@@ -208,8 +209,8 @@ public final class LaneStateMachine {
 
     /**
      * Builds the next batch, with at most {@code maxChanges} changes. A batch is built only if a change is ready and no
-     * earlier batch awaits commit. Kafka may lack the events for some commits, so the pending changes are first
-     * committed or rejected according to the ledger.
+     * earlier batch awaits commit. Before building, this method checks the ledger for commits that Kafka never
+     * reported, and marks the affected changes as committed or rejected.
      */
     public LaneOutput draft(int maxChanges) {
         LaneOutput output = new LaneOutput();
@@ -262,8 +263,8 @@ public final class LaneStateMachine {
     }
 
     /**
-     * Republishes the last event about the batch that awaits commit, because Kafka may have lost that event or the
-     * organizations' responses to it.
+     * Publishes the uncommitted batch's most recent event again: either the request for signatures or the signed
+     * transaction. Kafka may have lost that event, or the organizations' responses to it.
      */
     public LaneOutput republish() {
         LaneOutput output = new LaneOutput();

@@ -8,8 +8,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Derives a lane's current time from the Kafka records in the {@code answers} topic, which carries review responses. It
- * ensures that no proposal expires because one clock is briefly wrong. Replaying the records yields the same times.
+ * Derives a lane's current time from the Kafka records in the {@code answers} topic, which carries review responses.
+ * The goal is that no proposal expires just because one machine's clock is briefly wrong. Replaying the records yields
+ * the same times.
  *
  * <p>A record normally has two timestamps, the broker's and the sender's, and the clock advances only to the earlier
  * one. Records from earlier releases have only the broker's timestamp. A large forward jump in that timestamp is
@@ -17,8 +18,9 @@ import java.util.Optional;
  */
 final class LogClock {
     /**
-     * The largest gap between two Kafka record timestamps that counts as normal. A longer gap is treated as a clock
-     * jump, because it does not normally occur while a proposal is waiting for its deadline.
+     * The largest gap between the timestamps of consecutive Kafka records that counts as normal. While a proposal
+     * awaits review, records normally arrive more often than this. A longer gap therefore suggests that the broker's
+     * clock has jumped.
      */
     private static final Duration MAX_STEADY_GAP = Duration.ofMinutes(10);
 
@@ -48,8 +50,8 @@ final class LogClock {
     }
 
     /**
-     * Updates the clock from the next record's timestamps. A step backward is always accepted, because it cannot make a
-     * proposal expire.
+     * Updates the lane's time from the timestamps of a Kafka record. The time is always allowed to move backward,
+     * because that cannot make a proposal expire early.
      */
     void update(EventTimeAndPosition logTime) {
         Instant appended = logTime.time();

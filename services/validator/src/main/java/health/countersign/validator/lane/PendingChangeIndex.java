@@ -66,7 +66,7 @@ final class PendingChangeIndex {
         return free;
     }
 
-    /** Moves a change whose quorum is complete from the deadline index to the queue. */
+    /** Queues a change for a batch once it has enough approvals, and stops tracking its deadline. */
     void endorsed(PendingChange change) {
         removeDue(change);
         long order = change.endorsed().orElseThrow();
@@ -83,7 +83,7 @@ final class PendingChangeIndex {
         return queue.getOrDefault(change.endorsed().orElseThrow(), change.id()).equals(change.id());
     }
 
-    /** Removes the queue entries and deadline entries of all changes except the given ones. */
+    /** Removes all changes except the given ones from the queue of approved changes and from the deadline index. */
     void retainOnly(Map<ChangeId, PendingChange> open) {
         Map.copyOf(queue).forEach((order, id) -> {
             if (!open.containsKey(id) || !open.get(id).endorsed().equals(OptionalLong.of(order))) {

@@ -23,7 +23,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Processes proposals and review responses, and decides the proposals. */
+/**
+ * Collects the review responses to each proposal, and decides whether the proposal is approved, rejected or expired.
+ */
 final class ProposalProcessor {
     private static final Duration MAX_CLOCK_SKEW = Duration.ofDays(2);
 
@@ -68,8 +70,9 @@ final class ProposalProcessor {
      * Accepts a proposal for review if its author signed it and it belongs in this lane. A proposal that can never be
      * committed is rejected immediately.
      *
-     * @param latest the later of the Kafka record's two timestamps, the broker's and the sender's. Using the later one
-     *     prevents a slow broker clock from causing a rejection.
+     * @param latest the later of the Kafka record's two timestamps, the broker's and the sender's. A proposal is
+     *     rejected if its deadline is too far after this time. With the broker's timestamp alone, a broker clock that
+     *     is behind could cause such a rejection.
      */
     void onProposal(ProposalSubmitted submitted, Instant latest, LaneOutput output) {
         Proposal proposal = submitted.proposal();
@@ -93,8 +96,8 @@ final class ProposalProcessor {
     }
 
     /**
-     * Returns whether a message would be valid in the epoch that is about to begin. If so, the sender has switched
-     * epochs before this validator and will resend the message.
+     * Returns whether a message would be valid in the epoch that is about to begin. If so, the sender has merely
+     * switched epochs sooner than this validator. The message can then be ignored, because the sender will resend it.
      */
     private boolean isValidInNextEpoch(Predicate<BatchValidator> isValid) {
         return components
@@ -173,7 +176,10 @@ final class ProposalProcessor {
         }
     }
 
-    /** Advances the clock from a record in {@code answers} and expires the proposals whose deadline has passed. */
+    /**
+     * Updates the lane's clock from the timestamps of a record in the {@code answers} topic. Then expires the proposals
+     * whose deadline has passed.
+     */
     void advanceTime(EventTimeAndPosition logTime, LaneOutput output) {
         clock.update(logTime);
         for (ChangeId id : waitIndex.dueBefore(now())) {
@@ -184,8 +190,8 @@ final class ProposalProcessor {
     void onResponse(ReviewResponse response, EventTimeAndPosition logTime, LaneOutput output) {
         advanceTime(logTime, output);
         if (!validator.hasValidSignature(response)) {
-            // Report the invalid signature as a violation only if it does not match a key of an earlier epoch or of the
-            // next epoch either. If it matches such a key, the reviewer will resend the response.
+            // The reviewer may have signed with its key from an earlier epoch or from the next one. That is harmless,
+            // because the reviewer will resend the response. Report any other invalid signature as a violation.
             if (!epochs.anyMatch(other -> other.hasValidSignature(response))
                     && !isValidInNextEpoch(next -> next.hasValidSignature(response))) {
                 output.violation("answer-signature");
@@ -252,9 +258,8 @@ final class ProposalProcessor {
     }
 
     /**
-     * Handles a review response to a change that is already committed, rejected or expired. A refusal of a committed
-     * change is recorded on the ledger with the next batch. This applies only to an organization's first response to
-     * the change.
+     * Handles a review response that arrives after the change was committed, rejected or expired. If an organization
+     * has not responded before and now refuses a committed change, the next batch records that refusal on the ledger.
      */
     private void onLateResponse(
             FinalOutcome outcome, ReviewResponse response, EventTimeAndPosition logTime, LaneOutput output) {

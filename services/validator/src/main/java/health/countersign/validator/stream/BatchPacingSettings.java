@@ -11,10 +11,10 @@ import java.time.Duration;
  *
  * @param minInterval the minimum time between two batches of a lane; use {@link #REAL_LEDGER} for a real ledger
  * @param maxChanges the maximum number of changes in a batch, 1 to 500
- * @param tick the interval between ticks once the local clock shows that a proposal's deadline has passed; it applies
- *     while no review responses arrive
- * @param idleTick the interval between ticks before any deadline has passed; these ticks are needed because the local
- *     clock may be wrong
+ * @param tick the interval between ticks while a proposal is overdue by this machine's clock. No ticks are needed while
+ *     review responses keep arriving.
+ * @param idleTick the interval between ticks while no proposal seems overdue. They let proposals expire even if this
+ *     machine's clock is wrong.
  */
 public record BatchPacingSettings(
         @Default("0ms") Duration minInterval,

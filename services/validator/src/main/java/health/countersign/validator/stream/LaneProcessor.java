@@ -49,8 +49,8 @@ final class LaneProcessor implements Processor<byte[], byte[], byte[], byte[]> {
      */
     private static final Duration LEDGER_RETRY_DELAY = Duration.ofMillis(25);
     /**
-     * The minimum time between two Kafka transactions that contain no batch, because each transaction costs many
-     * requests.
+     * The minimum time between two Kafka transaction commits, because each commit costs many broker requests. A
+     * transaction that publishes a batch is exempt.
      */
     private static final long MIN_COMMIT_INTERVAL_MILLIS = 60;
 
@@ -235,12 +235,13 @@ final class LaneProcessor implements Processor<byte[], byte[], byte[], byte[]> {
     }
 
     /**
-     * Commits the Kafka transaction if it contains a batch event. Other output is committed only after a minimum
-     * interval since the last commit. This wait has a cost: while a transaction is open, consumers cannot see later
-     * records in its topics, including commit events of batches.
+     * Commits the Kafka transaction when it is due. A transaction that publishes a batch is due immediately. Any other
+     * transaction is due a minimum interval after the previous commit. Waiting has a cost: an open transaction hides
+     * all later records in its topics from consumers, including the events that report ledger commits.
      *
-     * <p>The interval is measured up to the input record's append time, not the current time. Otherwise a lagging lane
-     * with slow commits would commit after every record and never catch up.
+     * <p>The input record's append time, not the wall clock, decides whether the interval has passed. With the wall
+     * clock, a slow commit could use up the whole interval. A lane with a backlog would then commit after every record
+     * and never catch up.
      */
     private void commit(Set<String> sinks, long appended) {
         long now = context.currentSystemTimeMs();

@@ -109,9 +109,9 @@ public final class LaneStreamsRunner {
     }
 
     /**
-     * Writes the current time to the file that records when the local lane state was last up to date. If the previous
-     * time in that file is too old, restarts Kafka Streams instead. This happens after the process was suspended for
-     * days. Reading more Kafka records can then no longer repair the local state.
+     * Records in a marker file that the lane state on disk is still up to date. If the marker has not been renewed for
+     * too long, restarts Kafka Streams instead. That happens when the process was suspended for days. Its state is then
+     * too far behind to catch up from Kafka.
      */
     private void renew() {
         runOrdered(() -> {
@@ -123,9 +123,9 @@ public final class LaneStreamsRunner {
     }
 
     /**
-     * Schedules a restore of the local state from the changelog after Kafka has truncated a log. The local state may
-     * reflect lost events, which the other validators will never see. If several threads report the same truncation,
-     * the state is restored only once.
+     * Schedules a rebuild of the local lane state from the changelog after Kafka has truncated a log. This process may
+     * already have applied the truncated events, so its state could differ from that of the other validators. If
+     * several threads report the same truncation, the state is rebuilt only once.
      */
     private synchronized void onTruncation() {
         if (!restoring) {
@@ -189,7 +189,7 @@ public final class LaneStreamsRunner {
                         + current().map(lanes -> lanes.state().name()).orElse("waiting for Kafka") + ")");
     }
 
-    /** Commits, leaves the consumer group and releases the state directory. */
+    /** Commits the open Kafka transactions, leaves the consumer group and releases the state directory. */
     public Future<Void> close() {
         vertx.cancelTimer(timer);
         return vertx.executeBlocking(

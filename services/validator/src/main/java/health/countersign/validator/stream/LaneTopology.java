@@ -41,7 +41,8 @@ public final class LaneTopology {
     /**
      * Builds the topology for a consortium.
      *
-     * @param ledger returns a lane as this process has read it from the ledger; called from any thread
+     * @param ledger returns the state of the lane with the given number, as read from the ledger so far. It may be
+     *     called from any thread.
      * @param epochs the epochs that this process has read from lane 0
      */
     public static Topology of(

@@ -30,9 +30,15 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Checks whether the lane state on the local disk is still consistent with its Kafka changelog. The state can become
- * unusable in two ways. Kafka may drop tombstones before this process has read them, so that deleted entries would stay
- * forever. Or the Kafka cluster may be recreated, which makes the stored changelog offsets meaningless. All methods
- * block.
+ * unusable in two ways:
+ *
+ * <ul>
+ *   <li>Kafka drops tombstones before this process has read them. The deleted entries would then stay on the local disk
+ *       forever.
+ *   <li>The Kafka cluster is recreated. The stored changelog offsets are then meaningless.
+ * </ul>
+ *
+ * <p>All methods block.
  */
 final class LocalStateFreshnessCheck {
     /** The Kafka topic setting for how long a compacted topic retains tombstones. */
@@ -95,9 +101,10 @@ final class LocalStateFreshnessCheck {
     }
 
     /**
-     * Returns whether the lane state on disk can be reused, according to the marker file that records the last contact
-     * with Kafka. The file must name this changelog topic. The file's age must be less than half of the topic's
-     * tombstone retention, which leaves time to read the rest of the changelog.
+     * Returns whether the lane state on disk can be reused, based on the marker file that records the last contact with
+     * Kafka. The file must contain the id of the current changelog topic. The time since the last contact must also be
+     * less than half of the topic's tombstone retention. The other half leaves time to catch up before Kafka drops
+     * unread tombstones.
      */
     private boolean isMarkerValid(Admin admin, TopicDescription topic, Optional<String> marker) {
         return marker.map(text -> text.split(" ", 2))
@@ -132,8 +139,8 @@ final class LocalStateFreshnessCheck {
     }
 
     /**
-     * Resets the consumer offsets, so that all remaining events are read again. This rebuilds the lane state after
-     * Kafka has lost it. Has no effect while other validators are running.
+     * Rewinds the consumer group to the start of its topics. When the changelog has been lost, this rebuilds the lane
+     * state from the events that Kafka still has. Has no effect while other validators are running.
      */
     private void resetOffsets(Admin admin) {
         String group = settings.application();
@@ -174,8 +181,8 @@ final class LocalStateFreshnessCheck {
     }
 
     /**
-     * Stops all writes to the file that records the last contact with Kafka, including those of calls already in
-     * progress. This is needed because another process may take over the state directory.
+     * Stops updating the file that records the last contact with Kafka, because another process may now take over the
+     * state directory. Even a call that is already in progress will no longer write the file.
      */
     synchronized void release() {
         released = true;

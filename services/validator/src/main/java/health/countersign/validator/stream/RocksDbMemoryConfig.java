@@ -17,6 +17,6 @@ public final class RocksDbMemoryConfig implements RocksDBConfigSetter {
 
     @Override
     public void close(String storeName, Options options) {
-        // nothing was opened
+        // setConfig allocates nothing that needs to be closed.
     }
 }

@@ -19,10 +19,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Supplies the standard Kafka clients, except that the consumer batches events that arrive at about the same time, so
- * they are processed together. After a log truncation, the consumer continues with the new records.
+ * Supplies the Kafka clients for Kafka Streams. They are standard clients, except for the main consumer. That consumer
+ * gathers events that arrive at about the same time, so that they are processed together. It also keeps reading after
+ * Kafka has truncated an input topic.
  *
- * @param onTruncation called after a truncation, because the changelog may have been truncated too
+ * @param onTruncation called when an input topic was truncated, because the changelog may have lost records too
  */
 record StreamsClientSupplier(Duration gather, Runnable onTruncation) implements KafkaClientSupplier {
     private static final Logger LOG = LoggerFactory.getLogger(StreamsClientSupplier.class);
@@ -49,8 +50,8 @@ record StreamsClientSupplier(Duration gather, Runnable onTruncation) implements 
     }
 
     /**
-     * Commits the offsets after a truncation, so that the next owner of these lanes does not detect the same truncation
-     * again.
+     * Commits the offsets at which reading resumes after a log truncation. Otherwise the next consumer of these
+     * partitions would detect the same truncation again.
      */
     private static void commitOffsets(Consumer<byte[], byte[]> consumer, Map<TopicPartition, Long> from) {
         Map<TopicPartition, OffsetAndMetadata> next = new HashMap<>();

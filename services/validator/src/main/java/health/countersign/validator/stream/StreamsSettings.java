@@ -16,7 +16,8 @@ import org.apache.kafka.streams.StreamsConfig;
  * @param application the application id, which must be the same for all validators of a consortium
  * @param threads the number of lanes that are processed in parallel
  * @param standbys the number of standby replicas of each lane's state on other processes
- * @param commit the maximum delay until published events are visible; batches are committed immediately
+ * @param commit the Kafka commit interval, which limits how long published events stay invisible to consumers. Events
+ *     that carry a batch do not wait for it.
  * @param session how long it takes until the lanes of a dead process are reassigned
  */
 public record StreamsSettings(
@@ -62,11 +63,11 @@ public record StreamsSettings(
         // Set the size of the state store cache. The cache merges repeated updates of a key into one write per commit.
         // It does not delay published events.
         properties.put(StreamsConfig.STATESTORE_CACHE_MAX_BYTES_CONFIG, CACHE_BYTES);
-        // Set the poll timeout to the commit interval, to avoid the cost of frequent empty polls. A long timeout delays
-        // only commits, because a poll returns as soon as records arrive.
+        // Set the poll timeout to the commit interval, to avoid the cost of frequent empty polls. This does not delay
+        // records, because a poll returns as soon as one arrives. It can delay only a Kafka commit.
         properties.put(StreamsConfig.POLL_MS_CONFIG, commit.toMillis());
-        // Process the available records in order of append time, without waiting for records that the brokers do not
-        // have yet.
+        // Process the records of all input topics in order of append time, but do not wait for a topic that has no new
+        // records on the broker.
         properties.put(StreamsConfig.MAX_TASK_IDLE_MS_CONFIG, 0L);
         properties.put(StreamsConfig.ROCKSDB_CONFIG_SETTER_CLASS_CONFIG, RocksDbMemoryConfig.class);
         properties.put(StreamsConfig.PROBING_REBALANCE_INTERVAL_MS_CONFIG, 60_000L);
@@ -93,8 +94,8 @@ public record StreamsSettings(
         properties.put(StreamsConfig.producerPrefix(ProducerConfig.COMPRESSION_TYPE_CONFIG), "none");
         properties.put(
                 StreamsConfig.producerPrefix(ProducerConfig.MAX_REQUEST_SIZE_CONFIG), KafkaSettings.MAX_MESSAGE_BYTES);
-        // Send one request at a time. Brokers reject a new producer's further requests until its first one has
-        // completed.
+        // Send one request at a time. Until a new producer's first request has completed, brokers reject its other
+        // requests.
         properties.put(StreamsConfig.producerPrefix(ProducerConfig.MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION), 1);
         // Set the Kafka transaction timeout to the session timeout. If a process dies with an open transaction,
         // consumers cannot see later records until that transaction times out.

@@ -12,10 +12,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tracks approved changes that cannot go into a batch because a dependency is missing. This should not happen, because
- * organizations approve a change only after seeing its dependencies. A stuck change therefore raises an alarm after
- * five minutes. Approved changes never expire, so it is rejected after an hour, when the dependency can no longer be
- * expected.
+ * Tracks approved changes that cannot go into a batch because a change that they depend on is missing. This should not
+ * happen, because organizations approve a change only after seeing its dependencies.
+ *
+ * <p>After five minutes, the monitor raises an alarm. After an hour, the dependency is considered lost and the stuck
+ * change is rejected. It would otherwise wait forever, because approved changes never expire.
  */
 final class StuckChangeMonitor {
     private static final Logger LOG = LoggerFactory.getLogger(StuckChangeMonitor.class);

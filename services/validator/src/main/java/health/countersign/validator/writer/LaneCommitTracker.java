@@ -61,7 +61,10 @@ final class LaneCommitTracker {
         return verifiedLane.verifiedState();
     }
 
-    /** Returns the id of the transaction after which reading the lane from the ledger resumes. */
+    /**
+     * Returns the id of the newest transaction in the lane's snapshot at startup. Reading from the ledger resumes after
+     * that transaction.
+     */
     String head() {
         return head;
     }
@@ -77,9 +80,9 @@ final class LaneCommitTracker {
     }
 
     /**
-     * Returns whether the {@code outcomes} topic is still the one against which the lane snapshot on disk was saved.
-     * This is the case if the event for the snapshot's last commit is still in the topic or has expired from it.
-     * Otherwise the topic was recreated, and all commits must be reported again.
+     * Returns false if the {@code outcomes} topic has been recreated since the lane's snapshot was saved to disk. All
+     * commits must then be reported again. The check looks for the event that reported the newest commit in the
+     * snapshot. The topic counts as unchanged if that event is still there or was deleted by normal retention.
      */
     boolean isSameLog() {
         return sameLog;
@@ -103,8 +106,8 @@ final class LaneCommitTracker {
     }
 
     /**
-     * Drops the oldest published commit events from memory. Returns the lane position of the newest transaction whose
-     * events were dropped. The events up to that position are too old to be lost in a Kafka log truncation.
+     * Frees the commit events that were published so long ago that a Kafka log truncation can no longer lose them. They
+     * will never have to be republished. Returns the lane position up to which events have been freed.
      */
     private long settle() {
         while (size > RETAINED_EVENTS && events.firstKey() <= reportedUpTo) {
@@ -124,9 +127,9 @@ final class LaneCommitTracker {
         Future<List<Event>> outcomeEvents = vertx.executeBlocking(
                 () -> {
                     verifiedLane.persistUpTo(position, offset);
-                    // Verify the transaction fully, unless Kafka already has a commit event that lists its valid
-                    // changes. The list is empty if the transaction starts an epoch, or if the validator that published
-                    // the event could not read the batch.
+                    // If a commit event in Kafka already lists the transaction's valid changes, use that list and skip
+                    // verification. Do not rely on an empty list. It means that the transaction starts an epoch, or
+                    // that the validator that published the event could not read the batch.
                     return outcome == null || outcome.changes().isEmpty()
                             ? verifiedLane.verifyAndApply(tx, height)
                             : verifiedLane.replay(tx, outcome);

@@ -60,8 +60,9 @@ final class LaneSnapshot implements LaneState {
     }
 
     /**
-     * Returns whether the whole snapshot was verified by a release that supports epochs. Earlier releases treat a
-     * transaction that starts an epoch as invalid.
+     * Returns whether every transaction in the snapshot was verified by a software release that supports epochs. A
+     * snapshot from an earlier release may be wrong, because those releases treat a transaction that starts an epoch as
+     * invalid.
      */
     boolean knowsEpochs() {
         return seq == 0 || lanes.get(key("judged", "")).equals(Optional.of(head));

@@ -35,7 +35,8 @@ final class LaneSnapshotStore implements AutoCloseable {
             .setKeepLogFileNum(2);
     private final WriteOptions writeOptions = new WriteOptions();
     /**
-     * The lock that prevents use of the database after it is closed, which would make RocksDB crash the whole process.
+     * The lock that keeps threads from using the database after it is closed. Using a closed RocksDB database crashes
+     * the whole process.
      */
     private final ReadWriteLock lock = new ReentrantReadWriteLock();
 

@@ -42,9 +42,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Posts signed transactions to the ledger and reports the ledger's commits to Kafka. Every validator process reads
- * every lane and tracks which commits have been reported. A process posts and reports only for the lanes whose
- * partitions of the {@code batches} topic are assigned to it. When a lane is reassigned, its new owner derives the
- * remaining work from the ledger and Kafka.
+ * every lane and tracks which commits have been reported. But only a lane's owner posts and reports for that lane. The
+ * owner is the process to which Kafka has assigned the lane's partition of the {@code batches} topic. When a lane is
+ * reassigned, its new owner derives the remaining work from the ledger and Kafka.
  */
 public final class LedgerWriter {
     private static final Logger LOG = LoggerFactory.getLogger(LedgerWriter.class);
@@ -97,8 +97,9 @@ public final class LedgerWriter {
     }
 
     /**
-     * Reads the {@code outcomes} topic from where the stored lane snapshots end. The result is false if the snapshots
-     * do not match the topic, for example because it was recreated.
+     * Reads the {@code outcomes} topic to learn which commits have already been reported. For each lane, reading starts
+     * at the offset saved in the lane's snapshot on disk. The result is false if the snapshots do not match the topic,
+     * for example because the topic was recreated.
      */
     private Future<Boolean> readOutcomes(String group) {
         return vertx.executeBlocking(verifiedLanes::read).compose(read -> {
@@ -138,7 +139,10 @@ public final class LedgerWriter {
         return followed;
     }
 
-    /** Tracks the reported commits, so that those lost in a log truncation are reported again. */
+    /**
+     * Tracks which ledger commits have been reported in Kafka, so that a report can be published again if a log
+     * truncation loses it.
+     */
     private final class OutcomeListener implements LaneHandler {
         @Override
         public Future<Void> handle(RecordBatch batch) {

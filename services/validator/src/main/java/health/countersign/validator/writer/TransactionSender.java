@@ -75,7 +75,10 @@ final class TransactionSender {
         return since;
     }
 
-    /** Stops posting. Another process will observe the outcome of anything already sent. */
+    /**
+     * Stops posting the transaction. If an earlier post still gets committed, another validator process will see it on
+     * the ledger.
+     */
     void abandon() {
         vertx.cancelTimer(timer);
         outcome.tryFail("the ledger writer was closed");

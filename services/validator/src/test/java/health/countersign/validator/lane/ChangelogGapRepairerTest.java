@@ -169,8 +169,8 @@ class ChangelogGapRepairerTest {
         }
 
         /**
-         * Runs the steps before {@code end}. The changelog loses the writes from step {@code firstLost} up to, but
-         * excluding, {@code firstKept}.
+         * Runs the first {@code end} steps of the scenario, and leaves a gap in the changelog. The changelog starts
+         * dropping writes at step {@code firstLost}, and keeps them again from step {@code firstKept}.
          */
         void run(int firstLost, int firstKept, int end) {
             List<Runnable> steps = steps();

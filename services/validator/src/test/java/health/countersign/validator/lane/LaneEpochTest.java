@@ -318,8 +318,8 @@ class LaneEpochTest {
     }
 
     /**
-     * Signs the batch with each organization's key of the kind named by {@code use}. Returns the most recently
-     * assembled transaction, or null if there is none.
+     * Makes every organization sign the batch. {@code use} selects which of its keys it signs with. Returns the most
+     * recently assembled transaction, or null if there is none.
      */
     private TransactionAssembled seal(BatchDrafted drafted, String use) {
         BatchDraftId position = drafted.batch();

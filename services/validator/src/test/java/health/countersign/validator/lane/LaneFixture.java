@@ -30,7 +30,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** A lane's state machine with members that send events to it. Time advances by one second with each event. */
+/**
+ * A test fixture with one lane's state machine and simulated members that send events to it. Time advances by one
+ * second with each event.
+ */
 final class LaneFixture {
     static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
     static final Instant LATER = START.plusSeconds(100_000);

@@ -81,8 +81,8 @@ final class LaneScenarioChecker {
     }
 
     /**
-     * Asserts that the given number of distinct events of this type was published, one per change. Identical repeats
-     * are allowed.
+     * Asserts that each change has exactly one event of the given type, by comparing the number of distinct events with
+     * the number of changes. Publishing an identical event again is allowed.
      */
     private void assertOneOutcomeEach(Class<? extends Event> kind, int changes) {
         assertThat(Set.copyOf(scenario.lane.published(kind)))

@@ -105,8 +105,8 @@ class LostLogTest {
     }
 
     /**
-     * After a Kafka log truncation, two review responses can have the same offset. Both changes must still enter the
-     * batch.
+     * After a Kafka log truncation, the final approvals of two different changes can have the same offset. Both changes
+     * must still go into the batch.
      */
     @Test
     void draftsBothChangesEndorsedAtSameLogPosition() {

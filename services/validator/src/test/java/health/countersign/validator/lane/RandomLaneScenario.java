@@ -120,7 +120,9 @@ final class RandomLaneScenario {
         append(0, new ProposalSubmitted(proposal, Bytes.of(new byte[1]), List.of()));
     }
 
-    /** Returns a random proposal that is mostly plausible, based on the proposals made so far. */
+    /**
+     * Returns a random proposal that builds on the earlier ones. It is usually, but not always, consistent with them.
+     */
     private Proposal randomProposal() {
         CardId card = cards.get(random.nextInt(cards.size()));
         List<Proposal> ofCard = proposals.values().stream()

@@ -126,9 +126,11 @@ class WrongClockTest {
     }
 
     /**
-     * Processes an event with skewed clocks.
+     * Processes an event whose timestamps come from wrong clocks.
      *
-     * @param second the true time; the broker's and the sender's clock are ahead of it by the given offsets
+     * @param second the true time, in seconds since the start of the test
+     * @param broker how far the broker's clock is ahead
+     * @param sender how far the sender's clock is ahead; empty if it sends no timestamp
      */
     private void process(Event event, long second, Duration broker, Optional<Duration> sender) {
         Instant now = LaneFixture.START.plusSeconds(second);

@@ -217,7 +217,7 @@ class LaneTopologyTest {
         driver.close();
 
         assertThat(metrics.get("countersign.validator.waiting").gauge().value()).isZero();
-        start(); // Start a new test driver, because the teardown closes it again.
+        start(); // The teardown needs an open test driver to close.
     }
 
     private void advanceClock(Duration time) {

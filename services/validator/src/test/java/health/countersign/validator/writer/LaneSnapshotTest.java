@@ -96,8 +96,8 @@ class LaneSnapshotTest {
     }
 
     /**
-     * Verifies both transactions and stores the snapshot after the first, as if only that one had been reported to the
-     * event log.
+     * Saves a snapshot that contains only the first of two verified transactions. This simulates a validator that has
+     * not yet reported the second commit to Kafka.
      */
     private void storeFirst() {
         try (LaneSnapshotStore lanes = LaneSnapshotStore.open(directory)) {

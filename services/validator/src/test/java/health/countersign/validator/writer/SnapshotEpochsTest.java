@@ -20,7 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests the snapshot that a validator stores on disk for a lane that has passed through epochs. */
+/** Tests the snapshot that a validator stores on disk for a lane whose history spans several epochs. */
 class SnapshotEpochsTest {
     @TempDir
     private Path directory;

@@ -11,7 +11,10 @@ import java.io.StringWriter;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Tests the output of a handover. In these tests, the id of a change is also the state that is reported for it. */
+/**
+ * Tests what the CLI prints after a card is handed over to other organizations. The tests use the name of a state as a
+ * change id. For example, the change with the id {@code committed} is reported as committed.
+ */
 class HandoverOutcomePrinterTest {
     private static final String PARTIES = "the parties of the card are now clinic, hospice";
 

@@ -27,7 +27,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Runs against a loopback server that returns the histories of cards. */
+/**
+ * Tests exporting a card together with the cards that are linked to it. A stub server on loopback supplies each card's
+ * history.
+ */
 class LinkedCardExportTest {
     private static final CardId FIRST = new CardId("11111111-1111-4111-8111-111111111111");
     private static final CardId SECOND = new CardId("22222222-2222-4222-8222-222222222222");

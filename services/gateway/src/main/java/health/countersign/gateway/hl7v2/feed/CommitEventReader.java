@@ -51,8 +51,8 @@ final class CommitEventReader {
     }
 
     /**
-     * Returns the next events after the given stream position. It waits for a notification or a report of missed
-     * events. It also returns if the stream ends or ten minutes pass.
+     * Waits for the events that follow the given cursor, and returns them. The wait ends when a notification or a
+     * report of missed events arrives, when the stream closes, or after ten minutes.
      */
     Future<List<Event>> after(String cursor) {
         return tokens.tokenFor(self)

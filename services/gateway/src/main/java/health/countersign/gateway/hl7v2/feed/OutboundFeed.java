@@ -159,9 +159,9 @@ public final class OutboundFeed {
     }
 
     /**
-     * Handles a committed change for which the organization's service returned no Provenance resource. The lookup is
-     * retried, because the service might not have seen the commit yet. If the retries fail, the change is skipped,
-     * because the service never returns erased or inaccessible changes.
+     * Handles a committed change for which the organization's service returned no Provenance resource. The service
+     * might not have seen the commit yet, so the feed retries the lookup. If all retries fail, the feed skips the
+     * change. It may be erased or inaccessible, and then the service will never return it.
      */
     private Future<Void> handleMissing(String change) {
         return context.service().trace(change).compose(trace -> {

@@ -24,8 +24,8 @@ import java.util.stream.Stream;
  */
 final class EncapsulatedDataMapper {
     /**
-     * Detects a document's content type. The key is the magic bytes at the start of a file, and the value is its MIME
-     * type.
+     * The file signatures used to detect a document's content type. The key is the magic bytes at the start of a file,
+     * and the value is the MIME type.
      */
     private static final Map<String, String> SIGNATURES = Map.of(
             "%PDF-", "application/pdf",
@@ -69,8 +69,9 @@ final class EncapsulatedDataMapper {
     }
 
     /**
-     * Returns the base64 data of an ED value; '=' may appear in the middle. If a document spans several OBX segments,
-     * the later ones may omit the other ED components.
+     * Returns the data of an HL7 v2 encapsulated data (ED) value as base64. The result may have '=' padding in the
+     * middle. When a document is split across OBX segments, the later segments may contain only the data, without the
+     * other ED components.
      */
     private static String data(Value value) {
         List<Value> parts = value.parts();
@@ -88,9 +89,13 @@ final class EncapsulatedDataMapper {
 
     /**
      * Returns whether an OBX segment's data continues the previous embedded document. Data that starts with the magic
-     * bytes of a known file type always begins a new document. Other data is a continuation if the previous document
-     * starts with such magic bytes. It is also a continuation if the previous document's base64 length is not a
-     * multiple of four.
+     * bytes of a known file type always begins a new document. Any other data continues the previous document in two
+     * cases:
+     *
+     * <ul>
+     *   <li>The previous document starts with known magic bytes.
+     *   <li>The previous document's base64 text is incomplete: its length is not a multiple of four.
+     * </ul>
      */
     private static boolean continues(DocumentParts last, String data) {
         return signature(data).isEmpty()

@@ -123,8 +123,8 @@ final class EncounterAndAdtMapper {
     }
 
     /**
-     * Returns one FHIR resource update for each segment that has a code in the given field. DG1 and PR1 segments need
-     * no code if they have a description, which is in the field after the code.
+     * Maps each segment to a FHIR resource update. A segment is skipped if it has no code in the given field. For DG1
+     * and PR1 segments, a description in the next field can take the place of the code.
      */
     private static List<ResourceUpdate> mapSegments(
             MappingContext context,

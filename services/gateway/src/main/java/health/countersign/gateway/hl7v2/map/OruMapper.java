@@ -18,8 +18,8 @@ record OruMapper(MappingContext context, Optional<ObjectNode> visit) {
     private static final Set<String> ONLY_STATUS = Set.of("U", "D", "W");
 
     /**
-     * Returns a mapper for the next patient in the HL7 v2 message. Repeated results are numbered so that they get
-     * distinct resource ids. This method restarts that numbering.
+     * Creates a mapper for one patient in the HL7 v2 message. If a patient has the same result more than once, a
+     * counter gives each occurrence its own resource id. This method resets those counters.
      */
     static OruMapper of(MappingContext context, Optional<ObjectNode> visit) {
         context.keys().clear();

@@ -28,9 +28,9 @@ public record PatientUpdate(
         REGISTERS,
         /** The HL7 v2 message creates or updates the Patient. It is also allowed to correct the birth date or sex. */
         CORRECTS,
-        /** The message creates the Patient if no stored Patient has its identifier, but never updates one. */
+        /** The message creates the Patient if none is stored yet. It never updates a stored Patient. */
         MENTIONS,
-        /** The message updates the stored Patient that has its identifier, but never creates one. */
+        /** The message updates the stored Patient with the same patient identifier. It never creates a Patient. */
         AMENDS,
         /**
          * The message neither creates nor updates the Patient. Its delivery is delayed until a Patient with the same
@@ -50,9 +50,9 @@ public record PatientUpdate(
     }
 
     /**
-     * Returns the identifiers by which to search for the stored Patient. The HL7 v2 message's first identifier is
-     * always included. Its other identifiers are included if they are medical record numbers or similar ids. Among
-     * those, placeholders such as 000000000 are left out.
+     * Returns the identifiers by which to search for the stored Patient. The first identifier in the HL7 v2 message is
+     * always used. Any other identifier is used only if it is a medical record number or similar, and is not a
+     * placeholder such as 000000000.
      */
     public List<ObjectNode> lookupIdentifiers() {
         List<ObjectNode> all = patient.identifiers();

@@ -58,9 +58,9 @@ final class CharsetDetector {
     }
 
     /**
-     * Decodes the bytes of an HL7 v2 hexadecimal escape sequence. It uses {@code fallback} if the bytes are invalid in
-     * the message's character set. That character set can be wrong for them, because it may have been detected from
-     * text that is pure ASCII.
+     * Decodes the bytes of an HL7 v2 hexadecimal escape sequence. Uses {@code fallback} if they are not valid in {@code
+     * charset}. This can happen when {@code charset} was detected from the raw message, where an escape sequence looks
+     * like plain ASCII.
      */
     static String read(byte[] bytes, Charset charset, Charset fallback) {
         return new String(bytes, canDecode(charset, bytes) ? charset : fallback);
