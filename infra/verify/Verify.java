@@ -431,7 +431,7 @@ public final class Verify {
             proofs = names.contains("blocks.jsonl");
             require(
                     proven == (proofs ? lanes : 0),
-                    "its ledger proofs are incomplete; expected a blocks file and proofs for every lane, or neither");
+                    "its ledger proofs are incomplete: the blocks file or the proofs of a lane are missing");
             require(
                     names.containsAll(Set.of("pack.json", "consortium.json")),
                     "pack.json or consortium.json is missing");

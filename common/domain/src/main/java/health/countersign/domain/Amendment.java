@@ -123,8 +123,7 @@ public record Amendment(
         if (!CanonicalJson.text(amendment.tree()).equals(CanonicalJson.text(tree))) {
             throw new MalformedException(
                     "/document",
-                    "the amendment contains a policy or list that is not in canonical form, which"
-                            + " is required for signing");
+                    "the amendment is invalid: one of its policies or lists is not in canonical form");
         }
         return amendment;
     }

@@ -47,7 +47,7 @@ public record Batch(
         numbers = List.copyOf(numbers);
         if (!numbers.isEmpty() && numbers.size() != changes.size()) {
             throw new IllegalArgumentException(
-                    "a batch must give a sequence number either to each of its changes or to none of them");
+                    "if a batch has sequence numbers, it must have exactly one for each change");
         }
         Hex.require(parent, 32, "the parent transaction id");
         if (lane < 0 || seq < 1 || attempt < 1) {

@@ -16,10 +16,12 @@ public record CardSequenceNumber(long number, Optional<ChangeId> before) {
     public static final CardSequenceNumber FIRST = new CardSequenceNumber(1, Optional.empty());
 
     public CardSequenceNumber {
-        if (number < 1 || before.isPresent() != number > 1) {
+        if (number < 1) {
+throw new IllegalArgumentException("the sequence number of a change must be at least 1");
+}
+if (before.isPresent() != number > 1) {
             throw new IllegalArgumentException(
-                    "invalid sequence number for a card's change: the number must be at least 1, and a"
-                            + " previous change must be named exactly when the number is greater than 1");
+                    "a card's first change must have no predecessor, and every later change must have one");
         }
     }
 

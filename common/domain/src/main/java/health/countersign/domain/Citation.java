@@ -19,11 +19,12 @@ public record Citation(ChangeId change, int leaves, List<Leaf> opened) {
 
     public Citation {
         opened = List.copyOf(opened);
-        if (opened.isEmpty() || leaves < 1 || leaves % LEAVES_PER_ENTRY != 0) {
+        if (opened.isEmpty()) {
+throw new IllegalArgumentException("a citation must disclose at least one field");
+}
+if (leaves < 1 || leaves % LEAVES_PER_ENTRY != 0) {
             throw new IllegalArgumentException(
-                    "invalid citation (proof of selected fields of a change): it must disclose at least"
-                            + " one field, and 'leaves' must be a positive multiple of the number of disclosable"
-                            + " fields per resource");
+                    "the citation's Merkle tree size ('leaves') must be a positive multiple of " + LEAVES_PER_ENTRY);
         }
     }
 

@@ -41,10 +41,12 @@ public record ConsortiumDocument(
     public ConsortiumDocument {
         organizations = List.copyOf(organizations);
         sections = Map.copyOf(new EnumMap<>(sections));
-        if (lanes < 1 || lanes > 256 || previous.isPresent() != version.version() > 1) {
+        if (lanes < 1 || lanes > 256) {
+throw new IllegalArgumentException("the number of lanes must be between 1 and 256");
+}
+if (previous.isPresent() != version.version() > 1) {
             throw new IllegalArgumentException(
-                    "the number of lanes must be between 1 and 256, and 'previous' must be set in every"
-                            + " version except the first");
+                    "'previous' must be absent in version 1 of the consortium document, and present in every" + " later version");
         }
         JsonTrees.ascending(organizations.stream().map(Organization::id).toList(), "organizations");
         requireDistinctKeys(organizations);
@@ -133,14 +135,14 @@ public record ConsortiumDocument(
                 organizations.stream().map(Organization::id).collect(Collectors.toSet());
         Map<OrganizationId, List<OrganizationId>> checked = new HashMap<>();
         partners.forEach((member, others) -> {
-            if (!members.contains(member)
-                    || !members.containsAll(others)
+            if (!members.contains(member)) {
+throw new IllegalArgumentException(member + " has a partner list, but is not a consortium member");
+}
+if (!members.containsAll(others)
                     || others.isEmpty()
                     || others.contains(member)) {
                 throw new IllegalArgumentException(
-                        ("the partner list of %s (the organizations that share its new cards) is"
-                                        + " invalid: it must belong to a consortium member, must not be empty, and"
-                                        + " must contain only other members")
+                        ("the partner list of %s must name at least one organization, and may name only other" + " consortium members")
                                 .formatted(member));
             }
             checked.put(member, JsonTrees.ascending(others, PARTNERS));

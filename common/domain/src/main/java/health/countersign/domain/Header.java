@@ -52,15 +52,13 @@ public record Header(
         touches = List.copyOf(touches);
         if (touches.isEmpty() || touches.size() > MAX_TOUCHES || requires.size() > MAX_TOUCHES) {
             throw new InvalidChangeException(
-                    ("a change must affect 1 to %d items (resources, or one-time events such as a"
-                                    + " payment), and can depend on at most %d other changes")
+                    "a change must write 1 to %d items, and can depend on at most %d other changes"
                             .formatted(MAX_TOUCHES, MAX_TOUCHES));
         }
         JsonTrees.ascending(touches.stream().map(Touch::key).toList(), "touches");
         if (!extensions.group().isEmpty() && !extensions.group().contains(commitment)) {
             throw new IllegalArgumentException(
-                    "this change belongs to a group of changes that are committed together, but is"
-                            + " missing from that group's list of changes");
+                    "a change that is part of an atomic group must appear in the group's list of changes");
         }
         deadline = Instant.ofEpochMilli(deadline.toEpochMilli());
     }

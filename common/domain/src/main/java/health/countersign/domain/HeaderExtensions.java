@@ -41,8 +41,7 @@ public record HeaderExtensions(
         }
         if (erasure.isPresent() && (handover.isPresent() || !readers.isEmpty() || !group.isEmpty())) {
             throw new IllegalArgumentException(
-                    "a change that erases data is not allowed to also replace the card's parties, grant"
-                            + " read access by patient consent, or belong to a group of changes");
+                    "an erasure must be a change of its own: it cannot also change the card's parties, add" + " readers or be part of an atomic group");
         }
     }
 

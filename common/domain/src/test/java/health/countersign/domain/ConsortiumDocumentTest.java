@@ -30,7 +30,7 @@ class ConsortiumDocumentTest {
 
         assertThatThrownBy(() -> consortium.with(Map.of(Section.MEDICAL, unread)))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("could be approved without any approver being able to read it");
+                .hasMessageContaining("could be approved entirely by organizations that cannot read it");
     }
 
     @Test
@@ -46,7 +46,7 @@ class ConsortiumDocumentTest {
 
         assertThatThrownBy(() -> document.resolve(Section.MEDICAL, two, ConsortiumFixture.HOSPITAL_A))
                 .isInstanceOf(UnsatisfiablePolicyException.class)
-                .hasMessageContaining("could be approved without any approver being able to read it");
+                .hasMessageContaining("could be approved entirely by organizations that cannot read it");
         assertThat(document.resolve(Section.MEDICAL, three, ConsortiumFixture.HOSPITAL_A)
                         .satisfiedBy(Set.of(ConsortiumFixture.CLINIC, ConsortiumFixture.INSURER)))
                 .isTrue();

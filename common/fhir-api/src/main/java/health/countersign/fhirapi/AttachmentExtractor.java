@@ -190,8 +190,7 @@ record AttachmentExtractor(StoreExecutor store, AttachmentFileService files, Bin
                 "binary-unknown",
                 "Unknown Binary",
                 "Binary/" + file
-                        + " was not found on this server. A Binary that no resource references is stored for only"
-                        + " one day. Upload it again.");
+                        + " was not found on this server. An uploaded Binary is deleted after one day unless a" + " resource references it. Upload it again.");
     }
 
     private Future<byte[]> moveInlineData(

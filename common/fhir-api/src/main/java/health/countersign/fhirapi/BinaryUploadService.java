@@ -34,8 +34,7 @@ record BinaryUploadService(LocalMember self, StoreExecutor store, AttachmentFile
                     422,
                     "amendment-missing",
                     "Protocol feature not enabled",
-                    "Attachments are not enabled yet. The consortium's members must enable them by"
-                            + " amending the consortium. Until then, a resource is limited to about 500 kB."));
+                    "Attachments are not enabled yet. The consortium's members must sign an amendment to enable" + " them. Until then, a resource is limited to about 500 kB."));
         }
         return files.hasStorage()
                 ? Optional.empty()

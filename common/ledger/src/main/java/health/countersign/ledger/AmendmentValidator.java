@@ -100,8 +100,7 @@ public final class AmendmentValidator {
                                 .allMatch(contact -> next.organization(contact.organization())
                                         .filter(this::hasNewKeys)
                                         .isPresent()),
-                        "the amendment is not allowed to set an organization's service address unless"
-                                + " that organization is joining or rotating its keys"));
+                        "an amendment can set a service address only for an organization that is joining or" + " rotating its keys"));
     }
 
     private Optional<String> checkMember(Organization member, Set<PublicKey> used) {

@@ -25,7 +25,7 @@ public sealed interface Fulfillment {
             fulfilled = List.copyOf(fulfilled);
             others = List.copyOf(others);
             if (fulfilled.isEmpty()) {
-                throw new IllegalArgumentException("a threshold fulfillment must contain at least one subfulfillment");
+                throw new IllegalArgumentException("a threshold (m-of-n) signature must contain at least one signature");
             }
         }
     }

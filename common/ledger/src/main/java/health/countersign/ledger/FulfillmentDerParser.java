@@ -65,7 +65,7 @@ final class FulfillmentDerParser {
     private Fulfillment threshold(int end, int depth) {
         require(
                 depth <= SpendingCondition.MAX_DEPTH,
-                "the fulfillment (a transaction input's signatures) nests m-of-n conditions more than "
+                "the transaction's multi-signature structure is nested more than "
                         + SpendingCondition.MAX_DEPTH + " levels deep");
         List<Fulfillment> fulfilled = new ArrayList<>();
         for (int until = open(FIRST_SET, end); at < until; ) {
@@ -87,8 +87,7 @@ final class FulfillmentDerParser {
         if (tag == KEY) {
             require(
                     Arrays.equals(cost, KEY_COST),
-                    "the fulfillment (a transaction input's signatures) declares the wrong verification"
-                            + " cost for an Ed25519 key");
+                    "the 'cost' field of an Ed25519 condition in the transaction does not have the standard value");
         } else if (tag == THRESHOLD) {
             boolean shortest = cost.length > 0
                     && cost.length <= MAX_COST
@@ -96,12 +95,10 @@ final class FulfillmentDerParser {
                     && (cost.length == 1 || cost[0] != 0 || cost[1] < 0);
             require(
                     shortest,
-                    "the verification cost of a threshold (m-of-n) condition must be a positive 64-bit"
-                            + " integer without redundant leading zeros");
+                    "the 'cost' field of a threshold condition must be a positive 64-bit integer without" + " redundant leading zeros");
             require(
                     Arrays.equals(value(THIRD, end), ED25519_ONLY),
-                    "the fulfillment (a transaction input's signatures) has an m-of-n condition with an"
-                            + " unsupported key type; only Ed25519 is supported");
+                    "a threshold condition in the transaction uses an unsupported key type; only Ed25519 is" + " supported");
         } else {
             throw new MalformedFulfillmentException("a condition in the fulfillment has an unsupported type");
         }
@@ -113,8 +110,7 @@ final class FulfillmentDerParser {
         leaves++;
         require(
                 leaves <= SpendingCondition.MAX_LEAVES,
-                "the fulfillment (a transaction input's signatures) is too large:"
-                        + " signatures and unsigned conditions together exceed the limit of "
+                "a transaction input has too many signatures and conditions; the combined limit is "
                         + SpendingCondition.MAX_LEAVES);
     }
 

@@ -143,8 +143,7 @@ public final class LaneTransactionBuilder {
         }
         throw new MalformedException(
                 "",
-                "cannot seal the batch: the received ledger transaction does not match the transaction"
-                        + " rebuilt from that batch");
+                "cannot seal the batch: the ledger transaction that was sent for signing does not match the" + " batch's content");
     }
 
     /**

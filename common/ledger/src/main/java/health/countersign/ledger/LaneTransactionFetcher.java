@@ -122,7 +122,7 @@ final class LaneTransactionFetcher {
         long pause = RETRY_MILLIS.delay(failures);
         failures++;
         if (cause instanceof UnsupportedTransactionException unsupported && unsupported.isEarly()) {
-            LOG.debug("Lane {} is paused: it starts a new epoch that has not been read from lane 0 yet", lane.id());
+            LOG.debug("Lane {} is paused until its new consortium version has been read from lane 0", lane.id());
         } else {
             LOG.warn("Failed to read lane {}; retrying in {} ms: {}", lane.id(), pause, cause.toString());
         }

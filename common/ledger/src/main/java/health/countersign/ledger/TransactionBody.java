@@ -88,7 +88,7 @@ public final class TransactionBody {
     public Transaction withFulfillments(List<Fulfillment> fulfillments) {
         if (fulfillments.size() != inputs.size()) {
             throw new IllegalArgumentException(
-                    "expected one fulfillment per input, but found %d fulfillments for %d inputs"
+                    ("each transaction input needs exactly one 'fulfillment' with its signatures, but found %d" + " for %d inputs")
                             .formatted(fulfillments.size(), inputs.size()));
         }
         List<Object> signed = new ArrayList<>();

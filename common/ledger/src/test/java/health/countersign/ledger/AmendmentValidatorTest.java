@@ -109,7 +109,7 @@ class AmendmentValidatorTest {
     @Test
     void rejectsContactForMemberWithoutNewKeys() {
         assertThat(violation(SECOND, SECOND.amend().withContact(CLINIC)))
-                .contains("unless that organization is joining or rotating its keys");
+                .contains("only for an organization that is joining or rotating its keys");
     }
 
     @Test

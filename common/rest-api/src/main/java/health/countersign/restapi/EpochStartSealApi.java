@@ -77,8 +77,7 @@ record EpochStartSealApi(LocalMember self, StoreExecutor store, SignedAmendmentA
                         409,
                         "draft-outdated",
                         "No such pending epoch transaction",
-                        "The signature does not match any pending transaction that starts a new epoch on"
-                                + " this lane. Fetch the pending epoch transactions again."));
+                        "The signature is for a transaction that is not waiting to be signed on this lane. Fetch" + " the pending epoch transactions again."));
     }
 
     private Seal verified(SqlSession session, Seal seal) {
@@ -92,6 +91,6 @@ record EpochStartSealApi(LocalMember self, StoreExecutor store, SignedAmendmentA
                         422,
                         "seal-invalid",
                         "Invalid seal",
-                        "The signature does not match this organization's current recovery key for this lane."));
+                        "The signature was not made with the recovery key that this lane currently accepts from" + " this organization."));
     }
 }

@@ -318,8 +318,7 @@ public final class MemberServiceRuntime {
         }
         return self.keys(self.epoch()).isPresent()
                 ? Optional.empty()
-                : Optional.of(("version %d of the consortium document does not list the organization %s, or this"
-                                + " service lacks the private keys that match that organization's listed keys")
+                : Optional.of(("this service cannot sign under consortium version %d: either %s is not a member, or its" + " current private keys are missing")
                         .formatted(self.epoch().version(), self.id()));
     }
 

@@ -90,8 +90,7 @@ final class FaultRun {
             if (!settled) {
                 violations.add(new Violation(
                         "I10",
-                        "some changes still had no outcome at every service and subscriber after all"
-                                + " faults were repaired"));
+                        "all injected faults were repaired, but some services or subscribers still do not know" + " the outcome of every change"));
             }
             return new RunResult(plan, submissions, violations, (System.nanoTime() - startNanos) / 1_000_000);
         }

@@ -54,8 +54,7 @@ public final class CertificateAuthority {
                     throw new FileAlreadyExistsException(
                             key.toString(),
                             null,
-                            "ca.pem is missing from the directory of this key file; restore ca.pem, or"
-                                    + " delete the key file to create a new certificate authority");
+                            "this CA key has no ca.pem next to it; restore ca.pem, or delete the key file to" + " create a new certificate authority");
                 }
                 KeyPair pair = CertificateSigner.newKeys();
                 Instant now = clock.instant();

@@ -21,8 +21,7 @@ class CertificateAuthorityTest {
         Files.delete(directory.resolve("ca.pem"));
 
         assertThatThrownBy(() -> CertificateAuthority.in(directory, InstantSource.system()))
-                .hasRootCauseMessage(key + ": ca.pem is missing from the directory of this key file; restore ca.pem,"
-                        + " or delete the key file to create a new certificate authority");
+                .hasRootCauseMessage(key + ": this CA key has no ca.pem next to it; restore ca.pem, or delete the key file to" + " create a new certificate authority");
 
         assertThat(key).hasContent(before);
     }

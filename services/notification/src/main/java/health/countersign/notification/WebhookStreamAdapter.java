@@ -119,20 +119,19 @@ record WebhookStreamAdapter(Vertx vertx, SubscriptionDependencies streams) imple
         @Override
         public void deliver(Map<String, Object> event, SubscriptionPosition at) {
             throw new IllegalStateException(
-                    "internal error: a trial subscription, which accepts no data, received an event");
+                    "internal error: an event was delivered to a closed subscriber");
         }
 
         @Override
         public void lost(List<CursorExpiredException.Gap> gaps, SubscriptionPosition at) {
             throw new IllegalStateException(
-                    "internal error: a trial subscription, which accepts no data, received a report of"
-                            + " deleted events");
+                    "internal error: a gap in the event stream was reported to a closed subscriber");
         }
 
         @Override
         public void failed(Throwable failure) {
             throw new IllegalStateException(
-                    "internal error: a trial subscription, which accepts no data, received a read failure", failure);
+                    "internal error: a read failure was reported to a closed subscriber", failure);
         }
     }
 

@@ -62,9 +62,7 @@ public final class AmendmentBuilder {
     public void requireFirstAmendment() {
         if (before.amendment().isEmpty()) {
             throw new FoundingException(
-                    "the consortium's first amendment must change nothing, to prove that all members"
-                            + " have upgraded their software; run 'consortium amend' without options to create"
-                            + " that amendment");
+                    "the first amendment cannot include changes, because it only confirms that all members have" + " upgraded their software; create it by running 'consortium amend' without options");
         }
     }
 
@@ -191,8 +189,7 @@ public final class AmendmentBuilder {
             return assignment.withPartners(lists);
         } catch (IllegalArgumentException invalid) {
             throw new FoundingException(
-                    ("%s. Set the partners (organizations that share a member's new cards) in the same"
-                                    + " amendment with --partners or --usual-partners")
+                    ("%s. Use --partners or --usual-partners in this amendment to choose which organizations" + " share each member's new cards")
                             .formatted(invalid.getMessage()),
                     invalid);
         }

@@ -68,8 +68,7 @@ public record AmendmentFile(
             Optional<SignedMemberContacts> introduction = fields.optionalObject(INTRODUCTION, SignedMemberContacts::of);
             if (!introduction.stream().allMatch(each -> each.verifies(history.latest(), amendment, verifier))) {
                 throw new IllegalArgumentException(
-                        "the members' service addresses in the amendment file are not validly signed by"
-                                + " a member; ask the sender for a new copy");
+                        "cannot trust the service addresses in the amendment file, because they lack a valid" + " member signature; ask the sender for a new copy");
             }
             return new AmendmentFile(history, amendment, introduction);
         });

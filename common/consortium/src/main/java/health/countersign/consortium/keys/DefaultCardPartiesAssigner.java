@@ -154,9 +154,7 @@ public final class DefaultCardPartiesAssigner {
         List<OrganizationId> blocked = blockedOpeners(sorted);
         if (!blocked.isEmpty()) {
             throw new IllegalArgumentException(
-                    ("%s would be unable to create cards, because the partners (the organizations"
-                                    + " that share new cards) cannot approve them;"
-                                    + " add partners that satisfy the identity section's approval policy (%s)")
+                    ("%s would be unable to create cards, because its partner organizations could not provide the" + " required approvals; add partners that satisfy the identity section's approval" + " policy (%s)")
                             .formatted(
                                     blocked.stream().map(OrganizationId::value).collect(Collectors.joining(", ")),
                                     document.terms(Section.IDENTITY)
@@ -181,19 +179,16 @@ public final class DefaultCardPartiesAssigner {
                 .findFirst()
                 .ifPresent(nonMember -> {
                     throw new IllegalArgumentException(
-                            ("%s is not a consortium member; remove it from the lists of partners"
-                                            + " (organizations that share a member's new cards)")
+                            "%s is not a consortium member; remove it from the lists of partner organizations"
                                     .formatted(nonMember));
                 });
         if (partners.contains(member)) {
             throw new IllegalArgumentException(
-                    member + " must not be listed among its own partners (the other organizations that share the"
-                            + " cards it creates)");
+                    member + " must not be listed among its own partner organizations");
         }
         if (!partners.isEmpty() && !openers.contains(member)) {
             throw new IllegalArgumentException(member
-                    + " cannot have partners (organizations that share its new cards), because it is not"
-                    + " allowed to create cards; creating a card requires write access to the identity section");
+                    + " cannot have partners to share its new cards with, because it is not allowed to create" + " cards. Creating a card requires write access to the identity section");
         }
     }
 }

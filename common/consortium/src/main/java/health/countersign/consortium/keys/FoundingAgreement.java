@@ -214,7 +214,7 @@ public record FoundingAgreement(
         if (bytes > MAX_BYTES) {
             int members = document.organizations().size();
             throw new IllegalArgumentException(
-                    "the consortium document would be %d KiB, but one larger than %d KiB can never be amended; "
+                    "the consortium document would be %d KiB, which exceeds the limit of %d KiB; "
                                     .formatted((bytes + 1023) / 1024, MAX_BYTES / 1024)
                             + "only about %d of these %d members fit"
                                     .formatted((long) members * MAX_BYTES / bytes, members));

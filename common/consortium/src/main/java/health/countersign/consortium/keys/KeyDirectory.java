@@ -146,7 +146,7 @@ public record KeyDirectory(Path directory, Ed25519 ed25519) {
         if (all.isEmpty()) {
             throw new MalformedException(
                     "",
-                    "the wrapping key in %s was destroyed, and %s contains no newer key"
+                    "no usable decryption key: the wrapping key in %s was destroyed, and %s contains no newer key"
                             .formatted(file(KeyPurpose.WRAPPING), ROTATED_KEYS_FILE));
         }
         return List.copyOf(all);

@@ -103,7 +103,7 @@ class LargeConsortiumTest {
                         ids("office-001"), "hospital-001 would be unable to create cards",
                         ids(), "hospital-001 would be unable to create cards",
                         ids("hospital-002", "nobody"), "nobody is not a consortium member",
-                        ids("hospital-001", "hospital-002"), "among its own partners")
+                        ids("hospital-001", "hospital-002"), "among its own partner organizations")
                 .forEach((partners, message) -> {
                     FoundingAgreement trial = FoundingAgreement.trial(5);
                     Map<OrganizationId, List<OrganizationId>> lists =
@@ -138,7 +138,7 @@ class LargeConsortiumTest {
                 .toList();
 
         assertThatThrownBy(() -> document(FoundingAgreement.withDefaults("wordy", founders, "embedded")))
-                .hasMessageContainingAll("can never be amended", "about 18 of these 20 members fit");
+                .hasMessageContainingAll("KiB, which exceeds the limit of", "about 18 of these 20 members fit");
         assertThat(amended(FoundingAgreement.withDefaults("wordy", founders.subList(2, 20), "embedded"))
                         .version())
                 .isEqualTo(2);

@@ -93,9 +93,7 @@ final class BundleConditionEvaluator {
                     409,
                     "patient-mismatch",
                     "Conditional write matches a different patient",
-                    "The search of this conditional write matches a Patient whose name, sex or birth"
-                            + " date conflicts with the Patient in the request. Check the identifier."
-                            + " If the stored Patient is wrong, update it by its id first.");
+                    "The conditional write found a stored Patient, but its name, sex or birth date conflicts" + " with the Patient that you sent. Check the identifier. If the stored Patient is" + " wrong, update it by its id first.");
         }
     }
 

@@ -112,8 +112,7 @@ public final class ConditionalWriteSearch {
                     412,
                     "several-matches",
                     "Multiple matches",
-                    "The search of this conditional write matches more than one resource."
-                            + " Use more specific search criteria.");
+                    "More than one resource matches the criteria of this conditional write. Use more specific" + " search criteria.");
         }
         return found.stream().map(ResourceSearch.Match::resource).findFirst();
     }

@@ -68,7 +68,7 @@ final class IdempotentSubmitter {
         private final transient SubmitResult result;
 
         Rollback(SubmitResult result) {
-            super("the precondition of a submission failed", null, false, false);
+            super("the submission was rolled back, because a concurrent request created the same resource or" + " card", null, false, false);
             this.result = result;
         }
     }

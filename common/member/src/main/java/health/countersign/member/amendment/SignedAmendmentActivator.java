@@ -194,8 +194,7 @@ public final class SignedAmendmentActivator {
                 .compose(versions -> requestEpochs(versions).compose(v -> announce(versions)))
                 .onFailure(failure -> LOG.atInfo()
                         .addKeyValue("failure", failure.getClass().getSimpleName())
-                        .log("failed to ask the validator for a new epoch, or to announce that a lane"
-                                + " entered one; retrying later"));
+                        .log("failed to publish a Kafka event that is needed to activate a consortium" + " amendment; retrying later"));
         reconciling.onComplete(done -> {
             if (rerun) {
                 work.run(this::reconcile);

@@ -138,8 +138,7 @@ public final class AttachmentDownloader {
         return work.read(session -> sources(session, row))
                 .compose(sources -> {
                     Future<Void> fetched =
-                            Future.failedFuture("cannot fetch the attachment file: the setting 'auth.outbound.services'"
-                                    + " lists no other organization that can read it");
+                            Future.failedFuture("cannot fetch the attachment file: none of the organizations that can read" + " it has an address in the setting 'auth.outbound.services'");
                     for (OrganizationId source : sources) {
                         fetched = fetched.recover(failure -> fetch(row.attachment(), source));
                     }

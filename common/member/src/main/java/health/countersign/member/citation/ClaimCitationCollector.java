@@ -107,7 +107,7 @@ public final class ClaimCitationCollector {
     public Future<List<BillableVisit>> visits(CardId card, BillableVisitQuery query, Optional<String> purpose) {
         return store.read(session -> authors(session, card)).compose(authors -> {
             Future<List<BillableVisit>> found =
-                    Future.failedFuture("'auth.outbound.services' lists no organization that can read the visits");
+                    Future.failedFuture("none of the organizations that can read the visits has an address in the setting" + " 'auth.outbound.services'");
             for (OrganizationId author : authors) {
                 if (remote.filter(client -> client.hasEndpoint(author)).isPresent()) {
                     found = found.recover(failure -> remote.orElseThrow().visits(author, card, query, purpose));
@@ -214,13 +214,12 @@ public final class ClaimCitationCollector {
     private static Problem problem(FhirReference reference, String pointer, Optional<CitationResponse> response) {
         boolean unavailable = response.map(CitationResponse::unavailable).orElse(false);
         String cause = response.map(answer -> "the request to " + answer.by() + " failed (" + answer.cause() + ")")
-                .orElse("'auth.outbound.services' lists no organization that can read the entry");
+                .orElse("none of the organizations that can read the entry has an address in the setting" + " 'auth.outbound.services'");
         Problem problem = Problem.of(
                         unavailable ? 503 : 409,
                         "citation-missing",
                         "Missing proof of the billed care",
-                        ("Cannot obtain a citation (proof of the billed care) for the entry"
-                                        + " referenced at %s: %s. Try again, or add the citation to 'citations'.")
+                        ("Cannot obtain proof of the billed care that is referenced at %s: %s. Try again, or" + " supply the proof in the 'citations' field.")
                                 .formatted(pointer, cause))
                 .with(Map.of("reference", reference.text()));
         return unavailable ? problem.asRetryable() : problem;

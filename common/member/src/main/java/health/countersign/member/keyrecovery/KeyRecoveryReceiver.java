@@ -154,8 +154,7 @@ record KeyRecoveryReceiver(LocalMember self, SqlSession session) {
                     .addKeyValue("card", requestKey.card())
                     .addKeyValue("section", requestKey.section())
                     .addKeyValue("organization", received.section().wrapper())
-                    .log("the encryption keys received from another organization are not valid for the"
-                            + " card section; requesting them again");
+                    .log("another organization sent invalid encryption keys for a card section; requesting" + " the keys again");
             return;
         }
         new SectionKeyTable(session)

@@ -114,9 +114,7 @@ public final class MissingDataRecoveryService {
         }
         LOG.atWarn()
                 .addKeyValue("topic", Topic.KEYS.wire())
-                .log("cannot request or share missing encryption keys and change contents: their Kafka"
-                        + " topic does not exist, or this service lacks the ACLs to read and write it;"
-                        + " the operator must run './countersign topics create --rights'");
+                .log("key recovery is unavailable: its Kafka topic does not exist, or this service lacks the" + " ACLs to read and write it; the operator must run './countersign topics create" + " --rights'");
         return Future.succeededFuture();
     }
 

@@ -117,8 +117,7 @@ public final class StaleProposalExpirer {
                 .<Void>mapEmpty()
                 .onFailure(failure -> LOG.atInfo()
                         .addKeyValue("failure", failure.getClass().getSimpleName())
-                        .log("failed to check for old pending proposals that should be marked as"
-                                + " expired, because Kafka or the ledger is unavailable; retrying later"));
+                        .log("cannot check for expired proposals, because Kafka or the ledger is unavailable;" + " retrying later"));
     }
 
     private Future<LogTimes> times(Collection<Integer> lanes) {

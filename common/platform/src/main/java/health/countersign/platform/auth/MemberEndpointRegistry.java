@@ -97,8 +97,7 @@ public final class MemberEndpointRegistry {
                     .addKeyValue("organization", contact.organization())
                     .addKeyValue("address", address.isPresent() ? "applied" : "ignored")
                     .addKeyValue("tokenKeys", found.isPresent() ? "applied" : "ignored")
-                    .log("ignored a member's missing or invalid service URL or token keys in a"
-                            + " consortium amendment; the previous value stays in use");
+                    .log("a consortium amendment has a missing or invalid service URL or token keys for a" + " member; keeping the previous value");
         }
     }
 

@@ -119,7 +119,7 @@ public final class KafkaBackedTable {
             public void onPartitionsRevoked(Collection<TopicPartition> partitions) {
                 if (partitions.contains(topic.partition())) {
                     context.runOnContext(v -> fail(new IllegalStateException(
-                            "this service replica is no longer the leader that writes to the shared Kafka table")));
+                            "cannot write to the shared Kafka table: this replica is no longer the leader")));
                 }
             }
         });

@@ -57,7 +57,7 @@ public final class ClaimRules {
     public static ReviewRule citesCare() {
         return claimRule(
                 "care-uncited",
-                "The claim bills for care without a citation proving that the care was confirmed.",
+                "The claim bills for care without attaching proof that the care was recorded and countersigned.",
                 (claim, change, card) -> uncited(claim, change, card)
                         .filter(found -> isBilled(found, claim))
                         .map(FoundReference::pointer));
@@ -71,7 +71,7 @@ public final class ClaimRules {
     public static ReviewRule citesSupport() {
         return claimRule(
                 "support-uncited",
-                "The claim refers to a diagnosis, a document or planned care without a citation as proof.",
+                "The claim refers to a diagnosis, a document or planned care without attaching proof that it was" + " recorded.",
                 (claim, change, card) -> uncited(claim, change, card)
                         .filter(found -> !isBilled(found, claim))
                         .map(FoundReference::pointer));

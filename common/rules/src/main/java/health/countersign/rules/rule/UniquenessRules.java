@@ -34,8 +34,7 @@ public final class UniquenessRules {
     public static ReviewRule allFactsTouched() {
         return perEntry(
                 "fact-untouched",
-                "The change modifies an entry or fact without declaring a touch for it, so a conflicting"
-                        + " change would go undetected.",
+                "The change modifies an item that its header does not list, so a conflicting change would go" + " undetected.",
                 (entry, change, card) -> change.touches().keySet().containsAll(requiredTouches(entry, change))
                         ? Stream.empty()
                         : Stream.of(""));
@@ -45,7 +44,7 @@ public final class UniquenessRules {
     public static ReviewRule noExtraTouches() {
         String code = "touch-unfounded";
         return new ReviewRule.FunctionRule(
-                code, "The change declares a touch for something that it does not modify.", (change, card) -> {
+                code, "The change's header lists an item that the change does not modify.", (change, card) -> {
                     Set<String> justified = new HashSet<>();
                     change.entries().forEach(entry -> justified.addAll(requiredTouches(entry, change)));
                     return change.touches().keySet().stream()

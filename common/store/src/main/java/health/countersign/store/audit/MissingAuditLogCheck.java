@@ -160,8 +160,7 @@ public record MissingAuditLogCheck(SqlSession session) {
     private static StoreException missingLogError(String location) {
         return new StoreException(
                 "the access audit log is missing: this organization had one, but it was not found in " + location
-                        + ". Restore it, or correct the store settings. Only if it is permanently lost, set"
-                        + " 'store.new-record' to today's date to start a new audit log",
+                        + ". Restore it, or correct the store settings. If it is permanently lost, start a new" + " audit log by setting 'store.new-record' to today's date",
                 null);
     }
 }

@@ -55,8 +55,7 @@ public final class ProgramClassPathBuilder {
                     .getLocation()
                     .toURI());
             if (!Files.isRegularFile(jar)) {
-                throw new IllegalStateException("run 'mvn package' for infra/faults first:"
-                        + " the programs under test must run from that module's JAR, not from " + jar);
+                throw new IllegalStateException("run 'mvn package' for infra/faults first: the fault tests need that module's JAR, but" + " its classes were loaded from " + jar);
             }
             return jar;
         } catch (URISyntaxException e) {

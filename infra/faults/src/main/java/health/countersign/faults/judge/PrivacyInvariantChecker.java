@@ -77,8 +77,7 @@ final class PrivacyInvariantChecker {
         if (change != null && !change.concerns(organization)) {
             addViolation(
                     "I12",
-                    ("organization %s received an event for change %s, although the change does not list"
-                                    + " it as a party, reader or holder of erased data")
+                    ("organization %s received an event for change %s, although it is not entitled to know about" + " that change")
                             .formatted(organization, change.id()));
         }
     }

@@ -49,8 +49,7 @@ final class DirectLedgerWriteAttack extends Attack {
                 ? Result.blocked(("the ledger rejected the batch: %s; verification reports that the attacker's lane"
                                 + " does not belong to the consortium")
                         .formatted(error.get()))
-                : Result.succeeded("verification failed to report that the attacker's rogue lane does not belong to"
-                        + " the consortium");
+                : Result.succeeded("ledger verification failed to detect the lane that the attacker created");
     }
 
     /** Returns a transaction that imitates the first transaction of a lane but is signed by only one member. */

@@ -74,7 +74,7 @@ record DemoReport(
             problems.addAll(losses());
         }
         if (tally.unaccounted() > 0) {
-            problems.add("%,d entries were read but have no known outcome".formatted(tally.unaccounted()));
+            problems.add("the outcome of %,d imported entries is unknown".formatted(tally.unaccounted()));
         }
         if (attacks.blockedCount() < attacks.results().size()) {
             problems.add(

@@ -48,8 +48,7 @@ final class OutcomeCrossCheck {
                             ? reply.json().getString("state", "?")
                             : reply.problem().toString();
                     if (result.isOnCard() != state.equals("committed")) {
-                        differences.add(("the service of %s and the import disagree on the status of change %s;"
-                                        + " the service reports: %s")
+                        differences.add(("the service of %s reports a different status for change %s than the import did:" + " %s")
                                 .formatted(organization, result.change(), state));
                     }
                     return checkNext(waiting, organization, differences);

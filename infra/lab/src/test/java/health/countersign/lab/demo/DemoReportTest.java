@@ -43,7 +43,7 @@ class DemoReportTest {
                 .containsExactly(
                         "1 entries were refused",
                         "1 entries were not sent, because they do not belong to any patient's card",
-                        "1 entries were read but have no known outcome");
+                        "the outcome of 1 imported entries is unknown");
     }
 
     @Test

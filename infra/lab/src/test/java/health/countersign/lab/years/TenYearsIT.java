@@ -199,7 +199,7 @@ class TenYearsIT {
 
     private void oneLeavesAndOneIsExpelled() {
         CommandResult leaving = consortium.amend("clinic", "--remove clinic", "lab", "ward");
-        assertThat(leaving.text()).contains("can no longer write and approve changes to section consent", old.id());
+        assertThat(leaving.text()).contains("would block changes to section consent", old.id());
         consortium.amend("ward", "--remove practice", "hospice", "lab");
         MemberApiDriver expelled = consortium.driver("practice");
         String later = ward.addObservation(withoutHistory);

@@ -83,7 +83,7 @@ public final class VerifyCommand extends ConsoleCommand {
         Ed25519 ed25519 = Ed25519.preferred();
         if (pack == null && card != null) {
             throw CommandFailure.usage(
-                    "--card requires --pack with a pack that contains the card; see 'countersign export'");
+                    "--card can only be used together with --pack; to create a pack, run 'countersign export'");
         }
         if (pack == null) {
             LedgerReport report = verifyLedger(console, ed25519);

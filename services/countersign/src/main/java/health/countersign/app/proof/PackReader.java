@@ -86,7 +86,7 @@ public final class PackReader implements AutoCloseable {
                 && count(PackFormat.PROOFS) == (hasProofs() ? lanes() : 0);
         if (!proven) {
             throw new MalformedPackException(
-                    "its ledger proofs are incomplete; expected a blocks file and proofs for every lane, or neither");
+                    "its ledger proofs are incomplete: the blocks file or the proofs of a lane are missing");
         }
         if (!complete) {
             throw new MalformedPackException("pack.json, consortium.json or a lane file is missing");

@@ -64,7 +64,7 @@ class AmendingTest {
     @Test
     void firstAmendmentMustComeFirstAndNeedsAllSignatures() throws IOException {
         for (String change : List.of("--new-keys", "--seal any(role:medical)", "--policy medical=all(role:medical)")) {
-            as("clinic", "amend " + change).is(ExitCode.USAGE, "first amendment must change nothing");
+            as("clinic", "amend " + change).is(ExitCode.USAGE, "first amendment cannot include changes");
         }
         assertThat(root.resolve("data/organizations/clinic/keys/later.key")).doesNotExist();
         String fingerprint = as("clinic", "amend")
@@ -131,15 +131,14 @@ class AmendingTest {
 
     @Test
     void partnersCanBeAssignedKeptAndRemoved() {
-        as("clinic", "amend --usual-partners").is(ExitCode.USAGE, "first amendment must change nothing");
+        as("clinic", "amend --usual-partners").is(ExitCode.USAGE, "first amendment cannot include changes");
         enactFirstAmendment();
         as("clinic", "amend --partners clinic=hospital-a")
                 .is(ExitCode.USAGE, "hospital-a, hospital-b would be unable to create cards");
         as("clinic", "amend --usual-partners --partners insurer=clinic")
                 .is(
                         ExitCode.USAGE,
-                        "insurer cannot have partners (organizations that share its new cards),"
-                                + " because it is not allowed to create cards; creating a card requires write access");
+                        "insurer cannot have partners to share its new cards with, because it is not allowed to" + " create cards. Creating a card requires write access");
         as("clinic", "amend --usual-partners --no-partners").is(ExitCode.USAGE, "cannot be used with");
 
         String fingerprint = as("clinic", "amend --usual-partners --partners clinic=hospital-b,hospital-a")
@@ -237,7 +236,7 @@ class AmendingTest {
         String draft = Files.readString(root.resolve("data/amendment.json"));
         Files.writeString(root.resolve("changed.json"), draft.replace("insurer.example", "evil.example"));
 
-        run("consortium join @new @changed.json").is(ExitCode.USAGE, "are not validly signed by a member");
+        run("consortium join @new @changed.json").is(ExitCode.USAGE, "lack a valid member signature");
         run("consortium join @new @data/amendment.json").is(ExitCode.NO, "hospice joins", "at https://insurer.example");
         assertThat(root.resolve("new/consortium.json")).doesNotExist();
         run("consortium join @new @data/amendment.json --fingerprint " + fingerprint)

@@ -272,8 +272,7 @@ final class BatchSignatureCollector {
             return;
         }
         if (seq > ledger.seq() + 1) {
-            output.alarm("the validator missed the commit events of earlier batches:"
-                    + " it received the commit event of a later batch first");
+            output.alarm("the validator received a batch's commit event, but missed those of earlier batches");
         }
         Optional<InFlightBatch> ours = components
                 .flight()

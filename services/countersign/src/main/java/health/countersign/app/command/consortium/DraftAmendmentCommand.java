@@ -173,7 +173,7 @@ final class DraftAmendmentCommand extends ConsortiumFileCommand {
                 .organization(self)
                 .flatMap(member -> ring.of(member.keys()))
                 .orElseThrow(() -> CommandFailure.usage(
-                        "only a member can add another member, but %s does not contain your current member keys"
+                        ("cannot add a member: this requires the current keys of an existing member, and %s does" + " not contain them")
                                 .formatted(files().keys(self))));
         return Optional.of(SignedMemberContacts.sign(amendment, self, all, keys.approval()));
     }

@@ -94,8 +94,7 @@ final class RecoveryEpochStartCommand extends ConsortiumFileCommand {
         AmendmentFile chosen = agreed.stream()
                 .filter(file -> file.fingerprint().equalsIgnoreCase(fingerprint))
                 .findFirst()
-                .orElseThrow(() -> CommandFailure.no("not signed: no agreed amendment has this fingerprint;"
-                        + " run the command without --fingerprint to list the amendments"));
+                .orElseThrow(() -> CommandFailure.no("not signed: none of the approved amendments has this fingerprint; run the command" + " without --fingerprint to list them"));
         RecoveryKeySigner keys = offline.keys(caller.directory().files(), caller.organization());
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
         while (!sealReadyLanes(console, service, keys, chosen)) {
@@ -142,7 +141,7 @@ final class RecoveryEpochStartCommand extends ConsortiumFileCommand {
                             .and("--fingerprint", file.fingerprint()));
         }
         if (waiting.isEmpty()) {
-            console.line("nothing to sign: no agreed amendment is waiting to take effect");
+            console.line("nothing to sign: no approved amendment is waiting to take effect");
         }
     }
 
