@@ -70,12 +70,12 @@ public final class Verify {
         }
         try (Pack pack = new Pack(new ZipFile(new File(arguments[0])))) {
             Consortium trusted = arguments.length == 2 ? trusted(Path.of(arguments[1])) : null;
-            Report report = judge(pack, trusted);
+            Report report = verify(pack, trusted);
             report.lines.forEach(out::println);
             out.println(report.valid ? "verified" : "NOT VERIFIED");
             return report.valid ? 0 : 1;
-        } catch (Invalid | IOException none) {
-            err.println("cannot verify %s: %s".formatted(arguments[0], none.getMessage()));
+        } catch (InvalidInput | IOException failure) {
+            err.println("cannot verify %s: %s".formatted(arguments[0], failure.getMessage()));
             return 2;
         }
     }
@@ -83,29 +83,29 @@ public final class Verify {
     private static Consortium trusted(Path file) throws IOException {
         try {
             return Consortium.of(Files.readAllBytes(file));
-        } catch (Invalid malformed) {
-            throw new Invalid(
+        } catch (InvalidInput malformed) {
+            throw new InvalidInput(
                     "%s is not a valid consortium file (expected %s); get the file from a member that you trust"
                             .formatted(file, malformed.getMessage()));
         }
     }
 
     /** Thrown for unexpected input. Callers catch it wherever the problem should appear in the verification report. */
-    static final class Invalid extends RuntimeException {
+    static final class InvalidInput extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
-        Invalid(String message) {
+        InvalidInput(String message) {
             super(message);
         }
     }
 
     /**
-     * Throws {@link Invalid} unless the condition holds. For checks of the ZIP file, the message states the problem,
+     * Throws {@link InvalidInput} unless the condition holds. For checks of the ZIP file, the message states the problem,
      * such as "a lane file is missing". For checks of JSON, it states what was expected, such as "a list".
      */
     static void require(boolean condition, String message) {
         if (!condition) {
-            throw new Invalid(message);
+            throw new InvalidInput(message);
         }
     }
 
@@ -122,7 +122,7 @@ public final class Verify {
         }
     }
 
-    static Report judge(Pack pack, Consortium trusted) throws IOException {
+    static Report verify(Pack pack, Consortium trusted) throws IOException {
         Report report = new Report();
         // Read the file outside the try block. An oversized file must end the run with exit code 2 (not a pack),
         // instead of being reported as an invalid consortium.
@@ -130,7 +130,7 @@ public final class Verify {
         Consortium consortium;
         try {
             consortium = Consortium.of(consortiumFile);
-        } catch (Invalid malformed) {
+        } catch (InvalidInput malformed) {
             report.add("consortium: ", "", List.of(explain("consortium")));
             return report;
         }
@@ -153,23 +153,23 @@ public final class Verify {
         require(
                 !pack.proofs || consortium.ledger != null,
                 "it contains ledger proofs, but its consortium file does not specify a ledger chain");
-        Map<String, CardChange> valid = judgeLanes(pack, consortium, report);
+        Map<String, CardChange> valid = verifyLanes(pack, consortium, report);
         Map<String, String> attachments = new HashMap<>();
         for (String card : pack.cards) {
-            judgeCard(pack, card, valid, report).ifPresent(evidence -> attachments.put(card, evidence));
+            verifyCard(pack, card, valid, report).ifPresent(evidence -> attachments.put(card, evidence));
         }
         Map<String, List<CardChange>> ofCards = new HashMap<>();
         valid.values()
-                .forEach(shown -> ofCards.computeIfAbsent(shown.change.card(), card -> new ArrayList<>())
-                        .add(shown));
+                .forEach(reported -> ofCards.computeIfAbsent(reported.change.card(), card -> new ArrayList<>())
+                        .add(reported));
         for (String card : pack.cards) {
             List<CardChange> changes = ofCards.getOrDefault(card, List.of());
             markErased(changes);
-            long opened = changes.stream().filter(shown -> shown.content).count();
+            long opened = changes.stream().filter(reported -> reported.content).count();
             report.lines.add(
                     "evidence on card %s: %,d of %,d changes with content".formatted(card, opened, changes.size()));
             Optional.ofNullable(attachments.get(card)).ifPresent(report.lines::add);
-            changes.forEach(shown -> report.lines.add(shown.line()));
+            changes.forEach(reported -> report.lines.add(reported.line()));
         }
         return report;
     }
@@ -181,13 +181,13 @@ public final class Verify {
      */
     static void markErased(List<CardChange> changes) {
         Map<String, Change> latest = new HashMap<>();
-        changes.forEach(shown -> shown.change.erases().forEach(section -> latest.put(section, shown.change)));
-        for (CardChange shown : changes) {
-            Change erasure = latest.get(shown.change.section());
+        changes.forEach(reported -> reported.change.erases().forEach(section -> latest.put(section, reported.change)));
+        for (CardChange reported : changes) {
+            Change erasure = latest.get(reported.change.section());
             if (erasure != null
-                    && shown.change.erases().isEmpty()
-                    && (erasure.erasesCard() || !shown.change.needs(erasure.id))) {
-                shown.erasedBy = erasure.id;
+                    && reported.change.erases().isEmpty()
+                    && (erasure.erasesCard() || !reported.change.needs(erasure.id))) {
+                reported.erasedBy = erasure.id;
             }
         }
     }
@@ -196,14 +196,14 @@ public final class Verify {
      * Verifies all lanes and returns the valid changes of the pack's cards. Lane 0 comes first, because it determines
      * which amendments are in force.
      */
-    static Map<String, CardChange> judgeLanes(Pack pack, Consortium consortium, Report report) throws IOException {
+    static Map<String, CardChange> verifyLanes(Pack pack, Consortium consortium, Report report) throws IOException {
         List<Epoch> epochs = new ArrayList<>(List.of(new Epoch(consortium.document, consortium.ledger, null, null)));
-        Blocks blocks = null;
+        BlockVerifier blocks = null;
         if (consortium.ledger != null) {
             // Read lane 0 in an extra first pass, to collect the Tendermint validators that its amendments list. They
             // are needed up front, because new validators may sign blocks before their amendment takes effect.
-            new Lane(consortium, epochs, 0).judge(pack, null);
-            blocks = new Blocks(epochs, pack);
+            new Lane(consortium, epochs, 0).verify(pack, null);
+            blocks = new BlockVerifier(epochs, pack);
         }
         int top = report.lines.size();
         if (blocks != null) {
@@ -212,12 +212,12 @@ public final class Verify {
         Map<String, CardChange> valid = new LinkedHashMap<>();
         for (int number = 0; number < consortium.lanes.size(); number++) {
             Lane lane = new Lane(consortium, epochs, number);
-            lane.judge(pack, blocks);
+            lane.verify(pack, blocks);
             report.add(
                     "lane %d: ".formatted(number),
                     ", %,d transactions, %,d changes".formatted(lane.transactions, (long) lane.committed.size()),
                     lane.flaws);
-            valid.putAll(lane.shown);
+            valid.putAll(lane.reported);
         }
         report.lines.addAll(top, epochs.stream().skip(1).map(Epoch::line).toList());
         return valid;
@@ -227,7 +227,7 @@ public final class Verify {
     static final class CardChange {
         final Change change;
         /** The refusals of this change that came too late to count, because it was already in a batch. */
-        final List<Answer> late = new ArrayList<>();
+        final List<ReviewResponse> late = new ArrayList<>();
         /**
          * The timestamp of the ledger block that contains the change, or null if the pack does not prove which block
          * that is.
@@ -244,25 +244,25 @@ public final class Verify {
         }
 
         String line() {
-            List<Answer> approvals =
-                    change.answers.stream().filter(each -> each.basis != null).toList();
-            List<Answer> refusals =
-                    change.answers.stream().filter(each -> each.basis == null).toList();
+            List<ReviewResponse> approvals =
+                    change.responses.stream().filter(each -> each.basis != null).toList();
+            List<ReviewResponse> refusals =
+                    change.responses.stream().filter(each -> each.basis == null).toList();
             return "evidence on change %s: %s by %s".formatted(change.id, change.section(), change.author())
-                    + answers("; approved by ", approvals)
-                    + answers("; refused by ", refusals)
-                    + answers("; refused too late by ", late)
+                    + responses("; approved by ", approvals)
+                    + responses("; refused by ", refusals)
+                    + responses("; refused too late by ", late)
                     + (time == null ? "; no block time" : "; block time " + time)
                     + (content ? "; with content" : "; without content")
                     + (erasedBy == null ? "" : "; erased by " + erasedBy)
                     + (change.erases().isEmpty() ? "" : "; erases the " + (change.erasesCard() ? "card" : "section"));
         }
 
-        private static String answers(String title, List<Answer> answers) {
-            List<String> said = answers.stream()
+        private static String responses(String title, List<ReviewResponse> responses) {
+            List<String> descriptions = responses.stream()
                     .map(each -> "%s (%s)".formatted(each.organization, each.basis != null ? each.basis : each.codes()))
                     .toList();
-            return said.isEmpty() ? "" : title + String.join(", ", said);
+            return descriptions.isEmpty() ? "" : title + String.join(", ", descriptions);
         }
     }
 
@@ -278,13 +278,13 @@ public final class Verify {
      * of this card, and the content must match the hash in its header. Returns the report line about the card's
      * attachments, if it has any.
      */
-    static Optional<String> judgeCard(Pack pack, String card, Map<String, CardChange> valid, Report report)
+    static Optional<String> verifyCard(Pack pack, String card, Map<String, CardChange> valid, Report report)
             throws IOException {
         Set<String> named = new HashSet<>();
         List<String> flaws = new ArrayList<>();
         Set<String> seen = new HashSet<>();
         long line = 0;
-        try (Lines lines = pack.lines("cards/" + card + ".jsonl", Pack.LONGEST_CONTENT)) {
+        try (LineReader lines = pack.lines("cards/" + card + ".jsonl", Pack.MAX_CONTENT_BYTES)) {
             for (byte[] json = lines.next(); json != null; json = lines.next()) {
                 line++;
                 Optional<String> flaw = contentFlaw(json, card, line, valid, seen);
@@ -293,7 +293,7 @@ public final class Verify {
             }
         }
         long contents = line - flaws.size();
-        long files = judgeAttachments(pack, card, named, flaws);
+        long files = verifyAttachments(pack, card, named, flaws);
         report.add("card %s: ".formatted(card), ", %,d contents".formatted(contents), flaws);
         return Optional.of("evidence on card %s: %,d of %,d attachments".formatted(card, files, named.size()))
                 .filter(evidence -> !named.isEmpty());
@@ -320,7 +320,7 @@ public final class Verify {
      * Verifies a card's attachment files, and returns the number that pass. Each file must match the hash in its name,
      * and must be referenced by a FHIR resource that passed verification.
      */
-    static long judgeAttachments(Pack pack, String card, Set<String> named, List<String> flaws) throws IOException {
+    static long verifyAttachments(Pack pack, String card, Set<String> named, List<String> flaws) throws IOException {
         long files = 0;
         for (String hash : pack.attachments.getOrDefault(card, new TreeSet<>())) {
             if (!named.contains(hash)) {
@@ -342,7 +342,7 @@ public final class Verify {
             content = fields(readCanonical(json), "change", "leaves");
             hex(content.get("change"), 32);
             commitment = commitment(list(content.get("leaves")));
-        } catch (Invalid unreadable) {
+        } catch (InvalidInput unreadable) {
             return Optional.of("content %d: %s".formatted(line, explain("content-unreadable")));
         }
         String change = (String) content.get("change");
@@ -388,12 +388,12 @@ public final class Verify {
 
     /** The pack's ZIP file. File names and sizes are checked before any data is read. */
     static final class Pack implements AutoCloseable {
-        static final int LONGEST_TRANSACTION = 1 << 20;
-        static final int LONGEST_PROOF = 4 << 20;
-        static final int LONGEST_CONTENT = 32 << 20;
-        private static final int LONGEST_DOCUMENT = 4_000_000;
-        private static final int MOST_FILES = 100_000;
-        private static final long MOST_BYTES = 64L << 30;
+        static final int MAX_TRANSACTION_BYTES = 1 << 20;
+        static final int MAX_PROOF_BYTES = 4 << 20;
+        static final int MAX_CONTENT_BYTES = 32 << 20;
+        private static final int MAX_DOCUMENT_BYTES = 4_000_000;
+        private static final int MAX_FILES = 100_000;
+        private static final long MAX_BYTES = 64L << 30;
         private static final Pattern LANE = Pattern.compile("lanes/(0|[1-9][0-9]{0,2})\\.jsonl");
         private static final Pattern PROOFS = Pattern.compile("proofs/(0|[1-9][0-9]{0,2})\\.jsonl");
         private static final Pattern CARD =
@@ -410,7 +410,7 @@ public final class Verify {
 
         Pack(ZipFile zip) throws IOException {
             this.zip = zip;
-            require(zip.size() <= MOST_FILES, "it exceeds the limit of " + MOST_FILES + " files");
+            require(zip.size() <= MAX_FILES, "it exceeds the limit of " + MAX_FILES + " files");
             long bytes = 0;
             int found = 0;
             int proven = 0;
@@ -421,11 +421,11 @@ public final class Verify {
                         "it contains a duplicate file name or a file of unknown size");
                 bytes += entry.getSize();
                 require(
-                        bytes >= 0 && bytes <= MOST_BYTES,
-                        "its uncompressed size exceeds the limit of " + MOST_BYTES + " bytes");
+                        bytes >= 0 && bytes <= MAX_BYTES,
+                        "its uncompressed size exceeds the limit of " + MAX_BYTES + " bytes");
                 found += LANE.matcher(name).matches() ? 1 : 0;
                 proven += PROOFS.matcher(name).matches() ? 1 : 0;
-                place(name);
+                classifyFile(name);
             }
             lanes = found;
             proofs = names.contains("blocks.jsonl");
@@ -449,7 +449,7 @@ public final class Verify {
                     "pack.json does not match the files in the archive, or has an unsupported format version");
         }
 
-        private void place(String name) {
+        private void classifyFile(String name) {
             Matcher card = CARD.matcher(name);
             Matcher file = FILE.matcher(name);
             if (card.matches()) {
@@ -467,8 +467,8 @@ public final class Verify {
 
         byte[] document(String name) throws IOException {
             try (InputStream in = zip.getInputStream(zip.getEntry(name))) {
-                byte[] bytes = in.readNBytes(LONGEST_DOCUMENT + 1);
-                require(bytes.length <= LONGEST_DOCUMENT, name + " exceeds the size limit");
+                byte[] bytes = in.readNBytes(MAX_DOCUMENT_BYTES + 1);
+                require(bytes.length <= MAX_DOCUMENT_BYTES, name + " exceeds the size limit");
                 return bytes;
             }
         }
@@ -481,16 +481,16 @@ public final class Verify {
                     digest.update(piece);
                 }
                 return toHex(digest.digest());
-            } catch (GeneralSecurityException none) {
-                throw new IllegalStateException("this JDK does not support SHA-256", none);
+            } catch (GeneralSecurityException failure) {
+                throw new IllegalStateException("this JDK does not support SHA-256", failure);
             }
         }
 
-        Lines lines(String name, int longest) throws IOException {
+        LineReader lines(String name, int maxLineBytes) throws IOException {
             InputStream in = names.contains(name)
                     ? zip.getInputStream(zip.getEntry(name))
                     : new ByteArrayInputStream(new byte[0]);
-            return new Lines(new BufferedInputStream(in, 1 << 16), longest);
+            return new LineReader(new BufferedInputStream(in, 1 << 16), maxLineBytes);
         }
 
         @Override
@@ -500,7 +500,7 @@ public final class Verify {
     }
 
     /** Reads lines, each of which must end with a line feed. */
-    record Lines(InputStream in, int longest) implements AutoCloseable {
+    record LineReader(InputStream in, int maxLineBytes) implements AutoCloseable {
         byte[] next() throws IOException {
             ByteArrayOutputStream line = new ByteArrayOutputStream();
             for (int read = in.read(); read != '\n'; read = in.read()) {
@@ -508,7 +508,7 @@ public final class Verify {
                     return null;
                 }
                 require(
-                        read >= 0 && line.size() < longest,
+                        read >= 0 && line.size() < maxLineBytes,
                         "it contains a line that exceeds the length limit or does not end with a line feed");
                 line.write(read);
             }
@@ -553,15 +553,15 @@ public final class Verify {
         }
     }
 
-    record Terms(Set<String> writers, Set<String> readers, Policy policy) {
-        static Terms of(Object tree) {
+    record SectionTerms(Set<String> writers, Set<String> readers, Policy policy) {
+        static SectionTerms of(Object tree) {
             Map<String, Object> fields = fields(tree, "writers", "readers", "policy");
             Set<String> writers = names(fields.get("writers"), "a valid role name");
             Set<String> readers = names(fields.get("readers"), "a valid role name");
             require(readers.containsAll(writers), "every writer of a section to also be a reader");
             Policy policy = Policy.of(string(fields.get("policy")));
             require(policy.text().equals(fields.get("policy")), "a policy in its normal form");
-            return new Terms(writers, readers, policy);
+            return new SectionTerms(writers, readers, policy);
         }
 
         /**
@@ -571,10 +571,10 @@ public final class Verify {
          *     read the section would be enough
          */
         Quorum resolve(Collection<Member> parties, String author) {
-            Set<String> strangers = new HashSet<>();
-            parties.stream().filter(each -> !each.hasOneOf(readers)).forEach(each -> strangers.add(each.id));
+            Set<String> nonReaders = new HashSet<>();
+            parties.stream().filter(each -> !each.hasOneOf(readers)).forEach(each -> nonReaders.add(each.id));
             Quorum quorum = policy.resolve(parties, author);
-            require(!quorum.satisfiedBy(strangers), "a policy that requires approval by a reader of the section");
+            require(!quorum.satisfiedBy(nonReaders), "a policy that requires approval by a reader of the section");
             return quorum;
         }
     }
@@ -659,7 +659,7 @@ public final class Verify {
         final String hash;
         final long lanes;
         final Map<String, Member> members = new LinkedHashMap<>();
-        final Map<String, Terms> sections = new TreeMap<>();
+        final Map<String, SectionTerms> sections = new TreeMap<>();
         final Quorum seal;
 
         Document(Object given) {
@@ -683,7 +683,7 @@ public final class Verify {
             if (format == 2) {
                 requirePartners(object(tree.get("partners")));
             }
-            object(tree.get("sections")).forEach((section, terms) -> sections.put(section, Terms.of(terms)));
+            object(tree.get("sections")).forEach((section, terms) -> sections.put(section, SectionTerms.of(terms)));
             require(SECTIONS.containsAll(sections.keySet()), "a known section");
             Policy sealPolicy = Policy.of(string(tree.get("seal")));
             require(sealPolicy.text().equals(tree.get("seal")), "a seal policy in its normal form");
@@ -720,7 +720,7 @@ public final class Verify {
         /**
          * Checks that a change to the section always needs approval from at least one member that can read the section.
          */
-        private void requireReaders(Terms terms) {
+        private void requireReaders(SectionTerms terms) {
             for (Member author : members.values()) {
                 if (author.hasOneOf(terms.writers)) {
                     terms.resolve(members.values(), author.id);
@@ -747,13 +747,13 @@ public final class Verify {
 
         boolean writes(String organization, String section) {
             Member member = members.get(organization);
-            Terms terms = sections.get(section);
+            SectionTerms terms = sections.get(section);
             return member != null && terms != null && member.hasOneOf(terms.writers);
         }
 
         boolean reads(String organization, String section) {
             Member member = members.get(organization);
-            Terms terms = sections.get(section);
+            SectionTerms terms = sections.get(section);
             return member != null && terms != null && member.hasOneOf(terms.readers);
         }
     }
@@ -788,30 +788,30 @@ public final class Verify {
             return before == null ? document.members.containsKey(organization) : before.isFounder(organization);
         }
 
-        List<?> forms() {
-            return amendment == null ? List.of() : amendment.forms;
+        List<?> features() {
+            return amendment == null ? List.of() : amendment.features;
         }
 
         String line() {
             Map<String, Member> old = before.document.members;
             Map<String, Member> now = document.members;
-            List<String> said = new ArrayList<>();
-            say(said, now.keySet().stream().filter(id -> !old.containsKey(id)).toList(), " joined");
-            say(said, old.keySet().stream().filter(id -> !now.containsKey(id)).toList(), " left");
+            List<String> descriptions = new ArrayList<>();
+            describe(descriptions, now.keySet().stream().filter(id -> !old.containsKey(id)).toList(), " joined");
+            describe(descriptions, old.keySet().stream().filter(id -> !now.containsKey(id)).toList(), " left");
             List<String> renewed = now.keySet().stream()
                     .filter(id -> old.containsKey(id) && amendment.hasNewKeys(before, id))
                     .toList();
-            say(said, renewed, " got new keys");
+            describe(descriptions, renewed, " got new keys");
             return "amendment to version %d (%s): %s"
                     .formatted(
                             document.version.get(1),
                             amendment.fingerprint(),
-                            said.isEmpty() ? "the same members and keys" : String.join("; ", said));
+                            descriptions.isEmpty() ? "the same members and keys" : String.join("; ", descriptions));
         }
 
-        private static void say(List<String> said, List<String> who, String what) {
-            if (!who.isEmpty()) {
-                said.add(String.join(", ", who) + what);
+        private static void describe(List<String> descriptions, List<String> organizations, String description) {
+            if (!organizations.isEmpty()) {
+                descriptions.add(String.join(", ", organizations) + description);
             }
         }
     }
@@ -824,19 +824,19 @@ public final class Verify {
     record Amendment(
             Document document,
             Map<String, Object> ledger,
-            List<?> forms,
+            List<?> features,
             Set<String> contacts,
             List<?> signatures,
             byte[] signed) {
-        static final Set<String> KNOWN_FORMS =
+        static final Set<String> KNOWN_FEATURES =
                 Set.of("attachments", "consent", "erasure", "groups", "handover", "numbers");
 
         static Amendment of(Object tree) {
             Map<String, Object> fields =
                     new HashMap<>(fields(tree, "v", "document", "ledger", "forms", "contacts", "signatures"));
             require(Long.valueOf(1).equals(fields.get("v")), "an amendment with v = 1");
-            List<?> forms = list(fields.get("forms"));
-            ascending(new HashSet<>(forms.stream().map(Verify::string).toList()), forms);
+            List<?> features = list(fields.get("forms"));
+            ascending(new HashSet<>(features.stream().map(Verify::string).toList()), features);
             List<Object> contacts = new ArrayList<>();
             for (Object each : list(fields.get("contacts"))) {
                 tuple(each, 3).forEach(Verify::string);
@@ -850,7 +850,7 @@ public final class Verify {
             return new Amendment(
                     new Document(fields.get("document")),
                     fields.get("ledger") == null ? null : chain(fields.get("ledger")),
-                    forms,
+                    features,
                     names(contacts, "a valid organization id"),
                     signatures,
                     statement("amendment", fields));
@@ -862,44 +862,44 @@ public final class Verify {
 
         /** Returns whether this amendment adds the given member or changes any of its keys. */
         boolean hasNewKeys(Epoch before, String id) {
-            Member was = before.document.members.get(id);
-            return was == null || !was.keys().equals(document.members.get(id).keys());
+            Member previous = before.document.members.get(id);
+            return previous == null || !previous.keys().equals(document.members.get(id).keys());
         }
 
         /**
          * Returns whether this amendment is a valid update of the given epoch's consortium document and has enough
          * signatures.
          */
-        boolean counts(Epoch before) {
+        boolean isValid(Epoch before) {
             try {
-                requireFollows(before);
+                requireSuccessor(before);
                 if (before.amendment == null) {
-                    requireNothingElse(before);
+                    requireValidFirstAmendment(before);
                 }
-                document.members.values().forEach(member -> requireFresh(before, member));
-                requireFit(before);
-            } catch (Invalid never) {
+                document.members.values().forEach(member -> requireUnusedIdAndKeys(before, member));
+                requireWellFormed(before);
+            } catch (InvalidInput invalid) {
                 return false;
             }
             return isAgreed(before);
         }
 
-        private void requireFollows(Epoch before) {
+        private void requireSuccessor(Epoch before) {
             Document old = before.document;
             long versions = before.documents().size();
             require(old.version.get(1).equals(versions), "a consortium that was founded as version 1");
             require(document.version.equals(List.of(old.version.get(0), versions + 1)), "the next version");
             require(old.hash.equals(document.tree.get("previous")), "the hash of the previous version");
-            require(document.lanes == old.lanes && keeps(old, "ledger"), "the same lanes and ledger");
+            require(document.lanes == old.lanes && isUnchanged(old, "ledger"), "the same lanes and ledger");
             require(
                     ledger == null
                             ? before.ledger == null
                             : before.ledger != null && ledger.get("chain").equals(before.ledger.get("chain")),
                     "the same chain");
-            require(forms.containsAll(before.forms()), "all protocol features that are already enabled");
+            require(features.containsAll(before.features()), "all protocol features that are already enabled");
         }
 
-        private boolean keeps(Document old, String field) {
+        private boolean isUnchanged(Document old, String field) {
             return Objects.equals(document.tree.get(field), old.tree.get(field));
         }
 
@@ -908,7 +908,7 @@ public final class Verify {
          * modify any. It may change the section rules, the seal policy or the partner lists only if it also removes a
          * member.
          */
-        private void requireNothingElse(Epoch before) {
+        private void requireValidFirstAmendment(Epoch before) {
             Document old = before.document;
             require(
                     list(old.tree.get("organizations")).containsAll(list(document.tree.get("organizations"))),
@@ -916,27 +916,27 @@ public final class Verify {
             require(Objects.equals(ledger, before.ledger), "the same validators");
             require(
                     document.members.size() < old.members.size()
-                            || (keeps(old, "sections") && keeps(old, "seal") && keeps(old, "partners")),
+                            || (isUnchanged(old, "sections") && isUnchanged(old, "seal") && isUnchanged(old, "partners")),
                     "the same terms");
         }
 
-        private void requireFresh(Epoch before, Member member) {
-            Member was = before.document.members.get(member.id);
+        private void requireUnusedIdAndKeys(Epoch before, Member member) {
+            Member previous = before.document.members.get(member.id);
             Set<String> used = new HashSet<>();
             for (Document earlier : before.documents()) {
-                require(was != null || !earlier.members.containsKey(member.id), "an id that no former member used");
+                require(previous != null || !earlier.members.containsKey(member.id), "an id that no former member used");
                 earlier.members.values().forEach(each -> used.addAll(each.keys()));
             }
             for (int use = 0; use < member.keys().size(); use++) {
                 String key = member.keys().get(use);
                 require(
-                        !used.contains(key) || (was != null && was.keys().get(use).equals(key)),
+                        !used.contains(key) || (previous != null && previous.keys().get(use).equals(key)),
                         "a key that has not been used before");
             }
             member.requireValidKeys();
         }
 
-        private void requireFit(Epoch before) {
+        private void requireWellFormed(Epoch before) {
             require(
                     contacts.stream().allMatch(id -> document.members.containsKey(id) && hasNewKeys(before, id)),
                     "contacts only of members with new keys");
@@ -959,10 +959,10 @@ public final class Verify {
             for (String id : document.members.keySet()) {
                 boolean joins = !old.members.containsKey(id);
                 boolean allOthers = agreeing.size() == old.members.size() - 1;
-                boolean content = hasNewKeys(before, id)
+                boolean accepted = hasNewKeys(before, id)
                         ? accepting.contains(id) && (joins || agreeing.contains(id) || allOthers)
                         : before.amendment != null || agreeing.contains(id);
-                if (!content) {
+                if (!accepted) {
                     return false;
                 }
             }
@@ -1067,17 +1067,17 @@ public final class Verify {
          */
         Quorum resolve(Iterable<Member> parties, String author) {
             if (parts.isEmpty()) {
-                boolean there = false;
+                boolean isParty = false;
                 for (Member party : parties) {
-                    there |= party.id.equals(word) && !word.equals(author);
+                    isParty |= party.id.equals(word) && !word.equals(author);
                 }
-                require(there, "a policy that can be satisfied");
+                require(isParty, "a policy that can be satisfied");
                 return new SingleMember(word);
             }
             Set<Quorum> quorums = new LinkedHashSet<>();
             for (Policy part : parts) {
                 if (part.word.startsWith("role:")) {
-                    quorums.addAll(having(part.word.substring("role:".length()), parties, author));
+                    quorums.addAll(partiesWithRole(part.word.substring("role:".length()), parties, author));
                 } else {
                     quorums.add(part.resolve(parties, author));
                 }
@@ -1087,18 +1087,18 @@ public final class Verify {
             return new Threshold(needed, List.copyOf(quorums));
         }
 
-        private static List<Quorum> having(String role, Iterable<Member> parties, String author) {
-            List<Quorum> having = new ArrayList<>();
+        private static List<Quorum> partiesWithRole(String role, Iterable<Member> parties, String author) {
+            List<Quorum> partiesWithRole = new ArrayList<>();
             boolean any = false;
             for (Member party : parties) {
                 boolean has = party.roles.contains(role);
                 any |= has;
                 if (has && !party.id.equals(author)) {
-                    having.add(new SingleMember(party.id));
+                    partiesWithRole.add(new SingleMember(party.id));
                 }
             }
             require(any, "a role that at least one party has");
-            return having;
+            return partiesWithRole;
         }
     }
 
@@ -1111,7 +1111,7 @@ public final class Verify {
         final Map<String, String> current = new HashMap<>();
         final Map<String, Object> parties = new HashMap<>();
         /** The valid changes of the cards in the pack. */
-        final Map<String, CardChange> shown = new LinkedHashMap<>();
+        final Map<String, CardChange> reported = new LinkedHashMap<>();
 
         long transactions;
 
@@ -1148,17 +1148,17 @@ public final class Verify {
          * Verifies the lane's transactions. If {@code blocks} is not null, also verifies the proof that each
          * transaction is in a ledger block.
          */
-        void judge(Pack pack, Blocks blocks) throws IOException {
+        void verify(Pack pack, BlockVerifier blocks) throws IOException {
             boolean linked = true;
             cards = pack.cards;
-            try (Lines lines = pack.lines("lanes/" + number + ".jsonl", Pack.LONGEST_TRANSACTION);
-                    Lines proofs = pack.lines("proofs/" + number + ".jsonl", Pack.LONGEST_PROOF)) {
+            try (LineReader lines = pack.lines("lanes/" + number + ".jsonl", Pack.MAX_TRANSACTION_BYTES);
+                    LineReader proofs = pack.lines("proofs/" + number + ".jsonl", Pack.MAX_PROOF_BYTES)) {
                 byte[] line = lines.next();
                 while (linked && line != null) {
                     latest = new ArrayList<>();
-                    int place = version;
-                    linked = judge(line);
-                    String unproven = linked && blocks != null ? blocks.fault(proofs.next(), line, place) : null;
+                    int laneVersion = version;
+                    linked = verify(line);
+                    String unproven = linked && blocks != null ? blocks.fault(proofs.next(), line, laneVersion) : null;
                     if (unproven != null) {
                         flaw(seq, head, "", unproven);
                     } else if (linked && blocks != null) {
@@ -1175,11 +1175,11 @@ public final class Verify {
             }
         }
 
-        private boolean judge(byte[] line) {
+        private boolean verify(byte[] line) {
             Transaction tx;
             try {
                 tx = Transaction.of(line);
-            } catch (Invalid unreadable) {
+            } catch (InvalidInput unreadable) {
                 flaw(transactions, "unreadable", "", "unreadable");
                 return false;
             }
@@ -1191,9 +1191,9 @@ public final class Verify {
             if (!(head.equals(tx.parent()) && tx.parentOutput() == 0)) {
                 return flaw(seq + 1, tx.id, "", "broken-chain");
             }
-            String fault = openingFault(tx);
+            String fault = inputFault(tx);
             if (fault == null) {
-                fault = judgeSealed(tx);
+                fault = verifyMetadata(tx);
             }
             if (fault != null) {
                 flaw(seq + 1, tx.id, "", fault);
@@ -1223,7 +1223,7 @@ public final class Verify {
          * Checks that the transaction correctly spends the lane's previous output, with the required seals. Returns an
          * error code, or null if the check passes.
          */
-        private String openingFault(Transaction tx) {
+        private String inputFault(Transaction tx) {
             if (!id.equals(tx.asset())) {
                 return "unknown-lane";
             }
@@ -1240,7 +1240,7 @@ public final class Verify {
          * Checks that the transaction's output has the expected condition, which determines who must sign the lane's
          * next transaction. Returns an error code, or null if the check passes.
          */
-        private String closingFault(Transaction tx, Lock after) {
+        private String outputFault(Transaction tx, Lock after) {
             Map<String, Object> output = object(tx.outputs.get(0));
             Map<String, Object> condition = object(output.get("condition"));
             if (!canonicalJson(condition.get("details")).equals(canonicalJson(after.details()))) {
@@ -1255,20 +1255,20 @@ public final class Verify {
             return Conditions.of(after.details()).uri().equals(condition.get("uri")) ? null : "condition-uri";
         }
 
-        private String judgeSealed(Transaction tx) {
+        private String verifyMetadata(Transaction tx) {
             Object metadata = tx.tree.get("metadata");
             if (version > 1 && metadata != null && object(metadata).get("v") instanceof Long format && format > 2) {
                 return "unknown-form";
             }
             Batch batch = Batch.orNull(metadata);
             if (batch != null && batch.amendment != null) {
-                return judgeEpoch(tx, batch);
+                return verifyEpoch(tx, batch);
             }
-            String fault = closingFault(tx, lock);
+            String fault = outputFault(tx, lock);
             if (fault != null) {
                 return fault;
             }
-            return batch == null || (version == 1 && batch.hasLaterForm()) ? "metadata" : judgeBatch(tx, batch);
+            return batch == null || (version == 1 && batch.usesVersion2Format()) ? "metadata" : verifyBatch(tx, batch);
         }
 
         /**
@@ -1276,9 +1276,9 @@ public final class Verify {
          * error code, or null if the transaction is valid. As long as its amendment and its output condition are valid,
          * the lane switches despite any other errors.
          */
-        private String judgeEpoch(Transaction tx, Batch batch) {
+        private String verifyEpoch(Transaction tx, Batch batch) {
             Amendment amendment = batch.amendment;
-            if (!amendment.counts(epoch)) {
+            if (!amendment.isValid(epoch)) {
                 return "amendment";
             }
             if (number > 0 && epochs.size() == version) {
@@ -1287,11 +1287,11 @@ public final class Verify {
             if (number > 0 && !epochs.get(version).amendment.fingerprint().equals(amendment.fingerprint())) {
                 return "amendment";
             }
-            if (!Amendment.KNOWN_FORMS.containsAll(amendment.forms)) {
+            if (!Amendment.KNOWN_FEATURES.containsAll(amendment.features)) {
                 return "unknown-form";
             }
             Lock after = new Lock(amendment.document);
-            String fault = closingFault(tx, after);
+            String fault = outputFault(tx, after);
             if ("lock".equals(fault)) {
                 return fault;
             }
@@ -1304,16 +1304,16 @@ public final class Verify {
             return fault;
         }
 
-        private String judgeBatch(Transaction tx, Batch batch) {
+        private String verifyBatch(Transaction tx, Batch batch) {
             String fault = batchFault(batch);
             if (fault == null) {
                 int first = 0;
                 while (first < batch.changes.size()) {
-                    first += judgeFrom(tx, batch, first);
+                    first += verifyGroup(tx, batch, first);
                 }
                 batch.late.stream()
-                        .filter(refusal -> shown.containsKey(refusal.change))
-                        .forEach(refusal -> shown.get(refusal.change).late.add(refusal));
+                        .filter(refusal -> reported.containsKey(refusal.change))
+                        .forEach(refusal -> reported.get(refusal.change).late.add(refusal));
             }
             return fault;
         }
@@ -1337,7 +1337,7 @@ public final class Verify {
             if (!batch.late.stream().allMatch(refusal -> refusal.verifiesForAnyVersion(epoch))) {
                 return "answers";
             }
-            boolean numbered = epoch.forms().contains("numbers") && !batch.changes.isEmpty();
+            boolean numbered = epoch.features().contains("numbers") && !batch.changes.isEmpty();
             return numbered == batch.numbers.isEmpty() ? "numbers" : null;
         }
 
@@ -1345,15 +1345,15 @@ public final class Verify {
          * Verifies the change at index {@code first} of the batch. If that change starts an atomic group, verifies the
          * whole group. Returns the number of changes processed.
          */
-        private int judgeFrom(Transaction tx, Batch batch, int first) {
-            List<Change> run = batch.changes.subList(first, first + Math.max(1, batch.run(first)));
+        private int verifyGroup(Transaction tx, Batch batch, int first) {
+            List<Change> run = batch.changes.subList(first, first + Math.max(1, batch.groupSize(first)));
             List<Runnable> undo = new ArrayList<>();
-            for (int place = 0; place < run.size(); place++) {
-                Change change = run.get(place);
-                String fault = batch.run(first) == 0 ? "group" : change.fault(this);
+            for (int index = 0; index < run.size(); index++) {
+                Change change = run.get(index);
+                String fault = batch.groupSize(first) == 0 ? "group" : change.fault(this);
                 if (fault == null
                         && !batch.numbers.isEmpty()
-                        && !batch.numbers.get(first + place).equals(due(change))) {
+                        && !batch.numbers.get(first + index).equals(nextSequenceNumber(change))) {
                     fault = "numbers";
                 }
                 if (fault != null) {
@@ -1368,19 +1368,19 @@ public final class Verify {
             for (Change change : run) {
                 if (cards.contains(change.card())) {
                     latest.add(new CardChange(change));
-                    shown.put(change.id, latest.get(latest.size() - 1));
+                    reported.put(change.id, latest.get(latest.size() - 1));
                 }
             }
             return run.size();
         }
 
-        private List<Object> due(Change change) {
+        private List<Object> nextSequenceNumber(Change change) {
             return next.getOrDefault(change.card(), Arrays.asList(1L, null));
         }
 
         private void apply(Change change, List<Runnable> undo) {
             put(committed, change.id, change.header, undo);
-            put(next, change.card(), List.of(number(due(change).get(0)) + 1, change.id), undo);
+            put(next, change.card(), List.of(number(nextSequenceNumber(change).get(0)) + 1, change.id), undo);
             change.touches.forEach((key, base) -> put(current, change.card() + key, change.id, undo));
             if (change.opensCard()) {
                 put(parties, change.card(), change.parties(), undo);
@@ -1398,11 +1398,11 @@ public final class Verify {
 
     /** The metadata of a lane's transaction. {@code amendment} is null unless the transaction starts an epoch. */
     record Batch(
-            Map<String, Object> tree, List<Change> changes, List<Answer> late, List<?> numbers, Amendment amendment) {
+            Map<String, Object> tree, List<Change> changes, List<ReviewResponse> late, List<?> numbers, Amendment amendment) {
         static Batch orNull(Object metadata) {
             try {
                 return of(object(metadata));
-            } catch (Invalid none) {
+            } catch (InvalidInput failure) {
                 return null;
             }
         }
@@ -1426,7 +1426,7 @@ public final class Verify {
             return new Batch(
                     tree,
                     changes,
-                    list(tree.get("refused")).stream().map(Answer::late).toList(),
+                    list(tree.get("refused")).stream().map(ReviewResponse::late).toList(),
                     tree.containsKey("numbers") ? numbers(tuple(tree.get("numbers"), changes.size())) : List.of(),
                     tree.containsKey("amendment") ? Amendment.of(tree.get("amendment")) : null);
         }
@@ -1443,7 +1443,7 @@ public final class Verify {
             return numbers;
         }
 
-        boolean hasLaterForm() {
+        boolean usesVersion2Format() {
             return !numbers.isEmpty() || changes.stream().anyMatch(change -> number(change.header.get("v")) > 1);
         }
 
@@ -1451,16 +1451,16 @@ public final class Verify {
          * Returns the size of the atomic group of changes that starts at this index, or 1 for a change without a group.
          * Returns 0 if the group's changes do not all appear here, consecutively and in order.
          */
-        int run(int first) {
+        int groupSize(int first) {
             Change head = changes.get(first);
             List<?> group = head.group();
-            for (int place = 0; place < group.size(); place++) {
-                Change change = first + place < changes.size() ? changes.get(first + place) : null;
+            for (int index = 0; index < group.size(); index++) {
+                Change change = first + index < changes.size() ? changes.get(first + index) : null;
                 if (change == null
                         || !change.group().equals(group)
                         || !change.card().equals(head.card())
                         || !change.author().equals(head.author())
-                        || !group.get(place).equals(change.header.get("commitment"))) {
+                        || !group.get(index).equals(change.header.get("commitment"))) {
                     return 0;
                 }
             }
@@ -1486,15 +1486,15 @@ public final class Verify {
             for (Object each : list(epoch.ledger.get("validators"))) {
                 List<?> pair = tuple(each, 2);
                 powers.add(number(pair.get(1)));
-                byte[] key = Blocks.join(HexFormat.of().parseHex("1624de6420"), base64(pair.get(0), 32));
-                leaves.add(Blocks.leaf(Blocks.join(Blocks.field(1, key), Blocks.field(2, number(pair.get(1))))));
+                byte[] key = BlockVerifier.join(HexFormat.of().parseHex("1624de6420"), base64(pair.get(0), 32));
+                leaves.add(BlockVerifier.leaf(BlockVerifier.join(BlockVerifier.field(1, key), BlockVerifier.field(2, number(pair.get(1))))));
             }
             return new Validators(validatorKeys(epoch.ledger), powers, toHex(merkleRoot(leaves)));
         }
     }
 
     /** The blocks of a pack, hashed and signed as in Tendermint 0.31.5. Each block is verified once. */
-    static final class Blocks {
+    static final class BlockVerifier {
         /**
          * The timestamp of the block that contains the transaction just verified. Each successful proof check
          * overwrites it.
@@ -1517,11 +1517,11 @@ public final class Verify {
          */
         record Block(BlockHeader head, String results, String headerFault, Validators signers, String voteFault) {}
 
-        Blocks(List<Epoch> epochs, Pack pack) throws IOException {
+        BlockVerifier(List<Epoch> epochs, Pack pack) throws IOException {
             chain = string(epochs.get(0).ledger.get("chain"));
             validators = epochs.stream().map(Validators::of).toList();
             long last = -1;
-            try (Lines lines = pack.lines("blocks.jsonl", Pack.LONGEST_PROOF)) {
+            try (LineReader lines = pack.lines("blocks.jsonl", Pack.MAX_PROOF_BYTES)) {
                 for (byte[] line = lines.next(); line != null; line = lines.next()) {
                     last = Math.max(last, read(line, last));
                 }
@@ -1558,7 +1558,7 @@ public final class Verify {
                     validBlocks += block.headerFault == null && block.voteFault == null ? 1 : 0;
                 }
                 return head.height;
-            } catch (Invalid unreadable) {
+            } catch (InvalidInput unreadable) {
                 return -1;
             }
         }
@@ -1649,7 +1649,7 @@ public final class Verify {
                         field(2, base64(tuple(proof.get("result"), 2).get(1), -1)));
                 data = path(proof.get("data"));
                 results = path(proof.get("results"));
-            } catch (Invalid unreadable) {
+            } catch (InvalidInput unreadable) {
                 return "proof-unreadable";
             }
             if (!isTransaction(raw, transaction)) {
@@ -1675,7 +1675,7 @@ public final class Verify {
         private static boolean isTransaction(byte[] raw, byte[] transaction) {
             try {
                 return raw.length <= 1 << 20 && Arrays.equals(utf8(canonicalJson(Json.read(raw))), transaction);
-            } catch (Invalid none) {
+            } catch (InvalidInput failure) {
                 return false;
             }
         }
@@ -1819,28 +1819,28 @@ public final class Verify {
                     "proposer_address");
             List<?> version = tuple(of.get("version"), 2);
             List<?> last = tuple(of.get("last_block_id"), 3);
-            byte[] parts = Blocks.join(
-                    Blocks.field(1, Blocks.natural(last.get(1))), Blocks.field(2, Blocks.hexOrNone(last.get(2), 32)));
+            byte[] parts = BlockVerifier.join(
+                    BlockVerifier.field(1, BlockVerifier.natural(last.get(1))), BlockVerifier.field(2, BlockVerifier.hexOrNone(last.get(2), 32)));
             List<byte[]> items = new ArrayList<>();
-            items.add(Blocks.join(
-                    Blocks.field(1, Blocks.natural(version.get(0))), Blocks.field(2, Blocks.natural(version.get(1)))));
-            items.add(Blocks.sized(utf8(string(of.get("chain_id")))));
-            items.add(Blocks.uvarint(Blocks.natural(of.get("height"))));
-            items.add(Blocks.time(of.get("time")));
-            items.add(Blocks.uvarint(Blocks.natural(of.get("num_txs"))));
-            items.add(Blocks.uvarint(Blocks.natural(of.get("total_txs"))));
-            items.add(Blocks.join(Blocks.field(1, Blocks.hexOrNone(last.get(0), 32)), Blocks.field(2, parts)));
-            HASHES.forEach(name -> items.add(Blocks.sized(Blocks.hexOrNone(of.get(name), 32))));
+            items.add(BlockVerifier.join(
+                    BlockVerifier.field(1, BlockVerifier.natural(version.get(0))), BlockVerifier.field(2, BlockVerifier.natural(version.get(1)))));
+            items.add(BlockVerifier.sized(utf8(string(of.get("chain_id")))));
+            items.add(BlockVerifier.uvarint(BlockVerifier.natural(of.get("height"))));
+            items.add(BlockVerifier.time(of.get("time")));
+            items.add(BlockVerifier.uvarint(BlockVerifier.natural(of.get("num_txs"))));
+            items.add(BlockVerifier.uvarint(BlockVerifier.natural(of.get("total_txs"))));
+            items.add(BlockVerifier.join(BlockVerifier.field(1, BlockVerifier.hexOrNone(last.get(0), 32)), BlockVerifier.field(2, parts)));
+            HASHES.forEach(name -> items.add(BlockVerifier.sized(BlockVerifier.hexOrNone(of.get(name), 32))));
             String app = string(of.get("app_hash"));
-            items.add(Blocks.sized(Blocks.hexOrNone(app, app.length() / 2)));
-            items.add(Blocks.sized(Blocks.hexOrNone(of.get("last_results_hash"), 32)));
-            items.add(Blocks.sized(Blocks.hexOrNone(of.get("evidence_hash"), 32)));
-            items.add(Blocks.sized(Blocks.hexOrNone(of.get("proposer_address"), 20)));
-            List<byte[]> leaves = items.stream().map(Blocks::leaf).toList();
+            items.add(BlockVerifier.sized(BlockVerifier.hexOrNone(app, app.length() / 2)));
+            items.add(BlockVerifier.sized(BlockVerifier.hexOrNone(of.get("last_results_hash"), 32)));
+            items.add(BlockVerifier.sized(BlockVerifier.hexOrNone(of.get("evidence_hash"), 32)));
+            items.add(BlockVerifier.sized(BlockVerifier.hexOrNone(of.get("proposer_address"), 20)));
+            List<byte[]> leaves = items.stream().map(BlockVerifier::leaf).toList();
             return new BlockHeader(
                     string(of.get("chain_id")),
                     number(of.get("height")),
-                    Blocks.instant(of.get("time")).toString(),
+                    BlockVerifier.instant(of.get("time")).toString(),
                     number(of.get("num_txs")),
                     string(last.get(0)),
                     string(of.get("data_hash")),
@@ -1863,15 +1863,15 @@ public final class Verify {
             Map<String, Object> header,
             byte[] signature,
             Map<String, String> touches,
-            List<Answer> answers) {
+            List<ReviewResponse> responses) {
         /** The fields that only a header of version 2 has. */
-        private static final Set<String> LATER = Set.of("handover", "readers", "group", "erasure");
+        private static final Set<String> VERSION_2_FIELDS = Set.of("handover", "readers", "group", "erasure");
 
         static Change of(Object tree) {
             Map<String, Object> fields = fields(tree, "header", "signature", "approvals", "refusals");
             Map<String, Object> header = object(fields.get("header"));
             Map<String, Object> rest = new HashMap<>(header);
-            rest.keySet().removeAll(LATER);
+            rest.keySet().removeAll(VERSION_2_FIELDS);
             fields(
                     rest,
                     "v",
@@ -1889,14 +1889,14 @@ public final class Verify {
                     "nonce");
             Map<String, String> touches = readHeader(header);
             String id = toHex(sha256(statement("change", header)));
-            List<Answer> answers = new ArrayList<>();
-            list(fields.get("approvals")).forEach(each -> answers.add(Answer.approval(id, each)));
-            list(fields.get("refusals")).forEach(each -> answers.add(Answer.refusal(id, tuple(each, 3))));
-            return new Change(id, header, base64(fields.get("signature"), 64), touches, answers);
+            List<ReviewResponse> responses = new ArrayList<>();
+            list(fields.get("approvals")).forEach(each -> responses.add(ReviewResponse.approval(id, each)));
+            list(fields.get("refusals")).forEach(each -> responses.add(ReviewResponse.refusal(id, tuple(each, 3))));
+            return new Change(id, header, base64(fields.get("signature"), 64), touches, responses);
         }
 
-        private static void readLaterFields(Map<String, Object> header) {
-            long later = LATER.stream().filter(header::containsKey).count();
+        private static void readVersion2Fields(Map<String, Object> header) {
+            long later = VERSION_2_FIELDS.stream().filter(header::containsKey).count();
             require(number(header.get("v")) == (later > 0 ? 2 : 1), "a header version that matches its fields");
             if (header.containsKey("handover")) {
                 Map<String, Object> handover = fields(header.get("handover"), "parties", "history");
@@ -1923,7 +1923,7 @@ public final class Verify {
         }
 
         private static Map<String, String> readHeader(Map<String, Object> header) {
-            readLaterFields(header);
+            readVersion2Fields(header);
             version(header.get("consortium"));
             String card = string(header.get("card"));
             require(card.matches("[0-9a-f]{8}-([0-9a-f]{4}-){3}[0-9a-f]{12}"), "a valid card id");
@@ -2007,7 +2007,7 @@ public final class Verify {
          * Returns whether this change is an erasure with the organization in its {@code others} list. That list names
          * the organizations that hold the data although they are not parties of the card.
          */
-        private boolean namesOther(String organization) {
+        private boolean listsAsOtherHolder(String organization) {
             return header.containsKey("erasure")
                     && list(object(header.get("erasure")).get("others")).contains(organization);
         }
@@ -2037,34 +2037,34 @@ public final class Verify {
 
         private String membershipFault(Lane lane) {
             Document document = lane.epoch.document;
-            if (lane.epoch.documents().stream().noneMatch(made -> made.version.equals(header.get("consortium")))) {
+            if (lane.epoch.documents().stream().noneMatch(known -> known.version.equals(header.get("consortium")))) {
                 return "consortium-version";
             }
             long first = ByteBuffer.wrap(sha256(utf8(card()))).getLong();
             if (Long.remainderUnsigned(first, document.lanes) != lane.number) {
                 return "lane";
             }
-            Terms terms = document.sections.get(section());
+            SectionTerms terms = document.sections.get(section());
             if (terms == null || !terms.policy.text().equals(header.get("policy"))) {
                 return "policy";
             }
             if (!document.writes(author(), section()) || !includes(author(), lane.epoch)) {
                 return "author";
             }
-            boolean mayHandOver = lane.epoch.forms().contains("handover")
+            boolean mayHandOver = lane.epoch.features().contains("handover")
                     && section().equals("identity")
                     && touches.get(touchKey(card(), "card")) != null;
             if (handsOver() && !mayHandOver) {
                 return "parties";
             }
-            return hasAgreedForm(lane.epoch.forms()) ? null : "form";
+            return usesOnlyEnabledFeatures(lane.epoch.features()) ? null : "form";
         }
 
-        private boolean hasAgreedForm(List<?> forms) {
-            return (!header.containsKey("readers") || forms.contains("consent"))
-                    && (group().isEmpty() || forms.contains("groups"))
+        private boolean usesOnlyEnabledFeatures(List<?> features) {
+            return (!header.containsKey("readers") || features.contains("consent"))
+                    && (group().isEmpty() || features.contains("groups"))
                     && (erases().isEmpty()
-                            || (forms.contains("erasure") && erasesCard() == section().equals("identity")));
+                            || (features.contains("erasure") && erasesCard() == section().equals("identity")));
         }
 
         private String continuityFault(Lane lane) {
@@ -2095,14 +2095,14 @@ public final class Verify {
             if (!Ed25519.verifies(author.approval, statement("proposal", header), signature)) {
                 return "author-signature";
             }
-            Set<String> answering = new HashSet<>();
+            Set<String> responders = new HashSet<>();
             Set<String> approving = new HashSet<>();
-            for (Answer answer : answers) {
-                if (!answering.add(answer.organization) || !counts(answer, epoch)) {
+            for (ReviewResponse response : responses) {
+                if (!responders.add(response.organization) || !isValid(response, epoch)) {
                     return "answers";
                 }
-                if (answer.basis != null) {
-                    approving.add(answer.organization);
+                if (response.basis != null) {
+                    approving.add(response.organization);
                 }
             }
             return endorsed(epoch, approving) ? null : "quorum";
@@ -2119,19 +2119,19 @@ public final class Verify {
          *       {@code header}.
          * </ul>
          */
-        private boolean counts(Answer answer, Epoch epoch) {
-            String basis = epoch.document.reads(answer.organization, section()) ? "content" : "header";
-            return (answer.basis == null || answer.basis.equals(basis))
-                    && (includes(answer.organization, epoch) || namesOther(answer.organization))
-                    && !answer.organization.equals(author())
-                    && answer.verifies(epoch, header.get("consortium"));
+        private boolean isValid(ReviewResponse response, Epoch epoch) {
+            String basis = epoch.document.reads(response.organization, section()) ? "content" : "header";
+            return (response.basis == null || response.basis.equals(basis))
+                    && (includes(response.organization, epoch) || listsAsOtherHolder(response.organization))
+                    && !response.organization.equals(author())
+                    && response.verifies(epoch, header.get("consortium"));
         }
 
         private boolean endorsed(Epoch epoch, Set<String> approving) {
             if (!erases().isEmpty()) {
                 List<String> holders = epoch.document.members.keySet().stream()
                         .filter(id -> !id.equals(author()))
-                        .filter(id -> namesOther(id)
+                        .filter(id -> listsAsOtherHolder(id)
                                 || (includes(id, epoch) && (erasesCard() || epoch.document.reads(id, section()))))
                         .toList();
                 return !holders.isEmpty() && approving.containsAll(holders);
@@ -2145,7 +2145,7 @@ public final class Verify {
                         .get(section())
                         .resolve(parties, author())
                         .satisfiedBy(approving);
-            } catch (Invalid nobodyCan) {
+            } catch (InvalidInput unsatisfiable) {
                 return false;
             }
         }
@@ -2157,15 +2157,15 @@ public final class Verify {
      * @param basis the part of the change that the approver reviewed, {@code content} or {@code header}; null for a
      *     refusal
      */
-    record Answer(String change, String organization, String basis, Object findings, byte[] signature) {
+    record ReviewResponse(String change, String organization, String basis, Object findings, byte[] signature) {
         private static final Pattern CODE = Pattern.compile("[a-z][a-z0-9-]{1,62}");
         private static final Pattern POINTER = Pattern.compile("(/[A-Za-z0-9_~-]{0,64}){0,16}");
 
-        static Answer approval(String change, Object tree) {
+        static ReviewResponse approval(String change, Object tree) {
             List<?> tuple = tuple(tree, 4);
             String basis = string(tuple.get(1));
             require(Set.of("content", "header").contains(basis), "the basis 'content' or 'header'");
-            return new Answer(
+            return new ReviewResponse(
                     change,
                     name(tuple.get(0), "a valid organization id"),
                     basis,
@@ -2173,14 +2173,14 @@ public final class Verify {
                     base64(tuple.get(3), 64));
         }
 
-        static Answer refusal(String change, List<?> tuple) {
+        static ReviewResponse refusal(String change, List<?> tuple) {
             List<?> reasons = findings(tuple.get(1));
             require(!reasons.isEmpty(), "a reason for the refusal");
-            return new Answer(
+            return new ReviewResponse(
                     change, name(tuple.get(0), "a valid organization id"), null, reasons, base64(tuple.get(2), 64));
         }
 
-        static Answer late(Object tree) {
+        static ReviewResponse late(Object tree) {
             List<?> tuple = tuple(tree, 4);
             return refusal(hex(tuple.get(0), 32), tuple.subList(1, 4));
         }
@@ -2212,7 +2212,7 @@ public final class Verify {
          * this method tries every version up to the given epoch.
          */
         boolean verifiesForAnyVersion(Epoch epoch) {
-            return epoch.documents().stream().anyMatch(made -> verifies(epoch, made.version));
+            return epoch.documents().stream().anyMatch(known -> verifies(epoch, known.version));
         }
 
         /**
@@ -2461,17 +2461,17 @@ public final class Verify {
         }
 
         byte[] der() {
-            byte[] print = Der.value(0x80, hash);
-            byte[] price = Der.value(0x81, BigInteger.valueOf(cost).toByteArray());
+            byte[] fingerprint = Der.value(0x80, hash);
+            byte[] encodedCost = Der.value(0x81, BigInteger.valueOf(cost).toByteArray());
             return threshold
-                    ? Der.value(0xA2, print, price, Der.value(0x82, new byte[] {3, 8}))
-                    : Der.value(0xA4, print, price);
+                    ? Der.value(0xA2, fingerprint, encodedCost, Der.value(0x82, new byte[] {3, 8}))
+                    : Der.value(0xA4, fingerprint, encodedCost);
         }
 
         String uri() {
-            String print = Base64.getUrlEncoder().withoutPadding().encodeToString(hash);
+            String fingerprint = Base64.getUrlEncoder().withoutPadding().encodeToString(hash);
             String kind = threshold ? "threshold" : "ed25519";
-            String uri = "ni:///sha-256;%s?fpt=%s-sha-256&cost=%d".formatted(print, kind, cost);
+            String uri = "ni:///sha-256;%s?fpt=%s-sha-256&cost=%d".formatted(fingerprint, kind, cost);
             return threshold ? uri + "&subtypes=ed25519-sha-256" : uri;
         }
     }
@@ -2900,15 +2900,15 @@ public final class Verify {
         return string(tree);
     }
 
-    static String name(Object tree, String what) {
-        require(string(tree).matches("[a-z][a-z0-9-]{1,62}"), what);
+    static String name(Object tree, String description) {
+        require(string(tree).matches("[a-z][a-z0-9-]{1,62}"), description);
         return string(tree);
     }
 
     /** Parses a list of names, which must be in ascending order. */
-    static Set<String> names(Object tree, String what) {
+    static Set<String> names(Object tree, String description) {
         Set<String> names = new LinkedHashSet<>();
-        list(tree).forEach(each -> names.add(name(each, what)));
+        list(tree).forEach(each -> names.add(name(each, description)));
         ascending(names, list(tree));
         return names;
     }
@@ -2922,8 +2922,8 @@ public final class Verify {
         byte[] bytes;
         try {
             bytes = Base64.getUrlDecoder().decode(string(tree));
-        } catch (IllegalArgumentException none) {
-            throw new Invalid("valid base64url");
+        } catch (IllegalArgumentException failure) {
+            throw new InvalidInput("valid base64url");
         }
         require(toBase64(bytes).equals(tree) && (length < 0 || bytes.length == length), "canonical base64url");
         return bytes;
@@ -2950,7 +2950,7 @@ public final class Verify {
      * keys are unique.
      */
     static final class Json {
-        private static final int DEEPEST = 64;
+        private static final int MAX_DEPTH = 64;
 
         private final String text;
         private int at;
@@ -2967,20 +2967,20 @@ public final class Verify {
                         .decode(ByteBuffer.wrap(bytes))
                         .toString();
             } catch (CharacterCodingException notUtf8) {
-                throw new Invalid("valid UTF-8");
+                throw new InvalidInput("valid UTF-8");
             }
             Json json = new Json(text);
             Object tree = json.value(0);
-            json.space();
+            json.skipWhitespace();
             require(json.at == text.length(), "no text after the JSON value");
             return tree;
         }
 
         private Object value(int depth) {
-            space();
+            skipWhitespace();
             char next = peek();
             if (next == '{' || next == '[') {
-                require(depth < DEEPEST, "JSON with at most 64 levels");
+                require(depth < MAX_DEPTH, "JSON with at most 64 levels");
                 return next == '{' ? object(depth + 1) : array(depth + 1);
             }
             if (next == '"') {
@@ -2994,48 +2994,48 @@ public final class Verify {
 
         private Map<String, Object> object(int depth) {
             Map<String, Object> members = new LinkedHashMap<>();
-            take('{');
-            space();
+            expect('{');
+            skipWhitespace();
             boolean more = peek() != '}';
             while (more) {
-                space();
+                skipWhitespace();
                 String key = string();
-                space();
-                take(':');
+                skipWhitespace();
+                expect(':');
                 require(!members.containsKey(key), "an object without duplicate keys");
                 members.put(key, value(depth));
-                space();
+                skipWhitespace();
                 more = peek() == ',';
                 at += more ? 1 : 0;
             }
-            take('}');
+            expect('}');
             return members;
         }
 
         private List<Object> array(int depth) {
             List<Object> elements = new ArrayList<>();
-            take('[');
-            space();
+            expect('[');
+            skipWhitespace();
             boolean more = peek() != ']';
             while (more) {
                 elements.add(value(depth));
-                space();
+                skipWhitespace();
                 more = peek() == ',';
                 at += more ? 1 : 0;
             }
-            take(']');
+            expect(']');
             return elements;
         }
 
         private String string() {
             StringBuilder out = new StringBuilder();
-            take('"');
+            expect('"');
             while (peek() != '"') {
                 char next = text.charAt(at++);
                 require(next >= 0x20, "control characters to be escaped");
                 out.append(next == '\\' ? escaped() : next);
             }
-            take('"');
+            expect('"');
             String read = out.toString();
             boolean whole = read.codePoints().noneMatch(point -> point >= 0xD800 && point <= 0xDFFF);
             require(whole, "a string without unpaired surrogates");
@@ -3076,7 +3076,7 @@ public final class Verify {
                     return word.equals("null") ? null : (Object) word.equals("true");
                 }
             }
-            throw new Invalid("a JSON value");
+            throw new InvalidInput("a JSON value");
         }
 
         private char peek() {
@@ -3084,12 +3084,12 @@ public final class Verify {
             return text.charAt(at);
         }
 
-        private void take(char expected) {
+        private void expect(char expected) {
             require(peek() == expected, "'" + expected + "' in the JSON");
             at++;
         }
 
-        private void space() {
+        private void skipWhitespace() {
             while (at < text.length() && " \t\r\n".indexOf(text.charAt(at)) >= 0) {
                 at++;
             }
@@ -3147,7 +3147,7 @@ public final class Verify {
 
     // ---- the meaning of codes ---------------------------------------------------------------------------------------
 
-    private static final Map<String, String> SENTENCES = Map.ofEntries(
+    private static final Map<String, String> EXPLANATIONS = Map.ofEntries(
             Map.entry("consortium", "the consortium file is malformed, or not every member signed it"),
             Map.entry("foreign", "the pack's consortium differs from the one in the given file"),
             Map.entry("missing", "the lane's first transaction is missing"),
@@ -3229,6 +3229,6 @@ public final class Verify {
 
     /** Returns a flaw code followed by its explanation. */
     static String explain(String code) {
-        return (code.equals("consortium-version") ? "consortium" : code) + ", " + SENTENCES.get(code);
+        return (code.equals("consortium-version") ? "consortium" : code) + ", " + EXPLANATIONS.get(code);
     }
 }

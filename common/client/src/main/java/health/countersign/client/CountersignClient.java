@@ -31,8 +31,8 @@ import java.util.stream.Stream;
  * <p>Submissions are retried for up to one minute after transient failures. Reads are not retried.
  */
 public final class CountersignClient implements AutoCloseable {
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
-    private static final Duration LONGEST_WAIT = Duration.ofSeconds(25);
+    private static final Duration RETRY_TIMEOUT = Duration.ofMinutes(1);
+    private static final Duration MAX_LONG_POLL = Duration.ofSeconds(25);
 
     private static final UriTemplate CARDS = UriTemplate.of("/v1/cards{?identifier,after}");
     private static final UriTemplate CARD = UriTemplate.of("/v1/cards/{id}");
@@ -97,7 +97,7 @@ public final class CountersignClient implements AutoCloseable {
 
     /** Posts a change and retries after transient failures. The idempotency key makes the retries safe. */
     private Future<Submitted> post(String path, Change change, String key) {
-        return new Retry(vertx, PATIENCE)
+        return new Retry(vertx, RETRY_TIMEOUT)
                 .send(() -> service.post(path, change.json(), Optional.of(key)), Response::pause)
                 .compose(Response::orProblem)
                 .map(response -> Submitted.of(response.json()));
@@ -112,23 +112,23 @@ public final class CountersignClient implements AutoCloseable {
      *         .onSuccess(proposal -> System.out.println(proposal.code() + " " + proposal.refusals()));
      * }</pre>
      *
-     * @param patience the timeout; if it expires, the result can be a proposal that is not {@linkplain Proposal#isFinal
+     * @param timeout the timeout; if it expires, the result can be a proposal that is not {@linkplain Proposal#isFinal
      *     final}
      */
-    public Future<Proposal> outcome(String change, Duration patience) {
-        long begun = System.nanoTime();
-        Supplier<Duration> left = () -> patience.minusNanos(System.nanoTime() - begun);
-        return new Retry(vertx, patience)
-                .send(() -> service.get(path(PROPOSAL, change), wait(left.get())), CountersignClient::undecided)
+    public Future<Proposal> outcome(String change, Duration timeout) {
+        long startNanos = System.nanoTime();
+        Supplier<Duration> remaining = () -> timeout.minusNanos(System.nanoTime() - startNanos);
+        return new Retry(vertx, timeout)
+                .send(() -> service.get(path(PROPOSAL, change), wait(remaining.get())), CountersignClient::undecided)
                 .compose(CountersignClient::proposal)
                 .compose(proposal -> proposal.replacedBy()
-                        .filter(next -> !left.get().isNegative())
-                        .map(next -> outcome(next, left.get()))
+                        .filter(next -> !remaining.get().isNegative())
+                        .map(next -> outcome(next, remaining.get()))
                         .orElseGet(() -> Future.succeededFuture(proposal)));
     }
 
-    private static Duration wait(Duration left) {
-        Duration wait = left.compareTo(LONGEST_WAIT) < 0 ? left : LONGEST_WAIT;
+    private static Duration wait(Duration remaining) {
+        Duration wait = remaining.compareTo(MAX_LONG_POLL) < 0 ? remaining : MAX_LONG_POLL;
         return wait.isNegative() ? Duration.ZERO : wait;
     }
 

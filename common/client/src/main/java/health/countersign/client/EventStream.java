@@ -26,14 +26,14 @@ import java.util.function.Supplier;
  * }</pre>
  */
 public final class EventStream implements AutoCloseable {
-    private static final long FIRST_PAUSE_MILLISECONDS = 500;
-    private static final long LONGEST_PAUSE_MILLISECONDS = 10_000;
-    private static final int LARGEST_MESSAGE = 4 * 1024 * 1024;
+    private static final long INITIAL_BACKOFF_MILLIS = 500;
+    private static final long MAX_BACKOFF_MILLIS = 10_000;
+    private static final int MAX_MESSAGE_BYTES = 4 * 1024 * 1024;
     /**
      * The time without any message after which the connection is considered lost. The service sends a heartbeat every
      * 30 seconds.
      */
-    private static final int LONGEST_SILENCE_SECONDS = 75;
+    private static final int IDLE_TIMEOUT_SECONDS = 75;
 
     private final Vertx vertx;
     private final Context context;
@@ -45,9 +45,9 @@ public final class EventStream implements AutoCloseable {
     private volatile WebSocket socket;
     private volatile boolean closed;
     private String cursor;
-    private boolean broken;
+    private boolean disconnected;
     private int attempts;
-    private long pause = FIRST_PAUSE_MILLISECONDS;
+    private long backoffMillis = INITIAL_BACKOFF_MILLIS;
 
     /** Receives the stream's events. All methods are called on one event loop and must not block. */
     public interface Listener {
@@ -64,11 +64,15 @@ public final class EventStream implements AutoCloseable {
         void ended(ProblemException refused);
 
         /** Reports that the connection was lost. The stream keeps reconnecting until it is closed. */
-        default void interrupted(Throwable why) {}
+        default void interrupted(Throwable cause) {}
     }
 
     private EventStream(
-            Vertx vertx, Subscription subscription, Supplier<Future<String>> tokens, Listener listener, int silence) {
+            Vertx vertx,
+            Subscription subscription,
+            Supplier<Future<String>> tokens,
+            Listener listener,
+            int idleTimeoutSeconds) {
         this.vertx = vertx;
         this.context = vertx.getOrCreateContext();
         this.subscription = subscription;
@@ -76,9 +80,9 @@ public final class EventStream implements AutoCloseable {
         this.tokens = tokens;
         this.listener = listener;
         this.client = vertx.createWebSocketClient(new WebSocketClientOptions()
-                .setMaxFrameSize(LARGEST_MESSAGE)
-                .setMaxMessageSize(LARGEST_MESSAGE)
-                .setReadIdleTimeout(silence)
+                .setMaxFrameSize(MAX_MESSAGE_BYTES)
+                .setMaxMessageSize(MAX_MESSAGE_BYTES)
+                .setReadIdleTimeout(idleTimeoutSeconds)
                 .setConnectTimeout(HttpClientOptions.DEFAULT_CONNECT_TIMEOUT));
     }
 
@@ -90,17 +94,21 @@ public final class EventStream implements AutoCloseable {
      */
     public static Future<EventStream> follow(
             Vertx vertx, Subscription subscription, Supplier<Future<String>> tokens, Listener listener) {
-        return follow(vertx, subscription, tokens, listener, LONGEST_SILENCE_SECONDS);
+        return follow(vertx, subscription, tokens, listener, IDLE_TIMEOUT_SECONDS);
     }
 
     /**
      * Opens a stream with a custom idle timeout.
      *
-     * @param silence the number of seconds without a message after which the connection is considered lost
+     * @param idleTimeoutSeconds the number of seconds without a message after which the connection is considered lost
      */
     static Future<EventStream> follow(
-            Vertx vertx, Subscription subscription, Supplier<Future<String>> tokens, Listener listener, int silence) {
-        EventStream stream = new EventStream(vertx, subscription, tokens, listener, silence);
+            Vertx vertx,
+            Subscription subscription,
+            Supplier<Future<String>> tokens,
+            Listener listener,
+            int idleTimeoutSeconds) {
+        EventStream stream = new EventStream(vertx, subscription, tokens, listener, idleTimeoutSeconds);
         stream.context.runOnContext(v -> stream.connect());
         return stream.subscribed.future().map(stream);
     }
@@ -115,7 +123,7 @@ public final class EventStream implements AutoCloseable {
                     if (failure == null) {
                         connect(token);
                     } else {
-                        lost(failure);
+                        handleConnectionLoss(failure);
                     }
                 }));
     }
@@ -125,7 +133,7 @@ public final class EventStream implements AutoCloseable {
                         .setAbsoluteURI(address())
                         .putHeader("Authorization", "Bearer " + token))
                 .onSuccess(this::connected)
-                .onFailure(failure -> lost(
+                .onFailure(failure -> handleConnectionLoss(
                         failure instanceof UpgradeRejectedException rejected
                                 ? new ProblemException(Problem.of(rejected.getStatus(), rejected.getBody()))
                                 : unreachable(failure.getMessage())));
@@ -137,8 +145,8 @@ public final class EventStream implements AutoCloseable {
         return "ws" + service.substring("http".length()) + "/v1/stream";
     }
 
-    private ConnectException unreachable(String why) {
-        return new ConnectException("connection to the event stream at %s failed: %s".formatted(address(), why));
+    private ConnectException unreachable(String cause) {
+        return new ConnectException("connection to the event stream at %s failed: %s".formatted(address(), cause));
     }
 
     private void connected(WebSocket connection) {
@@ -154,7 +162,7 @@ public final class EventStream implements AutoCloseable {
         });
         connection.closeHandler(v -> {
             if (connection == socket) {
-                lost(unreachable("closed with status %s, reason: %s"
+                handleConnectionLoss(unreachable("closed with status %s, reason: %s"
                         .formatted(connection.closeStatusCode(), connection.closeReason())));
             }
         });
@@ -168,17 +176,17 @@ public final class EventStream implements AutoCloseable {
 
     private void receive(JsonObject message) {
         switch (message.getString("type")) {
-            case "event" -> tell(message, () -> listener.event(ChangeEvent.of(message)));
+            case "event" -> notifyListener(message, () -> listener.event(ChangeEvent.of(message)));
             case "subscribed" -> {
-                broken = false;
+                disconnected = false;
                 cursor = message.getString("cursor");
                 subscribed.tryComplete();
             }
             case "heartbeat", "closing" -> {
-                pause = FIRST_PAUSE_MILLISECONDS;
+                backoffMillis = INITIAL_BACKOFF_MILLIS;
                 cursor = message.getString("cursor");
             }
-            case "gap" -> tell(message, () -> listener.gap(message));
+            case "gap" -> notifyListener(message, () -> listener.gap(message));
             case "refused" -> refused(message);
             default -> {} // Ignore unknown message types, because newer servers may add some.
         }
@@ -188,15 +196,15 @@ public final class EventStream implements AutoCloseable {
      * Passes a message to the listener. Advances the resume position (cursor) if the listener returns normally, and
      * reconnects if it throws.
      */
-    private void tell(JsonObject message, Runnable told) {
+    private void notifyListener(JsonObject message, Runnable callback) {
         try {
-            told.run();
+            callback.run();
         } catch (RuntimeException failed) {
-            leave(failed);
+            disconnect(failed);
             return;
         }
         cursor = message.getString("cursor");
-        pause = FIRST_PAUSE_MILLISECONDS;
+        backoffMillis = INITIAL_BACKOFF_MILLIS;
     }
 
     /**
@@ -211,13 +219,13 @@ public final class EventStream implements AutoCloseable {
      */
     private void refused(JsonObject message) {
         if (message.containsKey("cursor")) {
-            tell(message, () -> listener.gap(message));
+            notifyListener(message, () -> listener.gap(message));
             return;
         }
         JsonObject problem = message.getJsonObject("problem");
         ProblemException refused = new ProblemException(Problem.of(problem.getInteger("status", 0), problem));
         if (refused.problem().retryable()) {
-            leave(refused);
+            disconnect(refused);
             return;
         }
         close();
@@ -225,34 +233,34 @@ public final class EventStream implements AutoCloseable {
         subscribed.tryFail(refused);
     }
 
-    private void leave(Throwable why) {
-        WebSocket left = socket;
-        lost(why);
-        left.close();
+    private void disconnect(Throwable cause) {
+        WebSocket connection = socket;
+        handleConnectionLoss(cause);
+        connection.close();
     }
 
     /**
      * Handles a lost connection by reconnecting to the next service in the list. The listener is notified once per
      * outage. Opening the stream fails if every service has been tried and none has confirmed the subscription.
      */
-    private void lost(Throwable why) {
+    private void handleConnectionLoss(Throwable cause) {
         socket = null;
         attempts++;
         if (closed) {
             return;
         }
-        boolean begun = subscribed.future().isComplete();
-        if (!begun && attempts >= subscription.services().size()) {
+        boolean hasSubscribed = subscribed.future().isComplete();
+        if (!hasSubscribed && attempts >= subscription.services().size()) {
             close();
-            subscribed.tryFail(why);
+            subscribed.tryFail(cause);
             return;
         }
-        if (begun && !broken) {
-            broken = true;
-            listener.interrupted(why);
+        if (hasSubscribed && !disconnected) {
+            disconnected = true;
+            listener.interrupted(cause);
         }
-        vertx.timer(pause).onSuccess(v -> connect());
-        pause = Math.min(LONGEST_PAUSE_MILLISECONDS, pause * 3 / 2);
+        vertx.timer(backoffMillis).onSuccess(v -> connect());
+        backoffMillis = Math.min(MAX_BACKOFF_MILLIS, backoffMillis * 3 / 2);
     }
 
     /** Closes the stream permanently. */

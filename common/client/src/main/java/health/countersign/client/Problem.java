@@ -17,7 +17,7 @@ import java.util.Set;
  *     state in {@code bases} which versions it replaces, the {@code current} field may list the current versions
  */
 public record Problem(int status, String code, String detail, boolean retryable, JsonObject json) {
-    private static final Set<Integer> PASSING = Set.of(429, 502, 503, 504);
+    private static final Set<Integer> TRANSIENT_STATUSES = Set.of(429, 502, 503, 504);
 
     /**
      * Parses an error response. If the body is not a problem document, the status determines whether it is retryable.
@@ -31,7 +31,9 @@ public record Problem(int status, String code, String detail, boolean retryable,
                 status,
                 json.getString("code", String.valueOf(status)),
                 json.getString("detail", ""),
-                json.getValue("retryable") instanceof Boolean told ? told : PASSING.contains(status),
+                json.getValue("retryable") instanceof Boolean retryable
+                        ? retryable
+                        : TRANSIENT_STATUSES.contains(status),
                 json);
     }
 
@@ -47,8 +49,8 @@ public record Problem(int status, String code, String detail, boolean retryable,
     @Override
     public String toString() {
         String text = "%d %s".formatted(status, code) + (detail.isEmpty() ? "" : ": " + detail);
-        return json.getValue("violations") instanceof JsonArray broken && !broken.isEmpty()
-                ? text + " " + broken.encode()
+        return json.getValue("violations") instanceof JsonArray violations && !violations.isEmpty()
+                ? text + " " + violations.encode()
                 : text;
     }
 }

@@ -20,8 +20,8 @@ import java.util.function.Supplier;
  * @param patience the timeout; when it expires, the last response or failure is returned
  */
 public record Retry(Vertx vertx, Duration patience) {
-    private static final long FIRST_PAUSE_MILLISECONDS = 25;
-    private static final long LONGEST_PAUSE_MILLISECONDS = 1_000;
+    private static final long INITIAL_BACKOFF_MILLIS = 25;
+    private static final long MAX_BACKOFF_MILLIS = 1_000;
 
     /**
      * Sends a request until its response is final. A request that fails without a response is retried.
@@ -30,21 +30,22 @@ public record Retry(Vertx vertx, Duration patience) {
      * @param pause returns the minimum delay before the next attempt, or empty if the response is final
      */
     public <T> Future<T> send(Supplier<Future<T>> request, Function<T, Optional<Duration>> pause) {
-        return send(request, pause, FIRST_PAUSE_MILLISECONDS, System.nanoTime());
+        return send(request, pause, INITIAL_BACKOFF_MILLIS, System.nanoTime());
     }
 
     private <T> Future<T> send(
-            Supplier<Future<T>> request, Function<T, Optional<Duration>> pause, long usual, long begun) {
+            Supplier<Future<T>> request, Function<T, Optional<Duration>> pause, long backoffMillis, long startNanos) {
         Future<T> sent = request.get();
-        return sent.transform(answer -> {
-            Optional<Duration> wanted = answer.failed() ? Optional.of(Duration.ZERO) : pause.apply(answer.result());
-            Duration spent = Duration.ofNanos(System.nanoTime() - begun);
-            if (wanted.isEmpty() || spent.plus(wanted.get()).compareTo(patience) > 0) {
+        return sent.transform(result -> {
+            Optional<Duration> requestedDelay =
+                    result.failed() ? Optional.of(Duration.ZERO) : pause.apply(result.result());
+            Duration elapsed = Duration.ofNanos(System.nanoTime() - startNanos);
+            if (requestedDelay.isEmpty() || elapsed.plus(requestedDelay.get()).compareTo(patience) > 0) {
                 return sent;
             }
-            long longer = Math.min(LONGEST_PAUSE_MILLISECONDS, usual * 3 / 2);
-            return vertx.timer(Math.max(usual, wanted.get().toMillis()))
-                    .compose(v -> send(request, pause, longer, begun));
+            long nextBackoffMillis = Math.min(MAX_BACKOFF_MILLIS, backoffMillis * 3 / 2);
+            return vertx.timer(Math.max(backoffMillis, requestedDelay.get().toMillis()))
+                    .compose(v -> send(request, pause, nextBackoffMillis, startNanos));
         });
     }
 }

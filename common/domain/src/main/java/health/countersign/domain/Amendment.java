@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  *
  * @param chain the id of the blockchain, and the nodes that sign its blocks from this amendment on; empty if the ledger
  *     cannot prove that a transaction was committed
- * @param forms the names of all {@link ProtocolFeature}s that are enabled once the amendment applies, in ascending
+ * @param features the names of all {@link ProtocolFeature}s that are enabled once the amendment applies, in ascending
  *     order
  * @param contacts the service addresses and token verification keys of members that are new or have new keys, sorted by
  *     organization
@@ -25,14 +25,14 @@ import java.util.stream.Stream;
 public record Amendment(
         ConsortiumDocument document,
         Optional<BlockchainTrustAnchor> chain,
-        List<String> forms,
+        List<String> features,
         List<Contact> contacts,
         List<MemberSignature> signatures) {
     private static final Comparator<MemberSignature> ORDER = Comparator.comparing(MemberSignature::organization)
             .thenComparing(each -> each.signature().base64());
 
     public Amendment {
-        forms = JsonTrees.ascending(forms, "forms");
+        features = JsonTrees.ascending(features, "forms");
         contacts = List.copyOf(contacts);
         signatures = List.copyOf(signatures);
         JsonTrees.ascending(contacts.stream().map(Contact::organization).toList(), "contacts");
@@ -83,7 +83,7 @@ public record Amendment(
         return new Amendment(
                 document,
                 chain,
-                forms,
+                features,
                 contacts,
                 replacements.stream().distinct().sorted(ORDER).toList());
     }
@@ -99,7 +99,7 @@ public record Amendment(
                 "v", 1L,
                 "document", document.tree(),
                 "ledger", chain.map(BlockchainTrustAnchor::tree).orElse(null),
-                "forms", List.<Object>copyOf(forms),
+                "forms", List.<Object>copyOf(features),
                 "contacts", JsonTrees.list(contacts, Contact::tree),
                 "signatures", JsonTrees.list(signatures, MemberSignature::tree));
     }
@@ -122,8 +122,7 @@ public record Amendment(
         });
         if (!CanonicalJson.text(amendment.tree()).equals(CanonicalJson.text(tree))) {
             throw new MalformedException(
-                    "/document",
-                    "the amendment is invalid: one of its policies or lists is not in canonical form");
+                    "/document", "the amendment is invalid: one of its policies or lists is not in canonical form");
         }
         return amendment;
     }

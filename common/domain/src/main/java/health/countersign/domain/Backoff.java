@@ -10,7 +10,8 @@ package health.countersign.domain;
 public record Backoff(long initial, long max, int multiplier) {
     public Backoff {
         if (initial < 1 || max < initial || multiplier < 2) {
-            throw new IllegalArgumentException("invalid backoff: 'initial' must be between 1 and 'max', and 'multiplier' must be at least 2");
+            throw new IllegalArgumentException(
+                    "invalid backoff: 'initial' must be between 1 and 'max', and 'multiplier' must be at least 2");
         }
     }
 

@@ -17,9 +17,9 @@ public record CardSequenceNumber(long number, Optional<ChangeId> before) {
 
     public CardSequenceNumber {
         if (number < 1) {
-throw new IllegalArgumentException("the sequence number of a change must be at least 1");
-}
-if (before.isPresent() != number > 1) {
+            throw new IllegalArgumentException("the sequence number of a change must be at least 1");
+        }
+        if (before.isPresent() != number > 1) {
             throw new IllegalArgumentException(
                     "a card's first change must have no predecessor, and every later change must have one");
         }

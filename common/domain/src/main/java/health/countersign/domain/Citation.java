@@ -20,9 +20,9 @@ public record Citation(ChangeId change, int leaves, List<Leaf> opened) {
     public Citation {
         opened = List.copyOf(opened);
         if (opened.isEmpty()) {
-throw new IllegalArgumentException("a citation must disclose at least one field");
-}
-if (leaves < 1 || leaves % LEAVES_PER_ENTRY != 0) {
+            throw new IllegalArgumentException("a citation must disclose at least one field");
+        }
+        if (leaves < 1 || leaves % LEAVES_PER_ENTRY != 0) {
             throw new IllegalArgumentException(
                     "the citation's Merkle tree size ('leaves') must be a positive multiple of " + LEAVES_PER_ENTRY);
         }

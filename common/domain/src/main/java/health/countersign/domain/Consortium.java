@@ -107,7 +107,8 @@ public record Consortium(
         if (!CanonicalJson.text(consortium.tree()).equals(CanonicalJson.text(tree))) {
             throw new MalformedException(
                     "/document",
-                    "the consortium file is invalid: one of its policies or lists is not in canonical form; get" + " a new copy of the file from a member");
+                    "the consortium file is invalid: one of its policies or lists is not in canonical form; get"
+                            + " a new copy of the file from a member");
         }
         return consortium;
     }

@@ -42,11 +42,12 @@ public record ConsortiumDocument(
         organizations = List.copyOf(organizations);
         sections = Map.copyOf(new EnumMap<>(sections));
         if (lanes < 1 || lanes > 256) {
-throw new IllegalArgumentException("the number of lanes must be between 1 and 256");
-}
-if (previous.isPresent() != version.version() > 1) {
+            throw new IllegalArgumentException("the number of lanes must be between 1 and 256");
+        }
+        if (previous.isPresent() != version.version() > 1) {
             throw new IllegalArgumentException(
-                    "'previous' must be absent in version 1 of the consortium document, and present in every" + " later version");
+                    "'previous' must be absent in version 1 of the consortium document, and present in every"
+                            + " later version");
         }
         JsonTrees.ascending(organizations.stream().map(Organization::id).toList(), "organizations");
         requireDistinctKeys(organizations);
@@ -136,13 +137,12 @@ if (previous.isPresent() != version.version() > 1) {
         Map<OrganizationId, List<OrganizationId>> checked = new HashMap<>();
         partners.forEach((member, others) -> {
             if (!members.contains(member)) {
-throw new IllegalArgumentException(member + " has a partner list, but is not a consortium member");
-}
-if (!members.containsAll(others)
-                    || others.isEmpty()
-                    || others.contains(member)) {
+                throw new IllegalArgumentException(member + " has a partner list, but is not a consortium member");
+            }
+            if (!members.containsAll(others) || others.isEmpty() || others.contains(member)) {
                 throw new IllegalArgumentException(
-                        ("the partner list of %s must name at least one organization, and may name only other" + " consortium members")
+                        ("the partner list of %s must name at least one organization, and may name only other"
+                                        + " consortium members")
                                 .formatted(member));
             }
             checked.put(member, JsonTrees.ascending(others, PARTNERS));

@@ -99,7 +99,7 @@ public final class Epoch {
 
     /** Returns the names of the enabled protocol features. */
     public List<String> features() {
-        return amendment.map(Amendment::forms).orElse(List.of());
+        return amendment.map(Amendment::features).orElse(List.of());
     }
 
     public boolean allows(ProtocolFeature feature) {

@@ -14,7 +14,8 @@ public final class UnsatisfiablePolicyException extends IllegalArgumentException
      * content.
      */
     UnsatisfiablePolicyException(Section section, OrganizationId author) {
-        super(("the endorsement policy of section %s is invalid: a change by %s could be approved entirely by" + " organizations that cannot read it")
+        super(("the endorsement policy of section %s is invalid: a change by %s could be approved entirely by"
+                        + " organizations that cannot read it")
                 .formatted(section, author));
     }
 }

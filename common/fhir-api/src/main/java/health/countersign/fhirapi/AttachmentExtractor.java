@@ -189,8 +189,8 @@ record AttachmentExtractor(StoreExecutor store, AttachmentFileService files, Bin
                 422,
                 "binary-unknown",
                 "Unknown Binary",
-                "Binary/" + file
-                        + " was not found on this server. An uploaded Binary is deleted after one day unless a" + " resource references it. Upload it again.");
+                "Binary/" + file + " was not found on this server. An uploaded Binary is deleted after one day unless a"
+                        + " resource references it. Upload it again.");
     }
 
     private Future<byte[]> moveInlineData(

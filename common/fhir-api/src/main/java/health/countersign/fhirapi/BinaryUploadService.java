@@ -34,7 +34,8 @@ record BinaryUploadService(LocalMember self, StoreExecutor store, AttachmentFile
                     422,
                     "amendment-missing",
                     "Protocol feature not enabled",
-                    "Attachments are not enabled yet. The consortium's members must sign an amendment to enable" + " them. Until then, a resource is limited to about 500 kB."));
+                    "Attachments are not enabled yet. The consortium's members must sign an amendment to enable"
+                            + " them. Until then, a resource is limited to about 500 kB."));
         }
         return files.hasStorage()
                 ? Optional.empty()

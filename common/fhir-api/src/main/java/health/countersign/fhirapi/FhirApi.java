@@ -47,7 +47,7 @@ public final class FhirApi {
         }
         boolean hasAttachments =
                 request.path().startsWith("/fhir") || request.path().endsWith("/changes");
-        return hasAttachments ? HttpServerFactory.Body.BASE64 : HttpServerFactory.Body.USUAL;
+        return hasAttachments ? HttpServerFactory.Body.BASE64 : HttpServerFactory.Body.STANDARD;
     }
 
     /** Loads HAPI's FHIR validator, if the settings enable it. */

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.fhirapi.plan.BundleResponseEntryBuilder;
 import health.countersign.fhirapi.response.FhirResponseBuilder;
 import health.countersign.fhirapi.search.FhirReader;
-import health.countersign.fhirapi.search.OrganizationReadStatus;
+import health.countersign.fhirapi.search.ReadAccessAndFreshness;
 import health.countersign.fhirapi.search.ResourceAccessPolicy;
 import health.countersign.fhirapi.search.SearchQuery;
 import health.countersign.fhirapi.search.SearchWarning;
@@ -51,7 +51,7 @@ public record FhirReadApi(LocalMember self, StoreExecutor store, FhirRequestPars
                 && path.get(1).equals("_search");
         ReadRequest request =
                 ReadRequest.of(searches ? path.subList(0, 1) : path, parameters, FhirRequestParser.isLenient(context));
-        OrganizationReadStatus searchVisibility = OrganizationReadStatus.of(self, ReadModelReadyGate.isBehind(context));
+        ReadAccessAndFreshness searchVisibility = ReadAccessAndFreshness.of(self, ReadModelReadyGate.isBehind(context));
         String ifNoneMatch = context.request().getHeader("if-none-match");
         return read(
                         requests.caller(context),
@@ -73,9 +73,9 @@ public record FhirReadApi(LocalMember self, StoreExecutor store, FhirRequestPars
         ReadRequest request = ReadRequest.of(
                 SearchQuery.path(parts[0]), SearchQuery.parameters(parts.length > 1 ? parts[1] : ""), false);
         BundleResponseEntryBuilder responses = new BundleResponseEntryBuilder(baseUrl);
-        return read(caller, request, OrganizationReadStatus.of(self, false), baseUrl, purpose)
+        return read(caller, request, ReadAccessAndFreshness.of(self, false), baseUrl, purpose)
                 .map(result -> result.resource()
-                        .map(found -> responses.read(found, result.page().warningsFor()))
+                        .map(found -> responses.read(found, result.page().warnings()))
                         .orElseGet(() -> responses.searchResult(result.page().bundle())));
     }
 
@@ -86,7 +86,7 @@ public record FhirReadApi(LocalMember self, StoreExecutor store, FhirRequestPars
     private Future<ReadRequest.Result> read(
             Caller caller,
             ReadRequest request,
-            OrganizationReadStatus searchVisibility,
+            ReadAccessAndFreshness searchVisibility,
             String baseUrl,
             Optional<String> purpose) {
         return store.read(session -> request.action()
@@ -110,7 +110,7 @@ public record FhirReadApi(LocalMember self, StoreExecutor store, FhirRequestPars
         ApiResponse plain = result.resource()
                 .map(found -> FhirResponseBuilder.of(200, found))
                 .orElseGet(() -> FhirResponseBuilder.of(200, result.page().bundle()));
-        List<SearchWarning> gaps = result.page().warningsFor();
+        List<SearchWarning> gaps = result.page().warnings();
         ApiResponse response = gaps.isEmpty() ? plain : plain.with("warning", SearchWarning.warningHeader(gaps));
         return ifNoneMatch != null
                         && result.resource()
@@ -125,14 +125,14 @@ public record FhirReadApi(LocalMember self, StoreExecutor store, FhirRequestPars
      * Returns a FHIR reader for use during a write request. It reads back the data that the request has just written.
      */
     public static FhirReader reader(SqlSession session, Caller caller, Permission permission, String baseUrl) {
-        return reader(session, caller, permission, OrganizationReadStatus.ALL, baseUrl);
+        return reader(session, caller, permission, ReadAccessAndFreshness.ALL, baseUrl);
     }
 
     public static FhirReader reader(
             SqlSession session,
             Caller caller,
             Permission permission,
-            OrganizationReadStatus searchVisibility,
+            ReadAccessAndFreshness searchVisibility,
             String baseUrl) {
         return new FhirReader(
                 session,

@@ -5,7 +5,7 @@ import health.countersign.fhirapi.plan.BundleRequest;
 import health.countersign.fhirapi.response.FhirResponseBuilder;
 import health.countersign.fhirapi.search.MatchRequest;
 import health.countersign.fhirapi.search.MatchSearch;
-import health.countersign.fhirapi.search.OrganizationReadStatus;
+import health.countersign.fhirapi.search.ReadAccessAndFreshness;
 import health.countersign.member.api.ReadModelReadyGate;
 import health.countersign.member.audit.AccessAuditor;
 import health.countersign.member.identity.LocalMember;
@@ -34,7 +34,7 @@ record MatchApi(LocalMember self, StoreExecutor store, FhirRequestParser request
         }
         List<Map.Entry<String, String>> query = FhirRequestParser.parameters(context);
         Supplier<byte[]> body = FhirRequestParser.body(context);
-        OrganizationReadStatus searchVisibility = OrganizationReadStatus.of(self, ReadModelReadyGate.isBehind(context));
+        ReadAccessAndFreshness searchVisibility = ReadAccessAndFreshness.of(self, ReadModelReadyGate.isBehind(context));
         String baseUrl = requests.baseUrl(context);
         Optional<String> purpose = PurposeOfUseParser.of(context.request());
         store.compute(() -> parse(BundleRequest.parseJson(body.get()), query))

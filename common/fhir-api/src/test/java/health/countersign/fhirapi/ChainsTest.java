@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import health.countersign.domain.CardId;
 import health.countersign.fhirapi.search.FhirReader;
-import health.countersign.fhirapi.search.OrganizationReadStatus;
+import health.countersign.fhirapi.search.ReadAccessAndFreshness;
 import health.countersign.fhirapi.search.SearchQuery;
 import health.countersign.fhirapi.search.SearchWarning;
 import health.countersign.member.InMemoryConsortium;
@@ -87,7 +87,7 @@ class ChainsTest {
                                 session,
                                 caller,
                                 request.permission(),
-                                OrganizationReadStatus.of(node.self(), false),
+                                ReadAccessAndFreshness.of(node.self(), false),
                                 BundleTestDriver.BASE)))
                 .page();
     }
@@ -180,10 +180,10 @@ class ChainsTest {
         consortium.deliver(consortium.member(A).sign(InMemoryConsortium.change(ana, allergy)));
 
         assertThat(read(A, ALL, "Patient?_has:AllergyIntolerance:patient:code=nuts")
-                        .warningsFor())
+                        .warnings())
                 .extracting(SearchWarning::code)
                 .containsExactly("undecided");
-        assertThat(read(A, ALL, "AllergyIntolerance?patient.identifier=n-bob").warningsFor())
+        assertThat(read(A, ALL, "AllergyIntolerance?patient.identifier=n-bob").warnings())
                 .isEmpty();
     }
 }

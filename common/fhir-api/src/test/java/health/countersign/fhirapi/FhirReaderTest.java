@@ -9,8 +9,8 @@ import health.countersign.domain.CardId;
 import health.countersign.domain.OrganizationId;
 import health.countersign.fhirapi.response.RenderedResource;
 import health.countersign.fhirapi.search.FhirReader;
-import health.countersign.fhirapi.search.OrganizationReadStatus;
 import health.countersign.fhirapi.search.PageRequest;
+import health.countersign.fhirapi.search.ReadAccessAndFreshness;
 import health.countersign.fhirapi.search.SearchQuery;
 import health.countersign.member.InMemoryConsortium;
 import health.countersign.member.identity.LocalMember;
@@ -272,7 +272,7 @@ class FhirReaderTest {
         RenderedResource signed = consortium
                 .member("hospital-a")
                 .read(session -> FhirReadApi.reader(
-                                session, caller, Permission.READ, OrganizationReadStatus.of(self, false), BASE)
+                                session, caller, Permission.READ, ReadAccessAndFreshness.of(self, false), BASE)
                         .read("Provenance", change));
 
         assertThat(signed.json()).contains("\"display\":\"Hospital A\"");

@@ -63,7 +63,7 @@ public final class AmendmentValidator {
                         .equals(before.chain().map(BlockchainTrustAnchor::chain));
         return unless(same, "the number of lanes, the ledger and its chain id cannot be changed")
                 .or(() -> unless(
-                        amendment.forms().containsAll(before.features()),
+                        amendment.features().containsAll(before.features()),
                         "an enabled protocol feature cannot be disabled"));
     }
 
@@ -100,7 +100,8 @@ public final class AmendmentValidator {
                                 .allMatch(contact -> next.organization(contact.organization())
                                         .filter(this::hasNewKeys)
                                         .isPresent()),
-                        "an amendment can set a service address only for an organization that is joining or" + " rotating its keys"));
+                        "an amendment can set a service address only for an organization that is joining or"
+                                + " rotating its keys"));
     }
 
     private Optional<String> checkMember(Organization member, Set<PublicKey> used) {

@@ -25,7 +25,8 @@ public sealed interface Fulfillment {
             fulfilled = List.copyOf(fulfilled);
             others = List.copyOf(others);
             if (fulfilled.isEmpty()) {
-                throw new IllegalArgumentException("a threshold (m-of-n) signature must contain at least one signature");
+                throw new IllegalArgumentException(
+                        "a threshold (m-of-n) signature must contain at least one signature");
             }
         }
     }

@@ -65,8 +65,8 @@ final class FulfillmentDerParser {
     private Fulfillment threshold(int end, int depth) {
         require(
                 depth <= SpendingCondition.MAX_DEPTH,
-                "the transaction's multi-signature structure is nested more than "
-                        + SpendingCondition.MAX_DEPTH + " levels deep");
+                "the transaction's multi-signature structure is nested more than " + SpendingCondition.MAX_DEPTH
+                        + " levels deep");
         List<Fulfillment> fulfilled = new ArrayList<>();
         for (int until = open(FIRST_SET, end); at < until; ) {
             fulfilled.add(fulfillment(until, depth));
@@ -95,10 +95,12 @@ final class FulfillmentDerParser {
                     && (cost.length == 1 || cost[0] != 0 || cost[1] < 0);
             require(
                     shortest,
-                    "the 'cost' field of a threshold condition must be a positive 64-bit integer without" + " redundant leading zeros");
+                    "the 'cost' field of a threshold condition must be a positive 64-bit integer without"
+                            + " redundant leading zeros");
             require(
                     Arrays.equals(value(THIRD, end), ED25519_ONLY),
-                    "a threshold condition in the transaction uses an unsupported key type; only Ed25519 is" + " supported");
+                    "a threshold condition in the transaction uses an unsupported key type; only Ed25519 is"
+                            + " supported");
         } else {
             throw new MalformedFulfillmentException("a condition in the fulfillment has an unsupported type");
         }

@@ -143,7 +143,8 @@ public final class LaneTransactionBuilder {
         }
         throw new MalformedException(
                 "",
-                "cannot seal the batch: the ledger transaction that was sent for signing does not match the" + " batch's content");
+                "cannot seal the batch: the ledger transaction that was sent for signing does not match the"
+                        + " batch's content");
     }
 
     /**

@@ -143,7 +143,7 @@ public final class LedgerVerifier {
         if (!epochs.admits(state, amendment)) {
             return failed(tx, seq, LedgerViolation.of(BatchValidityRule.AMENDMENT));
         }
-        if (!ProtocolFeature.supportedNames().containsAll(amendment.forms())) {
+        if (!ProtocolFeature.supportedNames().containsAll(amendment.features())) {
             throw UnsupportedTransactionException.unknownFeature();
         }
         LaneSpendingCondition next = LaneSpendingCondition.of(amendment.document());

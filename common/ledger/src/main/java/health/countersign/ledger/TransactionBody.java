@@ -88,7 +88,8 @@ public final class TransactionBody {
     public Transaction withFulfillments(List<Fulfillment> fulfillments) {
         if (fulfillments.size() != inputs.size()) {
             throw new IllegalArgumentException(
-                    ("each transaction input needs exactly one 'fulfillment' with its signatures, but found %d" + " for %d inputs")
+                    ("each transaction input needs exactly one 'fulfillment' with its signatures, but found %d"
+                                    + " for %d inputs")
                             .formatted(fulfillments.size(), inputs.size()));
         }
         List<Object> signed = new ArrayList<>();

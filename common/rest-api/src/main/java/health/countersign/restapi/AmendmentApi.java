@@ -136,7 +136,7 @@ record AmendmentApi(
         }
         Optional<String> flaw = AmendmentValidator.findViolation(latest, amendment)
                 .or(() -> Optional.of("it enables a protocol feature that this service does not support")
-                        .filter(unknown -> !ProtocolFeature.supportedNames().containsAll(amendment.forms())));
+                        .filter(unknown -> !ProtocolFeature.supportedNames().containsAll(amendment.features())));
         if (flaw.isPresent()) {
             throw new ProblemException(
                     422, "amendment-flawed", "Invalid amendment", "The amendment is invalid: " + flaw.get() + ".");

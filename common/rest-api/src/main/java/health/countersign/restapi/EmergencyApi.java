@@ -104,7 +104,9 @@ record EmergencyApi(
                     422,
                     "consent-not-enforced",
                     "Consents are not enforced",
-                    "Emergency access is unavailable, because it depends on Consents, which this consortium does" + " not enforce. To turn on enforcement, give every member read access to the consent" + " section.");
+                    "Emergency access is unavailable, because it depends on Consents, which this consortium does"
+                            + " not enforce. To turn on enforcement, give every member read access to the consent"
+                            + " section.");
         }
         return writers;
     }

@@ -77,7 +77,8 @@ record EpochStartSealApi(LocalMember self, StoreExecutor store, SignedAmendmentA
                         409,
                         "draft-outdated",
                         "No such pending epoch transaction",
-                        "The signature is for a transaction that is not waiting to be signed on this lane. Fetch" + " the pending epoch transactions again."));
+                        "The signature is for a transaction that is not waiting to be signed on this lane. Fetch"
+                                + " the pending epoch transactions again."));
     }
 
     private Seal verified(SqlSession session, Seal seal) {
@@ -91,6 +92,7 @@ record EpochStartSealApi(LocalMember self, StoreExecutor store, SignedAmendmentA
                         422,
                         "seal-invalid",
                         "Invalid seal",
-                        "The signature was not made with the recovery key that this lane currently accepts from" + " this organization."));
+                        "The signature was not made with the recovery key that this lane currently accepts from"
+                                + " this organization."));
     }
 }

@@ -73,7 +73,8 @@ record PatientAccessLogApi(LocalMember self, StoreExecutor store, RemoteAuditLog
         }
         CardAccessPolicy reader = CardAccessPolicy.of(context, self.id());
         if (!reader.isPatient()) {
-            throw Problems.forbidden("Only patients may request the access log of their record from other organizations.");
+            throw Problems.forbidden(
+                    "Only patients may request the access log of their record from other organizations.");
         }
         return Optional.of(reader);
     }

@@ -318,7 +318,8 @@ public final class MemberServiceRuntime {
         }
         return self.keys(self.epoch()).isPresent()
                 ? Optional.empty()
-                : Optional.of(("this service cannot sign under consortium version %d: either %s is not a member, or its" + " current private keys are missing")
+                : Optional.of(("this service cannot sign under consortium version %d: either %s is not a member, or its"
+                                + " current private keys are missing")
                         .formatted(self.epoch().version(), self.id()));
     }
 

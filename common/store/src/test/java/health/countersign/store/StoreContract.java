@@ -154,18 +154,18 @@ public abstract class StoreContract extends StoredResourceContract {
         byte[] bytes = new byte[256];
         IntStream.range(0, bytes.length).forEach(i -> bytes[i] = (byte) i);
         String name = "n ä 漢 \uD83E\uDE7A '\"\\%";
-        OutboxRecord parcel = new OutboxRecord(CHANGE, Integer.MAX_VALUE, CARD, Bytes.of(bytes));
+        OutboxRecord outboxRecord = new OutboxRecord(CHANGE, Integer.MAX_VALUE, CARD, Bytes.of(bytes));
         LedgerPosition far = new LedgerPosition(3, Long.MAX_VALUE, "ab".repeat(32), Long.MAX_VALUE);
 
         run(session -> {
             put(session, name);
-            new Outbox(session).add(parcel);
+            new Outbox(session).add(outboxRecord);
             new CommittedChangeTable(session).addTransaction(far, List.of(new OrganizationId("clinic")));
         });
 
         assertThat(names()).containsExactly(name);
         database.read(session -> {
-            assertThat(new Outbox(session).find(CHANGE)).contains(parcel);
+            assertThat(new Outbox(session).find(CHANGE)).contains(outboxRecord);
             assertThat(new CommittedChangeTable(session).isApplied(far.transaction()))
                     .isTrue();
             assertThat(new CommittedChangeTable(session).sealedBy(far.transaction()))
@@ -177,8 +177,8 @@ public abstract class StoreContract extends StoredResourceContract {
     @Test
     void resendsMessagesInSigningOrder() throws Exception {
         for (int i = 20; i > 0; i--) {
-            OutboxRecord parcel = new OutboxRecord(change(i), 0, CARD, Bytes.of(new byte[] {(byte) i}));
-            run(session -> new Outbox(session).add(parcel));
+            OutboxRecord outboxRecord = new OutboxRecord(change(i), 0, CARD, Bytes.of(new byte[] {(byte) i}));
+            run(session -> new Outbox(session).add(outboxRecord));
         }
         run(session -> new Outbox(session).remove(change(13)));
 

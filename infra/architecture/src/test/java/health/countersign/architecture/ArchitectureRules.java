@@ -67,7 +67,7 @@ final class ArchitectureRules {
                     + " without reading the modules that use it");
 
     @ArchTest
-    static final ArchRule PRODUCT_STANDS_ALONE = noClasses()
+    static final ArchRule PRODUCT_IS_SELF_CONTAINED = noClasses()
             .that(areOutside(LABORATORY))
             .should()
             .dependOnClassesThat(resideInAnyPackage(in(LABORATORY)))

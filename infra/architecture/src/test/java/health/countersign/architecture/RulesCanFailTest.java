@@ -23,7 +23,7 @@ class RulesCanFailTest {
     static Stream<ArchRule> rules() {
         return Stream.of(
                 ArchitectureRules.MODULE_DEPENDENCIES,
-                ArchitectureRules.PRODUCT_STANDS_ALONE,
+                ArchitectureRules.PRODUCT_IS_SELF_CONTAINED,
                 ArchitectureRules.DOMAIN_IS_PURE,
                 ArchitectureRules.NO_CYCLES,
                 ArchitectureRules.KAFKA_CLIENT_IS_CONFINED,

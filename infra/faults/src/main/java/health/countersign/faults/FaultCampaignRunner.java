@@ -2,7 +2,7 @@ package health.countersign.faults;
 
 import health.countersign.faults.harness.ProgramClassPathBuilder;
 import health.countersign.faults.harness.SystemUnderTest;
-import health.countersign.faults.judge.Violation;
+import health.countersign.faults.invariant.Violation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

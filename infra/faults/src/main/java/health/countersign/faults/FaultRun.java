@@ -6,9 +6,9 @@ import health.countersign.faults.evidence.EvidenceCollector;
 import health.countersign.faults.harness.FaultInjector;
 import health.countersign.faults.harness.LossInjector;
 import health.countersign.faults.harness.SystemUnderTest;
-import health.countersign.faults.judge.InvariantChecker;
-import health.countersign.faults.judge.SignatureInvariantChecker;
-import health.countersign.faults.judge.Violation;
+import health.countersign.faults.invariant.InvariantChecker;
+import health.countersign.faults.invariant.SignatureInvariantChecker;
+import health.countersign.faults.invariant.Violation;
 import health.countersign.faults.load.AmendmentWorkload;
 import health.countersign.faults.load.ChangeWorkload;
 import health.countersign.faults.load.PostLossWorkload;
@@ -90,7 +90,8 @@ final class FaultRun {
             if (!settled) {
                 violations.add(new Violation(
                         "I10",
-                        "all injected faults were repaired, but some services or subscribers still do not know" + " the outcome of every change"));
+                        "all injected faults were repaired, but some services or subscribers still do not know"
+                                + " the outcome of every change"));
             }
             return new RunResult(plan, submissions, violations, (System.nanoTime() - startNanos) / 1_000_000);
         }

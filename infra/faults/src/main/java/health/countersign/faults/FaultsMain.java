@@ -2,7 +2,7 @@ package health.countersign.faults;
 
 import health.countersign.app.console.LogConfigurator;
 import health.countersign.faults.harness.SystemUnderTest;
-import health.countersign.faults.judge.Violation;
+import health.countersign.faults.invariant.Violation;
 import health.countersign.faults.plan.DataLossKind;
 import health.countersign.faults.plan.FaultKind;
 import java.io.PrintWriter;

@@ -1,6 +1,6 @@
 package health.countersign.faults;
 
-import health.countersign.faults.judge.Violation;
+import health.countersign.faults.invariant.Violation;
 import health.countersign.faults.load.SentChange;
 import health.countersign.faults.plan.FaultPlan;
 import java.util.List;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.app.CountersignMain;
 import health.countersign.faults.harness.ProgramClassPathBuilder;
-import health.countersign.faults.judge.SignatureInvariantChecker;
-import health.countersign.faults.judge.Violation;
+import health.countersign.faults.invariant.SignatureInvariantChecker;
+import health.countersign.faults.invariant.Violation;
 import health.countersign.processes.LongRunning;
 import java.io.BufferedReader;
 import java.io.IOException;

@@ -54,7 +54,8 @@ public final class CertificateAuthority {
                     throw new FileAlreadyExistsException(
                             key.toString(),
                             null,
-                            "this CA key has no ca.pem next to it; restore ca.pem, or delete the key file to" + " create a new certificate authority");
+                            "this CA key has no ca.pem next to it; restore ca.pem, or delete the key file to"
+                                    + " create a new certificate authority");
                 }
                 KeyPair pair = CertificateSigner.newKeys();
                 Instant now = clock.instant();

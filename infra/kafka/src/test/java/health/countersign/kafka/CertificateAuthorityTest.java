@@ -21,7 +21,9 @@ class CertificateAuthorityTest {
         Files.delete(directory.resolve("ca.pem"));
 
         assertThatThrownBy(() -> CertificateAuthority.in(directory, InstantSource.system()))
-                .hasRootCauseMessage(key + ": this CA key has no ca.pem next to it; restore ca.pem, or delete the key file to" + " create a new certificate authority");
+                .hasRootCauseMessage(
+                        key + ": this CA key has no ca.pem next to it; restore ca.pem, or delete the key file to"
+                                + " create a new certificate authority");
 
         assertThat(key).hasContent(before);
     }

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Validates the events of a real change with the official CloudEvents, Standard Webhooks and AsyncAPI libraries. */
-@ExtendWith(OrganizationsExtension.class)
+@ExtendWith(ProxiedConsortiumExtension.class)
 @LongRunning
 class EventClientsIT {
     private static final String ORGANIZATION = "clinic";

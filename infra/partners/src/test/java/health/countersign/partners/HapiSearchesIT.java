@@ -20,7 +20,7 @@ import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Tests searches with the HAPI FHIR client, on resources that it created in a batch. */
-@ExtendWith(OrganizationsExtension.class)
+@ExtendWith(ProxiedConsortiumExtension.class)
 @TestInstance(Lifecycle.PER_CLASS)
 class HapiSearchesIT {
     private static final int OBSERVATIONS = 40;

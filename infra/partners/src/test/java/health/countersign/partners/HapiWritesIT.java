@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Tests creates and updates with the HAPI FHIR client. */
-@ExtendWith(OrganizationsExtension.class)
+@ExtendWith(ProxiedConsortiumExtension.class)
 class HapiWritesIT {
     private static final int CONCURRENCY = 20;
 

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests tokens from a third-party identity provider, which uses RS256 and a lifetime of one hour. */
-@ExtendWith(OrganizationsExtension.class)
+@ExtendWith(ProxiedConsortiumExtension.class)
 class IdentityProviderIT {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final String ORGANIZATION = "clinic";

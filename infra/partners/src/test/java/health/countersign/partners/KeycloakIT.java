@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests sign-in, roles, sign-out and outbound tokens against a real Keycloak that is configured as documented. */
 @LongRunning
-@ExtendWith(OrganizationsExtension.class)
+@ExtendWith(ProxiedConsortiumExtension.class)
 class KeycloakIT {
     private static final String HOSPITAL = "hospital-a";
     private static final String FAMILY = "Lindqvist";

@@ -32,7 +32,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Sends complete, unmodified patient records to three organizations, and reads them back from a fourth. */
-@ExtendWith(OrganizationsExtension.class)
+@ExtendWith(ProxiedConsortiumExtension.class)
 @TestInstance(Lifecycle.PER_CLASS)
 class SampleRecordsIT {
 

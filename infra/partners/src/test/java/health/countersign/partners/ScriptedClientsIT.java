@@ -9,7 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests JavaScript and Python clients. Each runs in a script that contains its own assertions. */
-@ExtendWith(OrganizationsExtension.class)
+@ExtendWith(ProxiedConsortiumExtension.class)
 @TestInstance(Lifecycle.PER_CLASS)
 @LongRunning
 class ScriptedClientsIT {

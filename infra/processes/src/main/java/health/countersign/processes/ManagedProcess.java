@@ -152,7 +152,8 @@ public final class ManagedProcess {
                 throw failure("exited before it " + condition);
             }
             if (System.nanoTime() - startNanos > timeout.toNanos()) {
-                throw failure("timed out after %d s while waiting until it %s".formatted(timeout.toSeconds(), condition));
+                throw failure(
+                        "timed out after %d s while waiting until it %s".formatted(timeout.toSeconds(), condition));
             }
         }
     }

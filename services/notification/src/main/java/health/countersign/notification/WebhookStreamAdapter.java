@@ -118,8 +118,7 @@ record WebhookStreamAdapter(Vertx vertx, SubscriptionDependencies streams) imple
 
         @Override
         public void deliver(Map<String, Object> event, SubscriptionPosition at) {
-            throw new IllegalStateException(
-                    "internal error: an event was delivered to a closed subscriber");
+            throw new IllegalStateException("internal error: an event was delivered to a closed subscriber");
         }
 
         @Override

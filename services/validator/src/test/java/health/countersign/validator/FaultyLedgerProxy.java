@@ -16,9 +16,9 @@ public final class FaultyLedgerProxy {
     public enum Mode {
         OPEN,
         /** No request reaches the node; all get 503. */
-        SHUT,
+        UNAVAILABLE,
         /** Posts reach the node, but their responses are dropped. */
-        MUTE,
+        NO_RESPONSE,
         /** Posts reach the node and get a response, but all reads fail. */
         BLIND,
         /** The next POST gets 202 but is dropped. The proxy then forwards requests normally. */
@@ -73,7 +73,7 @@ public final class FaultyLedgerProxy {
     private void handle(HttpServerRequest request) {
         Mode current = mode;
         boolean post = HttpMethod.POST.equals(request.method());
-        if (current == Mode.SHUT || (!post && (current == Mode.BLIND || current == Mode.MUTE))) {
+        if (current == Mode.UNAVAILABLE || (!post && (current == Mode.BLIND || current == Mode.NO_RESPONSE))) {
             intercept(request, 503, "");
             return;
         }
@@ -93,7 +93,7 @@ public final class FaultyLedgerProxy {
                     if (post) {
                         posted.incrementAndGet();
                     }
-                    if (current != Mode.MUTE) {
+                    if (current != Mode.NO_RESPONSE) {
                         request.response()
                                 .setStatusCode(response.statusCode())
                                 .putHeader("content-type", "application/json")

@@ -70,7 +70,7 @@ class KilledValidatorIT {
     }
 
     private ChildJvmProcess afterWriteAhead(ValidatorFixture fixture, ChildJvmProcess child) {
-        fixture.ledgerProxy.mode(FaultyLedgerProxy.Mode.SHUT);
+        fixture.ledgerProxy.mode(FaultyLedgerProxy.Mode.UNAVAILABLE);
         int assembled = fixture.events(TransactionAssembled.class).size();
         submit(fixture);
         until(() -> fixture.events(TransactionAssembled.class).size() > assembled);
@@ -78,7 +78,7 @@ class KilledValidatorIT {
     }
 
     private ChildJvmProcess afterPostBeforeResponse(ValidatorFixture fixture, ChildJvmProcess child) {
-        fixture.ledgerProxy.mode(FaultyLedgerProxy.Mode.MUTE);
+        fixture.ledgerProxy.mode(FaultyLedgerProxy.Mode.NO_RESPONSE);
         int posted = fixture.ledgerProxy.posted();
         submit(fixture);
         until(() -> fixture.ledgerProxy.posted() > posted);

@@ -173,7 +173,7 @@ class ValidatorIT {
             fixture.validator("one");
             List<Proposal> before = commit(fixture, 1);
 
-            fixture.ledgerProxy.mode(FaultyLedgerProxy.Mode.SHUT);
+            fixture.ledgerProxy.mode(FaultyLedgerProxy.Mode.UNAVAILABLE);
             List<Proposal> meanwhile = ProposalChainFactory.card(fixture.members, 5);
             meanwhile.forEach(fixture::submit);
             until(() -> fixture.events(ProposalEndorsed.class).size() == before.size() + meanwhile.size());

@@ -62,7 +62,8 @@ public final class AmendmentBuilder {
     public void requireFirstAmendment() {
         if (before.amendment().isEmpty()) {
             throw new FoundingException(
-                    "the first amendment cannot include changes, because it only confirms that all members have" + " upgraded their software; create it by running 'consortium amend' without options");
+                    "the first amendment cannot include changes, because it only confirms that all members have"
+                            + " upgraded their software; create it by running 'consortium amend' without options");
         }
     }
 
@@ -189,7 +190,8 @@ public final class AmendmentBuilder {
             return assignment.withPartners(lists);
         } catch (IllegalArgumentException invalid) {
             throw new FoundingException(
-                    ("%s. Use --partners or --usual-partners in this amendment to choose which organizations" + " share each member's new cards")
+                    ("%s. Use --partners or --usual-partners in this amendment to choose which organizations"
+                                    + " share each member's new cards")
                             .formatted(invalid.getMessage()),
                     invalid);
         }

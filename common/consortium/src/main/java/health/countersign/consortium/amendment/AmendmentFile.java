@@ -68,7 +68,8 @@ public record AmendmentFile(
             Optional<SignedMemberContacts> introduction = fields.optionalObject(INTRODUCTION, SignedMemberContacts::of);
             if (!introduction.stream().allMatch(each -> each.verifies(history.latest(), amendment, verifier))) {
                 throw new IllegalArgumentException(
-                        "cannot trust the service addresses in the amendment file, because they lack a valid" + " member signature; ask the sender for a new copy");
+                        "cannot trust the service addresses in the amendment file, because they lack a valid"
+                                + " member signature; ask the sender for a new copy");
             }
             return new AmendmentFile(history, amendment, introduction);
         });
@@ -93,7 +94,7 @@ public record AmendmentFile(
 
     /** Returns the protocol features that the amendment newly enables. */
     public List<String> newFeatures() {
-        return amendment.forms().stream()
+        return amendment.features().stream()
                 .filter(feature -> !before().features().contains(feature))
                 .toList();
     }

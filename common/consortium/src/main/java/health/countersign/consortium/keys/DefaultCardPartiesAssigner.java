@@ -154,7 +154,9 @@ public final class DefaultCardPartiesAssigner {
         List<OrganizationId> blocked = blockedOpeners(sorted);
         if (!blocked.isEmpty()) {
             throw new IllegalArgumentException(
-                    ("%s would be unable to create cards, because its partner organizations could not provide the" + " required approvals; add partners that satisfy the identity section's approval" + " policy (%s)")
+                    ("%s would be unable to create cards, because its partner organizations could not provide the"
+                                    + " required approvals; add partners that satisfy the identity section's approval"
+                                    + " policy (%s)")
                             .formatted(
                                     blocked.stream().map(OrganizationId::value).collect(Collectors.joining(", ")),
                                     document.terms(Section.IDENTITY)
@@ -183,12 +185,12 @@ public final class DefaultCardPartiesAssigner {
                                     .formatted(nonMember));
                 });
         if (partners.contains(member)) {
-            throw new IllegalArgumentException(
-                    member + " must not be listed among its own partner organizations");
+            throw new IllegalArgumentException(member + " must not be listed among its own partner organizations");
         }
         if (!partners.isEmpty() && !openers.contains(member)) {
-            throw new IllegalArgumentException(member
-                    + " cannot have partners to share its new cards with, because it is not allowed to create" + " cards. Creating a card requires write access to the identity section");
+            throw new IllegalArgumentException(
+                    member + " cannot have partners to share its new cards with, because it is not allowed to create"
+                            + " cards. Creating a card requires write access to the identity section");
         }
     }
 }

@@ -140,7 +140,7 @@ public record KeyDirectory(Path directory, Ed25519 ed25519) {
                         new OrganizationKeys(
                                 ed25519.signingKey(secrets.get(KeyPurpose.APPROVAL)),
                                 ed25519.signingKey(secrets.get(KeyPurpose.SEAL)),
-                                WrappingKey.of(secrets.get(KeyPurpose.WRAPPING))));
+                                PrivateWrappingKey.of(secrets.get(KeyPurpose.WRAPPING))));
             }
         }
         if (all.isEmpty()) {
@@ -321,7 +321,7 @@ public record KeyDirectory(Path directory, Ed25519 ed25519) {
             throw new MalformedException("/private", "a private key must be 32 bytes long");
         }
         return purpose == KeyPurpose.WRAPPING
-                ? WrappingKey.of(secret).publicKey()
+                ? PrivateWrappingKey.of(secret).publicKey()
                 : ed25519.signingKey(secret).publicKey();
     }
 

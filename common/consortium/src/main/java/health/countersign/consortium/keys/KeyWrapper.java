@@ -25,6 +25,6 @@ public record KeyWrapper(ConsortiumVersion consortium, OrganizationId id, Signin
     public Wrap wrap(CardId card, Section section, Bytes secret, Wrap.Purpose purpose, Organization reader) {
         byte[] key = secret.array();
         Wrap template = new Wrap(consortium, card, section, purpose, KeyId.of(key), reader.id(), EMPTY, id, UNSIGNED);
-        return WrappingKey.wrap(template, key, reader.keys().wrapping(), approval);
+        return PrivateWrappingKey.wrap(template, key, reader.keys().wrapping(), approval);
     }
 }

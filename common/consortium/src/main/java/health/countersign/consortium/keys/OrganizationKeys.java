@@ -6,4 +6,4 @@ import health.countersign.ledger.SigningKey;
  * The private keys that an organization's services use, one for each purpose. The recovery key is not included, because
  * it is stored offline.
  */
-public record OrganizationKeys(SigningKey approval, SigningKey seal, WrappingKey wrapping) {}
+public record OrganizationKeys(SigningKey approval, SigningKey seal, PrivateWrappingKey wrapping) {}

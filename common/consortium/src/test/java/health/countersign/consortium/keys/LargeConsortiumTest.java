@@ -202,7 +202,7 @@ class LargeConsortiumTest {
         for (int use = 0; use < 3; use++) {
             keys.add(ed25519.signingKey(Ed25519.newSeed()).publicKey());
         }
-        PublicKey wrapping = WrappingKey.of(Ed25519.newSeed()).publicKey();
+        PublicKey wrapping = PrivateWrappingKey.of(Ed25519.newSeed()).publicKey();
         return new Organization(
                 founder.id(),
                 founder.name(),

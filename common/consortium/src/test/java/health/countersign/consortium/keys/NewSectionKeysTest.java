@@ -80,7 +80,8 @@ class NewSectionKeysTest {
                 wrap.signature());
 
         assertThat(key("clinic").unwrap(moved)).isEmpty();
-        assertThat(WrappingKey.isSignedBy(moved, document.organization(AUTHOR).orElseThrow(), ed25519))
+        assertThat(PrivateWrappingKey.isSignedBy(
+                        moved, document.organization(AUTHOR).orElseThrow(), ed25519))
                 .isFalse();
     }
 
@@ -88,7 +89,7 @@ class NewSectionKeysTest {
     void aWrapIsSignedByItsWrapper() {
         var author = document.organization(AUTHOR).orElseThrow();
 
-        assertThat(newKeys.wraps()).allMatch(wrap -> WrappingKey.isSignedBy(wrap, author, ed25519));
+        assertThat(newKeys.wraps()).allMatch(wrap -> PrivateWrappingKey.isSignedBy(wrap, author, ed25519));
     }
 
     private Wrap wrapFor(String reader) {
@@ -98,7 +99,7 @@ class NewSectionKeysTest {
                 .orElseThrow();
     }
 
-    private WrappingKey key(String organization) throws Exception {
+    private PrivateWrappingKey key(String organization) throws Exception {
         return founding.keys(new OrganizationId(organization)).read().wrapping();
     }
 }

@@ -55,8 +55,8 @@ public final class SubjectPatientFinder {
     /**
      * Returns the card of the patient who has the given identifier.
      *
-     * @param identifier the identifier as {@code system|value}. If it has no system, only the Patients in the current
-     *     request are searched
+     * @param identifier the identifier as {@code system|value} or {@code value}. For the form {@code |value}, only the
+     *     Patients in the current request are searched
      * @param preferred the card to choose if it is among the matches
      */
     Optional<CardId> byIdentifier(String identifier, Optional<CardId> preferred) {
@@ -169,7 +169,7 @@ public final class SubjectPatientFinder {
      */
     public static boolean isPlaceholder(String identifier) {
         Identifier parsed = Identifier.ofSearch(identifier);
-        return PlaceholderDetector.isIdentifier(parsed.system(), parsed.value());
+        return PlaceholderDetector.isPlaceholderIdentifier(parsed.system(), parsed.value());
     }
 
     private static String value(String identifier) {

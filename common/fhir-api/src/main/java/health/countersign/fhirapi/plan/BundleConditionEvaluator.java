@@ -93,7 +93,9 @@ final class BundleConditionEvaluator {
                     409,
                     "patient-mismatch",
                     "Conditional write matches a different patient",
-                    "The conditional write found a stored Patient, but its name, sex or birth date conflicts" + " with the Patient that you sent. Check the identifier. If the stored Patient is" + " wrong, update it by its id first.");
+                    "The conditional write found a stored Patient, but its name, sex or birth date conflicts"
+                            + " with the Patient that you sent. Check the identifier. If the stored Patient is"
+                            + " wrong, update it by its id first.");
         }
     }
 

@@ -1,8 +1,8 @@
 package health.countersign.fhirapi.plan;
 
 import health.countersign.fhirapi.plan.BundleRequest.Sender;
-import health.countersign.fhirapi.search.OrganizationReadStatus;
 import health.countersign.fhirapi.search.PageRequest;
+import health.countersign.fhirapi.search.ReadAccessAndFreshness;
 import health.countersign.fhirapi.search.ResourceAccessPolicy;
 import health.countersign.fhirapi.search.ResourceSearch;
 import health.countersign.fhirapi.search.SearchQuery;
@@ -104,7 +104,7 @@ public final class ConditionalWriteSearch {
         ResourceRepository resources = new ResourceRepository(session);
         ResourceAccessPolicy access = ResourceAccessPolicy.of(resources, caller, Permission.SEARCH);
         access.require(query.type().orElseThrow());
-        List<ResourceSearch.Match> found = new ResourceSearch(resources, access, OrganizationReadStatus.ALL, baseUrl)
+        List<ResourceSearch.Match> found = new ResourceSearch(resources, access, ReadAccessAndFreshness.ALL, baseUrl)
                 .find(query)
                 .matches();
         if (found.size() > 1) {
@@ -112,7 +112,8 @@ public final class ConditionalWriteSearch {
                     412,
                     "several-matches",
                     "Multiple matches",
-                    "More than one resource matches the criteria of this conditional write. Use more specific" + " search criteria.");
+                    "More than one resource matches the criteria of this conditional write. Use more specific"
+                            + " search criteria.");
         }
         return found.stream().map(ResourceSearch.Match::resource).findFirst();
     }

@@ -58,12 +58,12 @@ record CardSearch(ResourceRepository resources, String type) {
     private List<StoredResource> sorted(Range range, boolean descending, SortOrder order, PageRequest page) {
         int limit = page.count() + 1;
         if (page.after().isEmpty()) {
-            return resources.sorted(range, descending, descending ? range.end() : range.keyPrefix(), FIRST, limit);
+            return resources.sorted(range, descending, descending ? range.end() : range.start(), FIRST, limit);
         }
         Cursor after = page.after().get();
         Version version = order.version(after);
         return SortOrder.value(after)
-                .map(date -> resources.sorted(range, descending, range.keyPrefix() + date, version, limit))
+                .map(date -> resources.sorted(range, descending, range.start() + date, version, limit))
                 .orElse(List.of());
     }
 

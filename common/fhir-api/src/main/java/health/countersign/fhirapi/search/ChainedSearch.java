@@ -41,7 +41,7 @@ final class ChainedSearch {
 
     private final ResourceRepository resources;
     private final ResourceAccessPolicy access;
-    private final OrganizationReadStatus visibility;
+    private final ReadAccessAndFreshness visibility;
     private final SearchPredicateFactory conditions;
     private final Map<CardId, CardReferenceResolver> links = new HashMap<>();
     private final Map<CardId, Set<CardId>> joined = new HashMap<>();
@@ -53,7 +53,7 @@ final class ChainedSearch {
     ChainedSearch(
             ResourceRepository resources,
             ResourceAccessPolicy access,
-            OrganizationReadStatus visibility,
+            ReadAccessAndFreshness visibility,
             SearchPredicateFactory conditions) {
         this.resources = resources;
         this.access = access;

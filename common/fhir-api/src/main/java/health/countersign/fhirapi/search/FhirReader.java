@@ -39,12 +39,12 @@ public final class FhirReader {
     private final ResourceAccessPolicy access;
     private final FhirResourceRenderer renderer;
     private final ProvenanceRenderer provenances;
-    private final OrganizationReadStatus searchVisibility;
+    private final ReadAccessAndFreshness searchVisibility;
     private final SearchWarningFinder warningFinder;
     private final String baseUrl;
 
     public FhirReader(
-            SqlSession session, ResourceAccessPolicy access, OrganizationReadStatus searchVisibility, String baseUrl) {
+            SqlSession session, ResourceAccessPolicy access, ReadAccessAndFreshness searchVisibility, String baseUrl) {
         this.resources = new ResourceRepository(session);
         this.access = access;
         this.renderer = new FhirResourceRenderer(resources);
@@ -60,9 +60,9 @@ public final class FhirReader {
      * @param cards the cards about which the Bundle discloses information
      * @param auditText the description for the access audit log. It includes the search query if an auditor could not
      *     tell from the list of cards alone what the caller learned.
-     * @param warningsFor warnings that the Bundle may be incomplete
+     * @param warnings warnings that the Bundle may be incomplete
      */
-    public record Page(ObjectNode bundle, Set<CardId> cards, String auditText, List<SearchWarning> warningsFor) {}
+    public record Page(ObjectNode bundle, Set<CardId> cards, String auditText, List<SearchWarning> warnings) {}
 
     /** Returns the current version of a resource. */
     public RenderedResource read(String type, String name) {

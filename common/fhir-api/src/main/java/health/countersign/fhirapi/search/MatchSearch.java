@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Runs {@code Patient/$match} for a caller who may search all Patients. */
-public record MatchSearch(SqlSession session, OrganizationReadStatus visibility, String baseUrl) {
+public record MatchSearch(SqlSession session, ReadAccessAndFreshness visibility, String baseUrl) {
     private static final String PATIENT = "Patient";
     private static final String MATCH_GRADE = "http://hl7.org/fhir/StructureDefinition/match-grade";
     private static final String MATCH_REASON = "https://countersign.health/match-reason";

@@ -20,7 +20,7 @@ import java.util.Optional;
  * Renders a change as a Provenance resource that lists its author, approvers and batch signers. The Provenance has the
  * id of the change.
  */
-record ProvenanceRenderer(SqlSession session, ResourceAccessPolicy access, OrganizationReadStatus visibility) {
+record ProvenanceRenderer(SqlSession session, ResourceAccessPolicy access, ReadAccessAndFreshness visibility) {
     private static final String TYPE = "Provenance";
     private static final String SYSTEM = "https://countersign.health/";
     private static final String ROLES = "http://terminology.hl7.org/CodeSystem/provenance-participant-type";

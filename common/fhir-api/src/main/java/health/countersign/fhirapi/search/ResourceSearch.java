@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
  * the search index if possible. As a last resort, it scans all resources of the type in the order of their changes.
  */
 public record ResourceSearch(
-        ResourceRepository resources, ResourceAccessPolicy access, OrganizationReadStatus visibility, String baseUrl) {
+        ResourceRepository resources, ResourceAccessPolicy access, ReadAccessAndFreshness visibility, String baseUrl) {
     /**
      * The maximum number of resources that a search sorts in memory. It also limits how many resources are examined to
      * fill one page.

@@ -32,7 +32,7 @@ import java.util.stream.Stream;
  * Finds the reasons why a response may be incomplete: pending changes, unreadable content, and sections that this
  * organization is not allowed to read.
  */
-record SearchWarningFinder(SqlSession session, OrganizationReadStatus visibility) {
+record SearchWarningFinder(SqlSession session, ReadAccessAndFreshness visibility) {
     private static final String PATIENT = "Patient";
     /**
      * The maximum number of changes to check for data that may be missing from the results, when a search is not

@@ -68,7 +68,12 @@ final class IdempotentSubmitter {
         private final transient SubmitResult result;
 
         Rollback(SubmitResult result) {
-            super("the submission was rolled back, because a concurrent request created the same resource or" + " card", null, false, false);
+            super(
+                    "the submission was rolled back, because a concurrent request created the same resource or"
+                            + " card",
+                    null,
+                    false,
+                    false);
             this.result = result;
         }
     }

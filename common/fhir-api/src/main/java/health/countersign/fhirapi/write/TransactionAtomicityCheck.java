@@ -37,7 +37,9 @@ final class TransactionAtomicityCheck {
             return splitProblem(
                     changes.get(1),
                     "A transaction is limited to " + ChangePartitioner.MAX_ENTRIES
-                            + " resources, all in the same section of the record. Send the Bundle as a batch. To" + " enable larger transactions, the consortium's members must sign their first" + " amendment.");
+                            + " resources, all in the same section of the record. Send the Bundle as a batch. To"
+                            + " enable larger transactions, the consortium's members must sign their first"
+                            + " amendment.");
         }
         return changes.size() <= HeaderExtensions.MAX_GROUP
                 ? Optional.empty()

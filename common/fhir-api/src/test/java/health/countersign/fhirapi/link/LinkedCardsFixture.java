@@ -156,6 +156,6 @@ abstract class LinkedCardsFixture extends InMemoryConsortiumTestBase {
     private static View view(FhirReader.Page page) {
         return new View(
                 page.bundle().path("total").asInt(),
-                page.warningsFor().stream().map(SearchWarning::code).toList());
+                page.warnings().stream().map(SearchWarning::code).toList());
     }
 }

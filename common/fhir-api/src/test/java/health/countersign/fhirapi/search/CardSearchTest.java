@@ -127,7 +127,7 @@ class CardSearchTest {
         return consortium.member("hospital-a").read(session -> {
             ResourceRepository resources = new ResourceRepository(session);
             ResourceAccessPolicy access = ResourceAccessPolicy.of(resources, caller, Permission.SEARCH);
-            return new ResourceSearch(resources, access, OrganizationReadStatus.ALL, "https://records.example.org/fhir")
+            return new ResourceSearch(resources, access, ReadAccessAndFreshness.ALL, "https://records.example.org/fhir")
                     .find(query);
         });
     }

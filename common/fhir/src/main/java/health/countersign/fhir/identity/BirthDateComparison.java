@@ -22,7 +22,7 @@ final class BirthDateComparison {
      */
     static Optional<String> birthDate(JsonNode patient) {
         return Optional.of(patient.path("birthDate").asText(""))
-                .filter(date -> !date.isEmpty() && !PlaceholderDetector.isBirthDate(date))
+                .filter(date -> !date.isEmpty() && !PlaceholderDetector.isPlaceholderBirthDate(date))
                 .filter(date ->
                         !ESTIMATE.matcher(date).matches() || !PatientIdentityComparator.isUnidentified(patient));
     }

@@ -33,7 +33,7 @@ final class IdentifierAndLinkComparator {
         }
 
         boolean isPlaceholder() {
-            return PlaceholderDetector.isIdentifier(system, value);
+            return PlaceholderDetector.isPlaceholderIdentifier(system, value);
         }
     }
 

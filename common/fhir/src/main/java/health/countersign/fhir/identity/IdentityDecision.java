@@ -92,7 +92,7 @@ public record IdentityDecision(IdentityGrade grade, List<IdentityReason> reasons
      */
     public boolean confirmsAddressee() {
         return !contradicts()
-                && isAddressReliable()
+                && isSharedIdentifierReliable()
                 && !has(ALIAS_DIFFERS)
                 && (!has(FAMILY_NAME_DIFFERS) || has(BIRTH_DATE_AGREES))
                 && (!has(BIRTH_DATE_SIMILAR) || has(NAME_AGREES, PARTIAL_NAME_AGREES));
@@ -125,7 +125,7 @@ public record IdentityDecision(IdentityGrade grade, List<IdentityReason> reasons
      * Relatives can share an identifier such as an insurance number, so it is reliable only if the names agree too. A
      * placeholder such as 000000000 is reliable only if both the names and the birth dates agree.
      */
-    boolean isAddressReliable() {
+    boolean isSharedIdentifierReliable() {
         if (has(IDENTIFIER_SHARED) || !has(FAMILY_IDENTIFIER_SHARED, PLACEHOLDER_IDENTIFIER)) {
             return true;
         }

@@ -69,7 +69,7 @@ record NameComparison(List<PersonName> names, List<PersonName> otherNames, boole
     }
 
     private static boolean awaitsGivenName(List<PersonName> names) {
-        return !names.isEmpty() && names.stream().allMatch(PlaceholderDetector::isGivenName);
+        return !names.isEmpty() && names.stream().allMatch(PlaceholderDetector::hasPlaceholderGivenName);
     }
 
     private boolean isWithin(PersonName name, PersonName other) {

@@ -93,7 +93,8 @@ public final class NormalizedPatientProfile {
         identifiers = elements(patient.path("identifier"))
                 .limit(MAX_IDENTIFIERS)
                 .map(node -> new Identifier(node.path("system").asText(""), compact(node.path("value"))))
-                .filter(identifier -> !PlaceholderDetector.isIdentifier(identifier.system(), identifier.value()))
+                .filter(identifier ->
+                        !PlaceholderDetector.isPlaceholderIdentifier(identifier.system(), identifier.value()))
                 .filter(identifier -> !identifier.key().startsWith("|"))
                 .toList();
         streets = values(patient.path("address"), NormalizedPatientProfile::street);

@@ -79,7 +79,7 @@ public final class PatientUpdatePolicy {
                 && decision.discrepancies().count() == 1
                 && !decision.has(IDENTIFIER_DIFFERS);
         boolean identifies = isIdentification(stored, decision) && !decision.has(ALIAS_DIFFERS);
-        return decision.isAddressReliable()
+        return decision.isSharedIdentifierReliable()
                 && !losesName(stored, update)
                 && (decision.confirmsAddressee() || correctsOneField || identifies);
     }
@@ -124,7 +124,7 @@ public final class PatientUpdatePolicy {
     }
 
     private static boolean isPlaceholder(PersonName name) {
-        return PlaceholderDetector.isAlias(name) || PlaceholderDetector.isGivenName(name);
+        return PlaceholderDetector.isAlias(name) || PlaceholderDetector.hasPlaceholderGivenName(name);
     }
 
     private static int count(boolean... conditions) {

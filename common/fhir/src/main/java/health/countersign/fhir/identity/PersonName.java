@@ -68,7 +68,10 @@ public record PersonName(List<String> given, List<String> family, boolean struct
         if (PlaceholderDetector.isAlias(this)) {
             return Optional.empty();
         }
-        return Optional.of(PlaceholderDetector.isGivenName(this) ? new PersonName(List.of(), family, structured) : this)
+        return Optional.of(
+                        PlaceholderDetector.hasPlaceholderGivenName(this)
+                                ? new PersonName(List.of(), family, structured)
+                                : this)
                 .filter(name -> !name.words().isEmpty());
     }
 

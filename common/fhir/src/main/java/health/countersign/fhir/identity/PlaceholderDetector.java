@@ -39,7 +39,7 @@ public final class PlaceholderDetector {
     private PlaceholderDetector() {}
 
     /** Returns whether a FHIR date is a default such as {@code 1900-01-01}. */
-    public static boolean isBirthDate(String date) {
+    public static boolean isPlaceholderBirthDate(String date) {
         return BIRTH_DATE.matcher(date).matches();
     }
 
@@ -49,7 +49,7 @@ public final class PlaceholderDetector {
      * @param system the identifier's system, or an empty string. Some values, such as {@code 123-45-6789}, count as
      *     placeholders only if the system is that of Social Security numbers.
      */
-    public static boolean isIdentifier(String system, String value) {
+    public static boolean isPlaceholderIdentifier(String system, String value) {
         String compact = SEPARATORS.matcher(value.toLowerCase(Locale.ROOT)).replaceAll("");
         return IDENTIFIER.matcher(compact).matches()
                 || (SSN_SYSTEMS.contains(system) && SSN.matcher(compact).matches());
@@ -73,7 +73,7 @@ public final class PlaceholderDetector {
     }
 
     /** Returns whether the given name is a placeholder, such as "Baby Girl". The family name may be real. */
-    public static boolean isGivenName(PersonName name) {
+    public static boolean hasPlaceholderGivenName(PersonName name) {
         return name.given().stream()
                         .limit(2)
                         .anyMatch(word -> NEWBORN.matcher(word).matches())

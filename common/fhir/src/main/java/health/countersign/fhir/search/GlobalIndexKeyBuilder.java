@@ -36,7 +36,7 @@ public final class GlobalIndexKeyBuilder {
     private GlobalIndexKeyBuilder() {}
 
     /** A range of keys with an inclusive start and an exclusive end. */
-    public record Range(String keyPrefix, String end) {
+    public record Range(String start, String end) {
         static Range withPrefix(String text) {
             return new Range(text, text + LAST);
         }
@@ -49,7 +49,7 @@ public final class GlobalIndexKeyBuilder {
         static Optional<List<Range>> all(Criterion criterion, Function<String, Optional<Range>> range, String prefix) {
             List<Range> ranges = criterion.values().stream()
                     .flatMap(value -> range.apply(value).stream())
-                    .map(found -> new Range(prefix + found.keyPrefix, prefix + found.end))
+                    .map(found -> new Range(prefix + found.start, prefix + found.end))
                     .toList();
             return ranges.size() == criterion.values().size() ? Optional.of(ranges) : Optional.empty();
         }

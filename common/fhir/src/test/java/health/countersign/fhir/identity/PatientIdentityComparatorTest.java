@@ -48,7 +48,7 @@ class PatientIdentityComparatorTest {
         "http://hl7.org/fhir/sid/us-ssn, 999-41-7702, false"
     })
     void recognizesPlaceholderIdentifiers(String system, String value, boolean placeholder) {
-        assertThat(PlaceholderDetector.isIdentifier(system, value)).isEqualTo(placeholder);
+        assertThat(PlaceholderDetector.isPlaceholderIdentifier(system, value)).isEqualTo(placeholder);
     }
 
     @ParameterizedTest

@@ -194,7 +194,8 @@ public final class SignedAmendmentActivator {
                 .compose(versions -> requestEpochs(versions).compose(v -> announce(versions)))
                 .onFailure(failure -> LOG.atInfo()
                         .addKeyValue("failure", failure.getClass().getSimpleName())
-                        .log("failed to publish a Kafka event that is needed to activate a consortium" + " amendment; retrying later"));
+                        .log("failed to publish a Kafka event that is needed to activate a consortium"
+                                + " amendment; retrying later"));
         reconciling.onComplete(done -> {
             if (rerun) {
                 work.run(this::reconcile);
@@ -216,7 +217,7 @@ public final class SignedAmendmentActivator {
         return tracker().candidatesAfter(self.epoch()).stream()
                 .filter(AmendmentSigningStatus::isComplete)
                 .map(AmendmentSigningStatus::amendment)
-                .filter(amendment -> ProtocolFeature.supportedNames().containsAll(amendment.forms()))
+                .filter(amendment -> ProtocolFeature.supportedNames().containsAll(amendment.features()))
                 .findFirst();
     }
 

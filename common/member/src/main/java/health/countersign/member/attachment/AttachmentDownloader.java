@@ -137,8 +137,9 @@ public final class AttachmentDownloader {
     private Future<State> fetch(Row row) {
         return work.read(session -> sources(session, row))
                 .compose(sources -> {
-                    Future<Void> fetched =
-                            Future.failedFuture("cannot fetch the attachment file: none of the organizations that can read" + " it has an address in the setting 'auth.outbound.services'");
+                    Future<Void> fetched = Future.failedFuture(
+                            "cannot fetch the attachment file: none of the organizations that can read"
+                                    + " it has an address in the setting 'auth.outbound.services'");
                     for (OrganizationId source : sources) {
                         fetched = fetched.recover(failure -> fetch(row.attachment(), source));
                     }

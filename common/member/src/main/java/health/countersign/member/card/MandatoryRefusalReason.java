@@ -10,7 +10,10 @@ public enum MandatoryRefusalReason {
     CONSORTIUM_CHANGED("The change was created under a version of the consortium document that is not in force."),
     POLICY_OTHER("The approval policy stated in the change differs from the policy in force for its section."),
     AUTHOR_NOT_ENTITLED("The author is not allowed to write this section, or is not a party to the card."),
-    POLICY_UNSATISFIABLE("The card's parties cannot approve changes to this section. Either they are unable to satisfy its" + " approval policy, or a change could be approved entirely by organizations that cannot read" + " it."),
+    POLICY_UNSATISFIABLE(
+            "The card's parties cannot approve changes to this section. Either they are unable to satisfy its"
+                    + " approval policy, or a change could be approved entirely by organizations that cannot read"
+                    + " it."),
     PARTIES_DIFFER("The parties listed in the change differ from the card's parties."),
     HANDOVER_UNFIT("The card's parties cannot be changed as requested. Either a new party is not a consortium"
             + " member, or the new parties could not approve further changes to the card."),
@@ -38,7 +41,8 @@ public enum MandatoryRefusalReason {
     TYPE_UNSUPPORTED("The entry's resource type is not supported in any section."),
     CITATION_FALSE("A citation (proof of an entry in an earlier change) does not match that change, or refers to"
             + " another card."),
-    CITATION_UNCONFIRMED("The change cites an entry from an uncommitted change without declaring a dependency on that change."),
+    CITATION_UNCONFIRMED(
+            "The change cites an entry from an uncommitted change without declaring a dependency on that change."),
     ATTACHMENT_UNREADABLE(
             "An attachment file cannot be decrypted, or does not have the size and hash that its entry states."),
     ATTACHMENT_NOT_KEPT("The reviewing organization has no storage configured for attachment files."),

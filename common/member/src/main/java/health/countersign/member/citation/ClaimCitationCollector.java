@@ -106,8 +106,9 @@ public final class ClaimCitationCollector {
      */
     public Future<List<BillableVisit>> visits(CardId card, BillableVisitQuery query, Optional<String> purpose) {
         return store.read(session -> authors(session, card)).compose(authors -> {
-            Future<List<BillableVisit>> found =
-                    Future.failedFuture("none of the organizations that can read the visits has an address in the setting" + " 'auth.outbound.services'");
+            Future<List<BillableVisit>> found = Future.failedFuture(
+                    "none of the organizations that can read the visits has an address in the setting"
+                            + " 'auth.outbound.services'");
             for (OrganizationId author : authors) {
                 if (remote.filter(client -> client.hasEndpoint(author)).isPresent()) {
                     found = found.recover(failure -> remote.orElseThrow().visits(author, card, query, purpose));
@@ -214,12 +215,14 @@ public final class ClaimCitationCollector {
     private static Problem problem(FhirReference reference, String pointer, Optional<CitationResponse> response) {
         boolean unavailable = response.map(CitationResponse::unavailable).orElse(false);
         String cause = response.map(answer -> "the request to " + answer.by() + " failed (" + answer.cause() + ")")
-                .orElse("none of the organizations that can read the entry has an address in the setting" + " 'auth.outbound.services'");
+                .orElse("none of the organizations that can read the entry has an address in the setting"
+                        + " 'auth.outbound.services'");
         Problem problem = Problem.of(
                         unavailable ? 503 : 409,
                         "citation-missing",
                         "Missing proof of the billed care",
-                        ("Cannot obtain proof of the billed care that is referenced at %s: %s. Try again, or" + " supply the proof in the 'citations' field.")
+                        ("Cannot obtain proof of the billed care that is referenced at %s: %s. Try again, or"
+                                        + " supply the proof in the 'citations' field.")
                                 .formatted(pointer, cause))
                 .with(Map.of("reference", reference.text()));
         return unavailable ? problem.asRetryable() : problem;

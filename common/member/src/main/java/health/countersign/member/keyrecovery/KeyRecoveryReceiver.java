@@ -1,7 +1,7 @@
 package health.countersign.member.keyrecovery;
 
+import health.countersign.consortium.keys.PrivateWrappingKey;
 import health.countersign.consortium.keys.SectionKeys;
-import health.countersign.consortium.keys.WrappingKey;
 import health.countersign.domain.Bytes;
 import health.countersign.domain.Event;
 import health.countersign.domain.Event.ContentGiven;
@@ -52,7 +52,7 @@ record KeyRecoveryReceiver(LocalMember self, SqlSession session) {
      * @param sections the card sections that received data
      * @param responses the approvals and refusals of proposals that were waiting for the keys
      */
-    record ImportResult(Set<KeyRequestKey> sections, List<ReviewResponse> responses) {}
+    record ImportResult(Set<KeyRequestRecordKey> sections, List<ReviewResponse> responses) {}
 
     /** Returns whether the events contain keys or contents that this organization is missing. */
     boolean hasMissingData(List<Event> events) {
@@ -67,7 +67,7 @@ record KeyRecoveryReceiver(LocalMember self, SqlSession session) {
      * another organization, or if this organization already has them.
      */
     private Optional<Proposal> findKeyChange(KeysGiven received) {
-        KeyRequestKey requestKey = KeyRequestKey.of(received);
+        KeyRequestRecordKey requestKey = KeyRequestRecordKey.of(received);
         if (!requestKey.reader().equals(self.id())) {
             return Optional.empty();
         }
@@ -95,7 +95,7 @@ record KeyRecoveryReceiver(LocalMember self, SqlSession session) {
                 findAwaitingChange(received).ifPresent(proposal -> {
                     store(proposal, received.ciphertext(), record.appendTime());
                     Header header = proposal.header();
-                    importResult.sections().add(new KeyRequestKey(header.card(), header.section(), self.id()));
+                    importResult.sections().add(new KeyRequestRecordKey(header.card(), header.section(), self.id()));
                 });
             }
         }
@@ -147,14 +147,15 @@ record KeyRecoveryReceiver(LocalMember self, SqlSession session) {
     }
 
     private void importData(KeysGiven received, Proposal keyChange, Reviewer reviewer, ImportResult importResult) {
-        KeyRequestKey requestKey = KeyRequestKey.of(received);
+        KeyRequestRecordKey requestKey = KeyRequestRecordKey.of(received);
         Optional<SectionKeys> keys = unwrap(received, keyChange);
         if (keys.isEmpty()) {
             LOG.atWarn()
                     .addKeyValue("card", requestKey.card())
                     .addKeyValue("section", requestKey.section())
                     .addKeyValue("organization", received.section().wrapper())
-                    .log("another organization sent invalid encryption keys for a card section; requesting" + " the keys again");
+                    .log("another organization sent invalid encryption keys for a card section; requesting"
+                            + " the keys again");
             return;
         }
         new SectionKeyTable(session)
@@ -192,7 +193,7 @@ record KeyRecoveryReceiver(LocalMember self, SqlSession session) {
                 && wrap.section() == keyChange.section()
                 && self.document()
                         .organization(wrap.wrapper())
-                        .filter(wrapper -> WrappingKey.isSignedBy(wrap, wrapper, self.signatures()))
+                        .filter(wrapper -> PrivateWrappingKey.isSignedBy(wrap, wrapper, self.signatures()))
                         .isPresent();
         return valid ? self.unwrap(wrap) : Optional.empty();
     }

@@ -40,7 +40,7 @@ final class MissingContentRequestScheduler {
     private record RetryState(int attempts, long nextPoll) {}
 
     private final LocalMember self;
-    private final Map<KeyRequestKey, RetryState> retries = BoundedMap.lru(MAX_SECTIONS);
+    private final Map<KeyRequestRecordKey, RetryState> retries = BoundedMap.lru(MAX_SECTIONS);
     private List<MissingContent> candidates = List.of();
     private Optional<ChangeId> last = Optional.empty();
     private long poll;
@@ -80,12 +80,12 @@ final class MissingContentRequestScheduler {
     }
 
     /** Resets the backoff of the card sections for which a request succeeded, because more data may follow. */
-    synchronized void resetBackoff(Collection<KeyRequestKey> sections) {
+    synchronized void resetBackoff(Collection<KeyRequestRecordKey> sections) {
         retries.keySet().removeAll(sections);
     }
 
     private Optional<KeyRequest> request(List<MissingContent> ofSection, Epoch epoch, OrganizationKeys own) {
-        KeyRequestKey requestKey = keyOf(ofSection.get(0));
+        KeyRequestRecordKey requestKey = keyOf(ofSection.get(0));
         RetryState before = retries.getOrDefault(requestKey, new RetryState(0, poll));
         if (poll < before.nextPoll()) {
             return Optional.empty();
@@ -109,7 +109,7 @@ final class MissingContentRequestScheduler {
         return Optional.of(request.apply(self.sign(own, request.apply(UNSIGNED).signedBytes())));
     }
 
-    private KeyRequestKey keyOf(MissingContent missing) {
-        return new KeyRequestKey(missing.card(), missing.section(), self.id());
+    private KeyRequestRecordKey keyOf(MissingContent missing) {
+        return new KeyRequestRecordKey(missing.card(), missing.section(), self.id());
     }
 }

@@ -46,7 +46,7 @@ public final class MissingDataRecoveryService {
     private final Reviewer reviewer;
     private final Function<ErasureReceipt, Future<Void>> receipts;
     private final MissingContentRequestScheduler keyRequests;
-    private final Map<KeyRequestKey, Long> responseTimers = new HashMap<>();
+    private final Map<KeyRequestRecordKey, Long> responseTimers = new HashMap<>();
     private String group;
     private BooleanSupplier caughtUp;
     private Future<?> polling = Future.succeededFuture();
@@ -114,7 +114,9 @@ public final class MissingDataRecoveryService {
         }
         LOG.atWarn()
                 .addKeyValue("topic", Topic.KEYS.wire())
-                .log("key recovery is unavailable: its Kafka topic does not exist, or this service lacks the" + " ACLs to read and write it; the operator must run './countersign topics create" + " --rights'");
+                .log("key recovery is unavailable: its Kafka topic does not exist, or this service lacks the"
+                        + " ACLs to read and write it; the operator must run './countersign topics create"
+                        + " --rights'");
         return Future.succeededFuture();
     }
 
@@ -137,7 +139,7 @@ public final class MissingDataRecoveryService {
         return log.append(
                 Topic.KEYS,
                 self.lane(request.card()),
-                KeyRequestKey.of(request).key(),
+                KeyRequestRecordKey.of(request).key(),
                 List.of(new KeysAsked(request)));
     }
 
@@ -160,7 +162,7 @@ public final class MissingDataRecoveryService {
             } else if (event instanceof Event.ErasureConfirmed confirmed) {
                 return receipts.apply(confirmed.receipt());
             } else if (event instanceof KeysGiven given) {
-                cancelResponse(KeyRequestKey.of(given));
+                cancelResponse(KeyRequestRecordKey.of(given));
             }
         }
         return memberContext
@@ -194,7 +196,7 @@ public final class MissingDataRecoveryService {
      * One response is enough, so this organization stays silent if a lower-ranked organization has responded by then.
      */
     private void scheduleResponse(KeyRequest request, int rank) {
-        KeyRequestKey requestKey = KeyRequestKey.of(request);
+        KeyRequestRecordKey requestKey = KeyRequestRecordKey.of(request);
         cancelResponse(requestKey);
         long delay = FIRST_TURN_MILLIS + rank * TURN_MILLIS;
         responseTimers.put(requestKey, memberContext.vertx().setTimer(delay, fired -> {
@@ -207,7 +209,7 @@ public final class MissingDataRecoveryService {
         }));
     }
 
-    private void cancelResponse(KeyRequestKey requestKey) {
+    private void cancelResponse(KeyRequestRecordKey requestKey) {
         Long waiting = responseTimers.remove(requestKey);
         if (waiting != null) {
             memberContext.vertx().cancelTimer(waiting);
@@ -215,7 +217,7 @@ public final class MissingDataRecoveryService {
     }
 
     private Future<?> respond(KeyRequest request) {
-        KeyRequestKey requestKey = KeyRequestKey.of(request);
+        KeyRequestRecordKey requestKey = KeyRequestRecordKey.of(request);
         int lane = self.lane(requestKey.card());
         return memberContext
                 .store()

@@ -63,7 +63,9 @@ public record SamePatientDecisionPlanner(LocalMember self, SqlSession session) {
                     409,
                     "link-needs-another-party",
                     "Another party must confirm the link",
-                    "These cards have conflicting patient details. Your organization linked them, so a second" + " organization must confirm the link. Ask another party of both cards to do so, or" + " correct the Patient that is wrong.");
+                    "These cards have conflicting patient details. Your organization linked them, so a second"
+                            + " organization must confirm the link. Ask another party of both cards to do so, or"
+                            + " correct the Patient that is wrong.");
         }
         return changes;
     }

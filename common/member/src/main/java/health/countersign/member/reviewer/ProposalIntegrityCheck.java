@@ -1,6 +1,6 @@
 package health.countersign.member.reviewer;
 
-import health.countersign.consortium.keys.WrappingKey;
+import health.countersign.consortium.keys.PrivateWrappingKey;
 import health.countersign.domain.Epoch;
 import health.countersign.domain.Event.ProposalSubmitted;
 import health.countersign.domain.Handover;
@@ -105,6 +105,6 @@ record ProposalIntegrityCheck(LocalMember self) {
                 && wrap.consortium().equals(header.consortium())
                 && (wrap.purpose() == Wrap.Purpose.INDEX
                         || wrap.key().equals(header.content().key()))
-                && WrappingKey.isSignedBy(wrap, author, self.signatures());
+                && PrivateWrappingKey.isSignedBy(wrap, author, self.signatures());
     }
 }

@@ -177,7 +177,7 @@ public final class BatchSealingHandler {
         }
         boolean admitted = draft.batch().amendment().stream()
                 .allMatch(next -> self.epochs().admits(state, next)
-                        && ProtocolFeature.supportedNames().containsAll(next.forms()));
+                        && ProtocolFeature.supportedNames().containsAll(next.features()));
         return admitted
                 ? epochContext.validator().violations(draft.batch(), state)
                 : batchViolation(BatchValidityRule.AMENDMENT);

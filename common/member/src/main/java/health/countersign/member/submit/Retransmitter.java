@@ -90,7 +90,7 @@ public final class Retransmitter {
         }
         Set<Integer> resendLanes = Set.copyOf(truncatedLanes);
         truncatedLanes.clear();
-        round = dropWhatFailedInAnotherLog(resendLanes)
+        round = dropFailedProposalsOfDeletedTopic(resendLanes)
                 .compose(v -> lanes.get())
                 .compose(own -> store.read(session -> loadMessages(session, resendLanes))
                         .compose(messages ->
@@ -105,7 +105,7 @@ public final class Retransmitter {
      * that were rejected or expired in the old topic. The validator no longer knows their outcome, so it would treat
      * them as new if they were resent.
      */
-    private Future<Void> dropWhatFailedInAnotherLog(Set<Integer> resendLanes) {
+    private Future<Void> dropFailedProposalsOfDeletedTopic(Set<Integer> resendLanes) {
         if (resendLanes.isEmpty()) {
             return Future.succeededFuture();
         }

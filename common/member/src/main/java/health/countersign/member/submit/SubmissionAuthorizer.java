@@ -51,7 +51,8 @@ public record SubmissionAuthorizer(LocalMember self, Epoch epoch) {
                     "amendment-missing",
                     "Protocol feature not enabled",
                     "This operation requires the protocol feature '" + feature.wire()
-                            + "', which is not enabled yet. To enable it, the consortium's members must sign their" + " first amendment.");
+                            + "', which is not enabled yet. To enable it, the consortium's members must sign their"
+                            + " first amendment.");
         }
     }
 
@@ -78,7 +79,8 @@ public record SubmissionAuthorizer(LocalMember self, Epoch epoch) {
                     422,
                     "card-not-opened",
                     "Card cannot be created",
-                    "Cannot create the card. Its first change must write to the identity section, for example by" + " adding a Patient. All of its parties must be consortium members.");
+                    "Cannot create the card. Its first change must write to the identity section, for example by"
+                            + " adding a Patient. All of its parties must be consortium members.");
         }
         return parties.equals(Parties.ALL)
                 ? DefaultPartySelector.of(epoch, self.id(), submission.resources())
@@ -87,13 +89,17 @@ public record SubmissionAuthorizer(LocalMember self, Epoch epoch) {
 
     private void require(SqlSession session, CardId card, Handover handover) {
         if (!epoch.allows(ProtocolFeature.HANDOVER)) {
-            throw notHandedOver("The parties of a card cannot be changed yet. To enable this feature, the consortium's" + " members must sign their first amendment.");
+            throw notHandedOver("The parties of a card cannot be changed yet. To enable this feature, the consortium's"
+                    + " members must sign their first amendment.");
         }
         if (!epoch.members().containsAll(handover.parties())) {
             throw notHandedOver("All parties must be consortium members.");
         }
         if (!epoch.canBeWritten(Section.IDENTITY, Parties.of(handover.parties()))) {
-            throw unsatisfiable("The card's parties cannot be changed as requested, because the new parties would be unable" + " to approve any later change of parties. Include enough organizations to satisfy" + " the approval policy of the identity section.");
+            throw unsatisfiable(
+                    "The card's parties cannot be changed as requested, because the new parties would be unable"
+                            + " to approve any later change of parties. Include enough organizations to satisfy"
+                            + " the approval policy of the identity section.");
         }
         if (new CardTable(session).parties(card).isEmpty()) {
             throw DependencyPendingException.card();

@@ -166,7 +166,8 @@ record SubmissionDependencyResolver(LocalMember self, SqlSession session, Stored
                     422,
                     "base-untouched",
                     "'bases' lists an entry that the change does not modify",
-                    "The 'bases' field gives a base version for an item that the change does not modify. Remove" + " that item from 'bases'.");
+                    "The 'bases' field gives a base version for an item that the change does not modify. Remove"
+                            + " that item from 'bases'.");
         }
     }
 
@@ -240,7 +241,9 @@ record SubmissionDependencyResolver(LocalMember self, SqlSession session, Stored
 
     private static Problem baseMissing(List<Version> unseen) {
         Version version = unseen.get(0);
-        String detail = "Entry %d has the same type and id as an existing entry, which %s last wrote in version %s. To" + " update the existing entry, specify that version in 'bases'. To add a new entry, use a" + " different id.";
+        String detail = "Entry %d has the same type and id as an existing entry, which %s last wrote in version %s. To"
+                + " update the existing entry, specify that version in 'bases'. To add a new entry, use a"
+                + " different id.";
         return Problem.of(
                         409,
                         "base-missing",

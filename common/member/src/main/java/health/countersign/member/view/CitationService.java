@@ -100,7 +100,8 @@ public record CitationService(LocalMember self, SqlSession session, CitedContent
                 && !new HistoryAccessPolicy(self, session, proposal.header().card())
                         .grantsAccess(proposal.proposal(), requester)) {
             throw Problems.forbidden(
-                    "The requesting organization is not allowed to read this change. The card was shared with" + " the organization later, without its earlier history.");
+                    "The requesting organization is not allowed to read this change. The card was shared with"
+                            + " the organization later, without its earlier history.");
         }
         boolean reader = self.document().reads(requester, proposal.header().section());
         if (fields.contains(DisclosableField.CONTENT) && !reader) {

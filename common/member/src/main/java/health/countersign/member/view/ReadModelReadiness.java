@@ -45,7 +45,7 @@ public final class ReadModelReadiness {
      */
     private enum SourceState {
         NOT_READ,
-        AWAY,
+        UNAVAILABLE,
         READ
     }
 
@@ -96,19 +96,21 @@ public final class ReadModelReadiness {
      */
     public List<String> unavailableSources() {
         return sources.entrySet().stream()
-                .filter(source -> source.getValue() == SourceState.AWAY)
+                .filter(source -> source.getValue() == SourceState.UNAVAILABLE)
                 .map(Map.Entry::getKey)
                 .toList();
     }
 
     private void poll(String source, Supplier<Future<Boolean>> check) {
-        long timeout = vertx.setTimer(TIMEOUT_MILLIS, fired -> updateSource(source, SourceState.AWAY));
+        long timeout = vertx.setTimer(TIMEOUT_MILLIS, fired -> updateSource(source, SourceState.UNAVAILABLE));
         Future<Boolean> result = check.get()
                 .compose(read -> read && source.equals(LEDGER) ? checkAuditLog() : Future.succeededFuture(read));
         result.onComplete(read -> {
             vertx.cancelTimer(timeout);
             boolean done = read.succeeded() && read.result();
-            updateSource(source, done ? SourceState.READ : read.succeeded() ? SourceState.NOT_READ : SourceState.AWAY);
+            updateSource(
+                    source,
+                    done ? SourceState.READ : read.succeeded() ? SourceState.NOT_READ : SourceState.UNAVAILABLE);
             if (!done && !stopped) {
                 vertx.setTimer(POLL_MILLIS, fired -> poll(source, check));
             }
@@ -133,7 +135,7 @@ public final class ReadModelReadiness {
 
     private void updateSource(String source, SourceState next) {
         sources.put(source, next);
-        if (state == State.FILLING && initialSyncDone && next == SourceState.AWAY) {
+        if (state == State.FILLING && initialSyncDone && next == SourceState.UNAVAILABLE) {
             LOG.atWarn()
                     .addKeyValue("away", unavailableSources())
                     .log("Kafka or the ledger is unavailable at startup;"

@@ -117,7 +117,8 @@ public final class StaleProposalExpirer {
                 .<Void>mapEmpty()
                 .onFailure(failure -> LOG.atInfo()
                         .addKeyValue("failure", failure.getClass().getSimpleName())
-                        .log("cannot check for expired proposals, because Kafka or the ledger is unavailable;" + " retrying later"));
+                        .log("cannot check for expired proposals, because Kafka or the ledger is unavailable;"
+                                + " retrying later"));
     }
 
     private Future<LogTimes> times(Collection<Integer> lanes) {

@@ -64,7 +64,7 @@ class KeyRecoveryTest extends InMemoryConsortiumTestBase {
                 receive(requester, firstResponse(request).keys().get(0));
 
         assertThat(request.contents()).as("the ciphertext is here").isEmpty();
-        assertThat(importResult.sections()).containsExactly(KeyRequestKey.of(request));
+        assertThat(importResult.sections()).containsExactly(KeyRequestRecordKey.of(request));
         assertThat(requester.names(card)).containsExactly("Patient/p1");
         assertThat(missing()).isEmpty();
         ProposalSubmitted own = requester.sign(change(

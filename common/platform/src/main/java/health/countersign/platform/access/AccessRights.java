@@ -95,7 +95,8 @@ public final class AccessRights {
                 operator,
                 admin -> known(admin)
                         .map(current -> Difference.of(plan, current, restored))
-                        .compose(difference -> mend(admin, difference).map(difference)));
+                        .compose(
+                                difference -> applyDifference(admin, difference).map(difference)));
     }
 
     /** Returns the ACLs that the brokers currently have. */
@@ -107,7 +108,7 @@ public final class AccessRights {
         return admin.call(kafka -> kafka.describeAcls(AclBindingFilter.ANY).values());
     }
 
-    private static Future<?> mend(KafkaAdmin admin, Difference difference) {
+    private static Future<?> applyDifference(KafkaAdmin admin, Difference difference) {
         List<AclBindingFilter> surplus =
                 difference.surplus().stream().map(AclBinding::toFilter).toList();
         Future<Void> added = difference.missing().isEmpty()

@@ -97,7 +97,8 @@ public final class MemberEndpointRegistry {
                     .addKeyValue("organization", contact.organization())
                     .addKeyValue("address", address.isPresent() ? "applied" : "ignored")
                     .addKeyValue("tokenKeys", found.isPresent() ? "applied" : "ignored")
-                    .log("a consortium amendment has a missing or invalid service URL or token keys for a" + " member; keeping the previous value");
+                    .log("a consortium amendment has a missing or invalid service URL or token keys for a"
+                            + " member; keeping the previous value");
         }
     }
 

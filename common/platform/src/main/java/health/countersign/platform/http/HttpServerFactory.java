@@ -96,13 +96,13 @@ public final class HttpServerFactory {
             HttpSettings settings,
             Map<String, ProblemFormatter> formatters,
             Supplier<Future<List<String>>> outages) {
-        return router(vertx, settings, formatters, outages, request -> Body.USUAL);
+        return router(vertx, settings, formatters, outages, request -> Body.STANDARD);
     }
 
     /** How the body of a request is read. */
     public enum Body {
         /** Buffered in full, up to the configured limit. */
-        USUAL,
+        STANDARD,
         /** Buffered in full. The size limit is raised by half, to allow for the overhead of base64 encoding. */
         BASE64,
         /** Not buffered. The route receives a paused request and must limit its size. */
@@ -135,7 +135,7 @@ public final class HttpServerFactory {
         BodyHandler wide = BodyHandler.create(false).setBodyLimit(wideLimit);
         router.route().handler(context -> {
             switch (bodies.apply(context.request())) {
-                case USUAL -> standard.handle(context);
+                case STANDARD -> standard.handle(context);
                 case BASE64 -> wide.handle(context.put(BODY_LIMIT, wideLimit));
                 case STREAM -> {
                     context.request().pause();

@@ -56,7 +56,7 @@ public final class EventConsumer {
             Vertx vertx,
             Consumer<String, FetchedRecord.Decoded> kafka,
             KafkaSettings settings,
-            Function<TopicLane, RetryingPartitionDispatcher> lanes,
+            Function<TopicLane, PartitionWorker> lanes,
             BrokerAuthorizationMonitor authorizationMonitor) {
         this.context = vertx.getOrCreateContext();
         this.kafka = kafka;
@@ -171,7 +171,7 @@ public final class EventConsumer {
         });
     }
 
-    private Future<Void> commit(Map<TopicPartition, RetryingPartitionDispatcher> lanes) {
+    private Future<Void> commit(Map<TopicPartition, PartitionWorker> lanes) {
         Map<TopicPartition, OffsetAndMetadata> pending = uncommitted(lanes);
         if (pending.isEmpty()) {
             return Future.succeededFuture();
@@ -196,7 +196,7 @@ public final class EventConsumer {
         });
     }
 
-    private Map<TopicPartition, OffsetAndMetadata> uncommitted(Map<TopicPartition, RetryingPartitionDispatcher> lanes) {
+    private Map<TopicPartition, OffsetAndMetadata> uncommitted(Map<TopicPartition, PartitionWorker> lanes) {
         Map<TopicPartition, OffsetAndMetadata> pending = new HashMap<>();
         lanes.forEach((partition, lane) -> lane.next()
                 .filter(next -> !next.equals(committed.get(partition)))

@@ -130,7 +130,7 @@ public final class EventLog {
                             vertx,
                             kafka,
                             settings,
-                            lane -> new RetryingPartitionDispatcher(lane, handler, errorHandler, vertx),
+                            lane -> new PartitionWorker(lane, handler, errorHandler, vertx),
                             authorizationMonitor)
                     .start(topics);
         });
@@ -235,7 +235,7 @@ public final class EventLog {
             EventReader reader = new EventReader(
                     vertx,
                     kafka,
-                    lane -> new RetryingPartitionDispatcher(lane, handler, errorHandler, vertx),
+                    lane -> new PartitionWorker(lane, handler, errorHandler, vertx),
                     authorizationMonitor);
             notifyOnTruncation(kafka, (lane, end) -> {
                 reader.onTruncated(lane, end);

@@ -39,7 +39,7 @@ public final class EventReader {
     EventReader(
             Vertx vertx,
             EventDecodingConsumer kafka,
-            Function<TopicLane, RetryingPartitionDispatcher> lanes,
+            Function<TopicLane, PartitionWorker> lanes,
             BrokerAuthorizationMonitor authorizationMonitor) {
         this.context = vertx.getOrCreateContext();
         this.kafka = kafka;

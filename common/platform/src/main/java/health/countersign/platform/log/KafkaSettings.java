@@ -71,7 +71,7 @@ public record KafkaSettings(
      * broker can then fail without losing confirmed records or blocking writes. Empty if the brokers choose the
      * replication factor.
      */
-    public Optional<Integer> confirming() {
+    public Optional<Integer> minInSyncReplicas() {
         return replication > 0 ? Optional.of(Math.max(1, replication - 1)) : Optional.empty();
     }
 

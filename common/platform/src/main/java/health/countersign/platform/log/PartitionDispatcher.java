@@ -35,9 +35,9 @@ final class PartitionDispatcher {
 
     private final Vertx vertx;
     private final KafkaReadStream<String, FetchedRecord.Decoded> stream;
-    private final Function<TopicLane, RetryingPartitionDispatcher> workerFactory;
+    private final Function<TopicLane, PartitionWorker> workerFactory;
     private final BrokerAuthorizationMonitor authorizationMonitor;
-    private final Map<TopicPartition, RetryingPartitionDispatcher> lanes = new HashMap<>();
+    private final Map<TopicPartition, PartitionWorker> lanes = new HashMap<>();
     private final Set<TopicPartition> paused = new HashSet<>();
     private Supplier<Future<Void>> betweenPolls = Future::succeededFuture;
     private Function<Throwable, Boolean> isFatal = failure -> false;
@@ -47,7 +47,7 @@ final class PartitionDispatcher {
     PartitionDispatcher(
             Vertx vertx,
             KafkaReadStream<String, FetchedRecord.Decoded> stream,
-            Function<TopicLane, RetryingPartitionDispatcher> workerFactory,
+            Function<TopicLane, PartitionWorker> workerFactory,
             BrokerAuthorizationMonitor authorizationMonitor) {
         this.vertx = vertx;
         this.stream = stream;
@@ -107,7 +107,7 @@ final class PartitionDispatcher {
         return !lanes.containsKey(partition) || lanes.get(partition).isIdle();
     }
 
-    Map<TopicPartition, RetryingPartitionDispatcher> lanes() {
+    Map<TopicPartition, PartitionWorker> lanes() {
         return lanes;
     }
 
@@ -115,11 +115,11 @@ final class PartitionDispatcher {
      * Stops dispatching records for the given partitions. Once their work in progress has finished, returns a map from
      * each partition to its worker.
      */
-    Future<Map<TopicPartition, RetryingPartitionDispatcher>> remove(Collection<TopicPartition> partitions) {
-        Map<TopicPartition, RetryingPartitionDispatcher> taken = new HashMap<>();
+    Future<Map<TopicPartition, PartitionWorker>> remove(Collection<TopicPartition> partitions) {
+        Map<TopicPartition, PartitionWorker> taken = new HashMap<>();
         for (TopicPartition partition : partitions) {
             paused.remove(partition);
-            RetryingPartitionDispatcher worker = lanes.remove(partition);
+            PartitionWorker worker = lanes.remove(partition);
             if (worker != null) {
                 taken.put(partition, worker);
             }
@@ -139,9 +139,8 @@ final class PartitionDispatcher {
                 .otherwiseEmpty();
     }
 
-    private static Future<Void> stop(Collection<RetryingPartitionDispatcher> lanes) {
-        return Future.join(lanes.stream().map(RetryingPartitionDispatcher::stop).toList())
-                .mapEmpty();
+    private static Future<Void> stop(Collection<PartitionWorker> lanes) {
+        return Future.join(lanes.stream().map(PartitionWorker::stop).toList()).mapEmpty();
     }
 
     private void deliver(ConsumerRecords<String, FetchedRecord.Decoded> records) {
@@ -150,8 +149,7 @@ final class PartitionDispatcher {
         }
         authorizationMonitor.recordSuccess();
         for (TopicPartition partition : records.partitions()) {
-            RetryingPartitionDispatcher worker =
-                    lanes.computeIfAbsent(partition, key -> workerFactory.apply(TopicLane.of(key)));
+            PartitionWorker worker = lanes.computeIfAbsent(partition, key -> workerFactory.apply(TopicLane.of(key)));
             worker.offer(
                     records.records(partition).stream().map(FetchedRecord::of).toList());
         }
@@ -168,7 +166,7 @@ final class PartitionDispatcher {
         return resumable.isEmpty() ? pausing : pausing.compose(v -> stream.resume(resumable));
     }
 
-    private Set<TopicPartition> matching(Function<RetryingPartitionDispatcher, Boolean> condition) {
+    private Set<TopicPartition> matching(Function<PartitionWorker, Boolean> condition) {
         return lanes.entrySet().stream()
                 .filter(entry -> condition.apply(entry.getValue()))
                 .map(Map.Entry::getKey)

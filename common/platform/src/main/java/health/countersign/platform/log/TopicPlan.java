@@ -48,7 +48,7 @@ public record TopicPlan(Topic topic, int partitions, Optional<Integer> replicas,
         config.put(COMPRESSION, "uncompressed");
         config.put(RETAINED_BYTES, "-1");
         config.put("retention.ms", bounded ? String.valueOf(settings.retention().toMillis()) : "-1");
-        settings.confirming().ifPresent(count -> config.put(MIN_ISR, String.valueOf(count)));
+        settings.minInSyncReplicas().ifPresent(count -> config.put(MIN_ISR, String.valueOf(count)));
         return new TopicPlan(topic, lanes, replicas, config);
     }
 

@@ -32,7 +32,7 @@ record TableTopic(KafkaAdmin admin, String name) {
         // Keep segments small, because only closed segments are compacted and every startup reads the whole topic.
         config.put("segment.bytes", String.valueOf(16 * 1024 * 1024));
         config.put("segment.ms", String.valueOf(Duration.ofHours(1).toMillis()));
-        settings.confirming().ifPresent(count -> config.put("min.insync.replicas", String.valueOf(count)));
+        settings.minInSyncReplicas().ifPresent(count -> config.put("min.insync.replicas", String.valueOf(count)));
         Optional<Short> replicas =
                 Optional.of(settings.replication()).filter(count -> count > 0).map(Integer::shortValue);
         NewTopic topic = new NewTopic(name, Optional.of(1), replicas).configs(config);

@@ -127,7 +127,7 @@ class EventConsumerIT {
     void pausesLaneWhileItsQueueIsFull() {
         Promise<Void> blocked = Promise.promise();
         Queue<Long> handled = new ConcurrentLinkedQueue<>();
-        List<RetryingPartitionDispatcher> lanes = new CopyOnWriteArrayList<>();
+        List<PartitionWorker> lanes = new CopyOnWriteArrayList<>();
         AtomicInteger maxQueueSize = new AtomicInteger();
         int count = 30_000;
         fixture.append(topic, 0, 1, 0, count - 1);
@@ -139,8 +139,8 @@ class EventConsumerIT {
         };
         RecordErrorHandler errorHandler =
                 new RecordErrorHandler(group, new LogMetrics(fixture.metrics), java.util.Optional.empty());
-        Function<TopicLane, RetryingPartitionDispatcher> workerFactory = lane -> {
-            lanes.add(new RetryingPartitionDispatcher(lane, handler, errorHandler, fixture.vertx));
+        Function<TopicLane, PartitionWorker> workerFactory = lane -> {
+            lanes.add(new PartitionWorker(lane, handler, errorHandler, fixture.vertx));
             return lanes.get(lanes.size() - 1);
         };
         EventConsumer consumer = new EventConsumer(

@@ -44,7 +44,7 @@ final class ConsentEnforceabilityCheck {
      * Returns whether a Consent can be enforced: it is active, permits access, and has only restrictions that the
      * system supports.
      */
-    static boolean areEnforceable(JsonNode consent) {
+    static boolean isEnforceable(JsonNode consent) {
         return consent.path("status").asText().equals("active")
                 && !consent.has("implicitRules")
                 && consent.findValue("modifierExtension") == null
@@ -58,7 +58,7 @@ final class ConsentEnforceabilityCheck {
     }
 
     /** Returns whether a Consent permits access in emergencies only. */
-    static boolean areEmergencyOnly(JsonNode consent) {
+    static boolean isEmergencyOnly(JsonNode consent) {
         JsonNode purposes = consent.path("provision").path("purpose");
         return (!purposes.isEmpty()
                         && all(

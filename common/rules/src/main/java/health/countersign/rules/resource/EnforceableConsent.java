@@ -54,9 +54,9 @@ public record EnforceableConsent(List<OrganizationId> readers, Instant from, Ins
      */
     public static Optional<EnforceableConsent> of(JsonNode consent, Optional<Amendment> amendment) {
         return amendment
-                .filter(latest -> ConsentEnforceabilityCheck.areEnforceable(consent) && areEnforced(latest))
+                .filter(latest -> ConsentEnforceabilityCheck.isEnforceable(consent) && areEnforced(latest))
                 .flatMap(latest -> read(consent.path("provision"), latest.document()))
-                .filter(enforceableConsent -> !ConsentEnforceabilityCheck.areEmergencyOnly(consent)
+                .filter(enforceableConsent -> !ConsentEnforceabilityCheck.isEmergencyOnly(consent)
                         || Duration.between(enforceableConsent.from, enforceableConsent.until)
                                         .compareTo(MAX_EMERGENCY)
                                 <= 0);
@@ -77,7 +77,7 @@ public record EnforceableConsent(List<OrganizationId> readers, Instant from, Ins
                 .terms(Section.CONSENT)
                 .map(SectionAccessRules::readers)
                 .orElse(Set.of());
-        return latest.forms().contains(ProtocolFeature.CONSENT.wire())
+        return latest.features().contains(ProtocolFeature.CONSENT.wire())
                 && latest.document().organizations().stream()
                         .noneMatch(member -> Collections.disjoint(member.roles(), readerRoles));
     }

@@ -71,7 +71,8 @@ public final class ClaimRules {
     public static ReviewRule citesSupport() {
         return claimRule(
                 "support-uncited",
-                "The claim refers to a diagnosis, a document or planned care without attaching proof that it was" + " recorded.",
+                "The claim refers to a diagnosis, a document or planned care without attaching proof that it was"
+                        + " recorded.",
                 (claim, change, card) -> uncited(claim, change, card)
                         .filter(found -> !isBilled(found, claim))
                         .map(FoundReference::pointer));

@@ -65,7 +65,8 @@ record PatientReferenceChecker(List<JsonNode> patients) {
     Referent classify(JsonNode reference) {
         String text = reference.path("reference").asText("");
         List<Identifier> identifiers = Identifier.at(reference, "identifier").stream()
-                .filter(identifier -> !PlaceholderDetector.isIdentifier(identifier.system(), identifier.value()))
+                .filter(identifier ->
+                        !PlaceholderDetector.isPlaceholderIdentifier(identifier.system(), identifier.value()))
                 .toList();
         if (identifiers.stream().anyMatch(this::has)) {
             return Referent.THIS_PERSON;

@@ -37,7 +37,8 @@ final class PatientRules {
     static ReviewRule samePatient() {
         return perEntry(
                 "patient-foreign",
-                "The entry is about someone other than the card's patient, or cites care that was given to" + " someone else.",
+                "The entry is about someone other than the card's patient, or cites care that was given to"
+                        + " someone else.",
                 (entry, change, card) -> PatientReferenceChecker.of(change, card).stream()
                         .flatMap(person -> Stream.concat(
                                 subjects(entry, change, card, person, Referent.ANOTHER),

@@ -34,7 +34,8 @@ public final class UniquenessRules {
     public static ReviewRule allFactsTouched() {
         return perEntry(
                 "fact-untouched",
-                "The change modifies an item that its header does not list, so a conflicting change would go" + " undetected.",
+                "The change modifies an item that its header does not list, so a conflicting change would go"
+                        + " undetected.",
                 (entry, change, card) -> change.touches().keySet().containsAll(requiredTouches(entry, change))
                         ? Stream.empty()
                         : Stream.of(""));

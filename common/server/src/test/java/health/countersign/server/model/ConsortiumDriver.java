@@ -17,7 +17,7 @@ import health.countersign.fhirapi.plan.BundleRequest.Sender;
 import health.countersign.fhirapi.plan.ChangePartitioner;
 import health.countersign.fhirapi.plan.RequestedResourceWrite;
 import health.countersign.fhirapi.search.FhirReader;
-import health.countersign.fhirapi.search.OrganizationReadStatus;
+import health.countersign.fhirapi.search.ReadAccessAndFreshness;
 import health.countersign.fhirapi.search.SearchQuery;
 import health.countersign.fhirapi.search.SearchWarning;
 import health.countersign.member.InMemoryConsortium;
@@ -159,7 +159,7 @@ record ConsortiumDriver(InMemoryConsortium consortium) {
         all.put("_count", "200");
         SearchQuery query = new SearchQuery.Parser(type, false).read(all.entrySet());
         FhirReader.Page page = node.read(session -> FhirReadApi.reader(
-                        session, caller, Permission.SEARCH, OrganizationReadStatus.of(node.self(), false), BASE_URL)
+                        session, caller, Permission.SEARCH, ReadAccessAndFreshness.of(node.self(), false), BASE_URL)
                 .search(query));
         Set<String> ids = FhirJson.read(FhirJson.bytes(page.bundle()))
                 .path("entry")
@@ -168,6 +168,6 @@ record ConsortiumDriver(InMemoryConsortium consortium) {
                 .map(entry -> entry.at("/resource/id").asText())
                 .collect(Collectors.toSet());
         return new SearchResult(
-                ids, page.warningsFor().stream().map(SearchWarning::code).collect(Collectors.toSet()));
+                ids, page.warnings().stream().map(SearchWarning::code).collect(Collectors.toSet()));
     }
 }

@@ -86,7 +86,8 @@ final class JournaledTransaction {
             throw unavailable;
         } catch (StoreException e) {
             throw new StoreException(
-                    "cannot recover the read model: an older release modified it after the last crash. Delete" + " the read model; it will be rebuilt from Kafka and the ledger",
+                    "cannot recover the read model: an older release modified it after the last crash. Delete"
+                            + " the read model; it will be rebuilt from Kafka and the ledger",
                     e);
         }
         session.pendingWrites().clear();

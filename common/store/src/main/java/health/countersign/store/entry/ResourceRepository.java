@@ -204,7 +204,7 @@ public record ResourceRepository(SqlSession session) {
                 "SELECT " + StoredResource.COLUMNS + " "
                         + sql.formatted(descending ? "<" : ">", descending ? " DESC" : ""),
                 StoredResource::row,
-                descending ? range.keyPrefix() : startKey,
+                descending ? range.start() : startKey,
                 descending ? startKey : range.end(),
                 startKey,
                 after.ord(),
@@ -224,7 +224,7 @@ public record ResourceRepository(SqlSession session) {
                             SELECT + "JOIN resource_keys k ON k.ord = r.ord AND k.place = r.place"
                                     + " WHERE k.key >= ? AND k.key < ? LIMIT ?",
                             StoredResource::row,
-                            range.keyPrefix(),
+                            range.start(),
                             range.end(),
                             limit)
                     .forEach(resource -> found.put(resource.version(), resource));

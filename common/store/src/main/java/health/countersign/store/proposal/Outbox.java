@@ -18,17 +18,17 @@ public record Outbox(SqlSession session) {
     /** A Kafka record with a signed proposal, byte for byte as it is sent initially and on every resend. */
     public record OutboxRecord(ChangeId change, int lane, CardId card, Bytes record) {}
 
-    public void add(OutboxRecord parcel) {
+    public void add(OutboxRecord outboxRecord) {
         long ord = session.one("SELECT MAX(ord) FROM outbox", row -> row.getLong(1))
                         .orElse(0L)
                 + 1;
         session.update(
                 "INSERT INTO outbox (change_id, ord, lane, card, record) VALUES (?, ?, ?, ?, ?)",
-                parcel.change().hex(),
+                outboxRecord.change().hex(),
                 ord,
-                parcel.lane(),
-                parcel.card().value(),
-                parcel.record().array());
+                outboxRecord.lane(),
+                outboxRecord.card().value(),
+                outboxRecord.record().array());
     }
 
     public Optional<OutboxRecord> find(ChangeId change) {

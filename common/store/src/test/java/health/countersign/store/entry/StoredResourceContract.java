@@ -221,8 +221,8 @@ public abstract class StoredResourceContract extends MatchIndexContract {
                 SearchParameterRegistry.r4().find("Condition", "recorded-date").orElseThrow();
         GlobalIndexKeyBuilder.Range range =
                 CardIndexKeyBuilder.sortRange(CARD.value(), "Condition", date).orElseThrow();
-        String startKey = after.map(resource -> range.keyPrefix() + resource.sortKey(date))
-                .orElse(descending ? range.end() : range.keyPrefix());
+        String startKey = after.map(resource -> range.start() + resource.sortKey(date))
+                .orElse(descending ? range.end() : range.start());
         Version version = after.map(StoredResource::version).orElse(new Version(-1, 0));
         return database
                 .read(session -> new ResourceRepository(session).sorted(range, descending, startKey, version, 3))

@@ -107,7 +107,7 @@ public final class FaultInjector implements AutoCloseable {
             case PAUSE_LEDGER -> pause(fault, pickShared(system.shared().ledgers(), fault));
             case LEDGER_ERRORS -> ledger(fault, LedgerProxy.Mode.ERRORS);
             case LEDGER_SILENT -> ledger(fault, LedgerProxy.Mode.SILENT);
-            case LEDGER_AWAY -> ledger(fault, LedgerProxy.Mode.AWAY);
+            case LEDGER_AWAY -> ledger(fault, LedgerProxy.Mode.UNAVAILABLE);
             case LEDGER_STREAM_CUT -> disruptProxies(fault, system.shared().ledgerStreams(), TcpProxy::refuse);
             case LOG_DELAY -> disruptProxies(fault, system.shared().logs(), log -> log.delay(SLOW_LOG_MILLIS));
             case LOG_CUT -> system.shared().logs().forEach(TcpProxy::cut);

@@ -55,7 +55,9 @@ public final class ProgramClassPathBuilder {
                     .getLocation()
                     .toURI());
             if (!Files.isRegularFile(jar)) {
-                throw new IllegalStateException("run 'mvn package' for infra/faults first: the fault tests need that module's JAR, but" + " its classes were loaded from " + jar);
+                throw new IllegalStateException(
+                        "run 'mvn package' for infra/faults first: the fault tests need that module's JAR, but"
+                                + " its classes were loaded from " + jar);
             }
             return jar;
         } catch (URISyntaxException e) {

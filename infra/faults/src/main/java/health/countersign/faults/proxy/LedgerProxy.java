@@ -23,7 +23,7 @@ public final class LedgerProxy {
         /** Forwards transactions to the node, but never returns the response. */
         SILENT,
         /** Closes every connection. */
-        AWAY
+        UNAVAILABLE
     }
 
     private final HttpClient client;
@@ -53,7 +53,7 @@ public final class LedgerProxy {
             case PASS -> forward(request, true);
             case ERRORS -> request.response().setStatusCode(500).end("{\"message\":\"planned\",\"status\":500}");
             case SILENT -> forward(request, !request.method().equals(HttpMethod.POST));
-            case AWAY -> request.connection().close();
+            case UNAVAILABLE -> request.connection().close();
         }
     }
 

@@ -48,8 +48,10 @@ final class OutcomeCrossCheck {
                             ? reply.json().getString("state", "?")
                             : reply.problem().toString();
                     if (result.isOnCard() != state.equals("committed")) {
-                        differences.add(("the service of %s reports a different status for change %s than the import did:" + " %s")
-                                .formatted(organization, result.change(), state));
+                        differences.add(
+                                ("the service of %s reports a different status for change %s than the import did:"
+                                                + " %s")
+                                        .formatted(organization, result.change(), state));
                     }
                     return checkNext(waiting, organization, differences);
                 });

@@ -2,7 +2,7 @@ package health.countersign.lab.years;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import health.countersign.consortium.keys.WrappingKey;
+import health.countersign.consortium.keys.PrivateWrappingKey;
 import health.countersign.domain.Base64Url;
 import health.countersign.domain.Event;
 import health.countersign.domain.Section;
@@ -123,11 +123,11 @@ final class ErasureResidueScanner {
 
     /** Returns the wraps that can still be decrypted with any private key found in the consortium's files. */
     List<Wrap> decryptable(List<Wrap> wraps) throws IOException {
-        List<WrappingKey> keys = all(consortium.path(""), MAX_KEY_FILE_BYTES).stream()
+        List<PrivateWrappingKey> keys = all(consortium.path(""), MAX_KEY_FILE_BYTES).stream()
                 .flatMap(file -> WRAPPING_KEY
                         .matcher(new String(read(file), StandardCharsets.ISO_8859_1))
                         .results())
-                .map(found -> WrappingKey.of(Base64Url.decode(found.group(1))))
+                .map(found -> PrivateWrappingKey.of(Base64Url.decode(found.group(1))))
                 .toList();
         assertThat(keys).as("wrapping keys to try").isNotEmpty();
         return wraps.stream()

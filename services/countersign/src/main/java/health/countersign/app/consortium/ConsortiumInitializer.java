@@ -51,7 +51,8 @@ public record ConsortiumInitializer(ConsortiumDirectoryLayout files, Ed25519 ed2
         }
         if (!consortium.chain().get().equals(chain)) {
             throw CommandFailure.usage(
-                    "cannot use this ledger: its Tendermint chain id or validators differ from those that the" + " consortium's members agreed on");
+                    "cannot use this ledger: its Tendermint chain id or validators differ from those that the"
+                            + " consortium's members agreed on");
         }
         return consortium;
     }

@@ -89,7 +89,9 @@ public record ContentFetcher(RestClient api) {
             citation.opened().forEach(leaf -> leaves.add(new DisclosedContent.Leaf(leaf.random(), leaf.value())));
             if (!citation.change().equals(change) || citation.leaves() != entries * Citation.LEAVES_PER_ENTRY) {
                 throw new MalformedException(
-                        "/opened", "the service returned a Merkle proof for the wrong change, or with the wrong" + " number of leaves");
+                        "/opened",
+                        "the service returned a Merkle proof for the wrong change, or with the wrong"
+                                + " number of leaves");
             }
         }
         return new DisclosedContent(change, leaves);

@@ -28,7 +28,8 @@ public record DisclosedContent(ChangeId change, List<Leaf> leaves) {
         leaves = List.copyOf(leaves);
         if (leaves.isEmpty() || leaves.size() > MAX_LEAVES || leaves.size() % Citation.LEAVES_PER_ENTRY != 0) {
             throw new IllegalArgumentException(
-                    "the Merkle tree of a change must have 7 leaves for each entry, and from 7 to 70,000 leaves" + " in total");
+                    "the Merkle tree of a change must have 7 leaves for each entry, and from 7 to 70,000 leaves"
+                            + " in total");
         }
     }
 

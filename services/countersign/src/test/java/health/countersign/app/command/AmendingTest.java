@@ -138,7 +138,8 @@ class AmendingTest {
         as("clinic", "amend --usual-partners --partners insurer=clinic")
                 .is(
                         ExitCode.USAGE,
-                        "insurer cannot have partners to share its new cards with, because it is not allowed to" + " create cards. Creating a card requires write access");
+                        "insurer cannot have partners to share its new cards with, because it is not allowed to"
+                                + " create cards. Creating a card requires write access");
         as("clinic", "amend --usual-partners --no-partners").is(ExitCode.USAGE, "cannot be used with");
 
         String fingerprint = as("clinic", "amend --usual-partners --partners clinic=hospital-b,hospital-a")

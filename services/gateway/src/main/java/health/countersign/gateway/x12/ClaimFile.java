@@ -119,7 +119,9 @@ record ClaimFile(List<FunctionalGroup> parts, List<String> problems, List<Incomi
             Buffer content = Buffer.buffer(claim.toInterchange());
             bytes += content.length();
             if (bytes > MAX_BYTES) {
-                throw X12Exception.unreadable("The file is too large. Each claim is stored with its own copy of the provider and" + " subscriber data, and the total would exceed the limit of 50 MB. Split the file.");
+                throw X12Exception.unreadable(
+                        "The file is too large. Each claim is stored with its own copy of the provider and"
+                                + " subscriber data, and the total would exceed the limit of 50 MB. Split the file.");
             }
             Stream<String> numbers = Stream.of(
                     claim.number(),

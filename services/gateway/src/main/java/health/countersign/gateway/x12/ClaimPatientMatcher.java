@@ -75,7 +75,7 @@ final class ClaimPatientMatcher {
         ObjectNode claimed = claimedPatient(claim);
         List<Candidate> candidates = new ArrayList<>();
         List<String> identifiers = identifiers(claim).stream()
-                .filter(value -> !PlaceholderDetector.isIdentifier("", value))
+                .filter(value -> !PlaceholderDetector.isPlaceholderIdentifier("", value))
                 .toList();
         return SequentialFutures.each(
                         identifiers,

@@ -57,7 +57,8 @@ record EventVerifier(Consortium consortium, ConsortiumVersionTracker versions, S
                     .addKeyValue("event", logged.event().getClass().getSimpleName())
                     .log(
                             logged.event() instanceof BatchDrafted
-                                    ? "ignored a proposed batch: its position in the lane differs from the" + " position given in its Kafka event"
+                                    ? "ignored a proposed batch: its position in the lane differs from the"
+                                            + " position given in its Kafka event"
                                     : "ignored an event that has an invalid signature, is in the"
                                             + " wrong lane or names an unknown consortium version"));
             return accepted;

@@ -68,7 +68,7 @@ record LogReplayFactory(
 
     @Override
     public Future<Void> rewindTruncated(SubscriptionPosition position) {
-        return mend(log, position);
+        return rewindAfterTruncation(log, position);
     }
 
     /**
@@ -77,7 +77,7 @@ record LogReplayFactory(
      * uses timestamps instead: it moves the position back to the first record that is newer than the last delivered
      * event.
      */
-    static Future<Void> mend(EventLog log, SubscriptionPosition position) {
+    static Future<Void> rewindAfterTruncation(EventLog log, SubscriptionPosition position) {
         return position.latest().equals(Instant.EPOCH)
                 ? Future.succeededFuture()
                 : log.offsetsAfter(all(position.lanes().size()), position.latest())

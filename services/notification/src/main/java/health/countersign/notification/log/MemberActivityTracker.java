@@ -20,7 +20,7 @@ public final class MemberActivityTracker {
     private final Map<OrganizationId, Instant> last = new HashMap<>();
     private Optional<Instant> since = Optional.empty();
 
-    void hear(List<VerifiedEvent> events) {
+    void recordActivity(List<VerifiedEvent> events) {
         for (VerifiedEvent verified : events) {
             since = Optional.of(since.filter(verified.time()::isAfter).orElse(verified.time()));
             actor(verified)

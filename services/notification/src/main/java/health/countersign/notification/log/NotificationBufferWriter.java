@@ -30,7 +30,7 @@ record NotificationBufferWriter(NotificationBuffer buffer, MemberActivityTracker
 
     @Override
     public void onEvents(List<VerifiedEvent> events) {
-        activity.hear(events);
+        activity.recordActivity(events);
     }
 
     @Override

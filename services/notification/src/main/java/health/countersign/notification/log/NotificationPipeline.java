@@ -81,7 +81,7 @@ public final class NotificationPipeline {
                 .compose(v -> log.bounds(LogReplayFactory.all(document().lanes())))
                 .compose(bounds -> checkpoint
                         .read()
-                        .compose(restored -> restored.map(saved -> LogReplayFactory.mend(log, saved))
+                        .compose(restored -> restored.map(saved -> LogReplayFactory.rewindAfterTruncation(log, saved))
                                 .orElseGet(Future::succeededFuture)
                                 .compose(v -> read(bounds, restored))));
     }

@@ -100,8 +100,8 @@ record EventDependency(Topic topic, Object key) {
     private static List<EventDependency> responses(
             ChangeId change, Collection<OrganizationId> organizations, ChangeNotificationDeriver state) {
         return state.lifecycle(change)
-                .map(life -> organizations.stream()
-                        .filter(organization -> !life.isAnsweredBy(organization))
+                .map(lifecycle -> organizations.stream()
+                        .filter(organization -> !lifecycle.isAnsweredBy(organization))
                         .map(organization -> response(change, organization))
                         .toList())
                 .orElseGet(() -> proposals(List.of(change), state));

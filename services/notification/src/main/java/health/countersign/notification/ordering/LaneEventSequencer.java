@@ -131,7 +131,7 @@ public final class LaneEventSequencer {
         for (EventDependency dependency : EventDependency.of(event, cache)) {
             TopicBuffer source = buffers.get(dependency.topic());
             if (waiting.contains(dependency.topic())
-                    || (delivered.test(event.position()) && !isBehind(dependency.topic()))) {
+                    || (delivered.test(event.position()) && !isNextRecordDelivered(dependency.topic()))) {
                 continue;
             }
             if (source.satisfies(dependency)
@@ -150,7 +150,7 @@ public final class LaneEventSequencer {
      * Returns whether the subscriber has already received the topic's next record. Such a record is being reread only
      * to rebuild state.
      */
-    private boolean isBehind(Topic topic) {
+    private boolean isNextRecordDelivered(Topic topic) {
         return delivered.test(new EventPosition(topic, lane, buffers.get(topic).frontier(), 0));
     }
 

@@ -26,7 +26,7 @@ final class Dispatcher {
     private final WebhookDependencies shared;
     private final KafkaBackedTable table;
     private final byte[] secret;
-    private final Map<String, WebhookDeliveryWorker> senders = new HashMap<>();
+    private final Map<String, WebhookDeliveryWorker> workers = new HashMap<>();
     private final Set<String> orphanedKeys = new HashSet<>();
     private final List<Long> timers;
     private boolean saving;
@@ -42,7 +42,7 @@ final class Dispatcher {
         this.timers = List.of(
                 shared.vertx().setPeriodic(DUE_MILLIS, tick -> send()),
                 shared.vertx()
-                        .setPeriodic(CHECK_MILLIS, tick -> senders.values().forEach(WebhookDeliveryWorker::check)));
+                        .setPeriodic(CHECK_MILLIS, tick -> workers.values().forEach(WebhookDeliveryWorker::check)));
     }
 
     void start() {
@@ -65,17 +65,17 @@ final class Dispatcher {
         boolean ofSender = Stream.of(
                         SubscriptionRowStore.CHECKPOINT, SubscriptionRowStore.PENDING, SubscriptionRowStore.ENDED)
                 .anyMatch(part::startsWith);
-        return !closed && !prefix.isEmpty() && !(ofSender && senders.containsKey(prefix));
+        return !closed && !prefix.isEmpty() && !(ofSender && workers.containsKey(prefix));
     }
 
     private void reload(String prefix) {
         SubscriptionRowStore rows = new SubscriptionRowStore(table, secret, prefix);
         if (rows.read(SubscriptionRowStore.DEFINITION).isPresent()) {
-            senders.computeIfAbsent(prefix, first -> new WebhookDeliveryWorker(shared, rows, this::saveSoon))
+            workers.computeIfAbsent(prefix, first -> new WebhookDeliveryWorker(shared, rows, this::saveSoon))
                     .reload();
             return;
         }
-        Optional.ofNullable(senders.remove(prefix)).ifPresent(WebhookDeliveryWorker::close);
+        Optional.ofNullable(workers.remove(prefix)).ifPresent(WebhookDeliveryWorker::close);
         if (rows.exists()) {
             LOG.atWarn()
                     .addKeyValue("subscription", rows.id())
@@ -88,11 +88,11 @@ final class Dispatcher {
     }
 
     private void send() {
-        senders.values().forEach(WebhookDeliveryWorker::send);
-        pending = senders.values().stream()
+        workers.values().forEach(WebhookDeliveryWorker::send);
+        pending = workers.values().stream()
                 .mapToInt(WebhookDeliveryWorker::pending)
                 .sum();
-        disabled = senders.values().stream()
+        disabled = workers.values().stream()
                 .filter(WebhookDeliveryWorker::isDisabled)
                 .count();
     }
@@ -117,7 +117,7 @@ final class Dispatcher {
         Map<String, Optional<byte[]>> transaction = new LinkedHashMap<>();
         orphanedKeys.forEach(key -> transaction.put(key, Optional.empty()));
         orphanedKeys.clear();
-        List<Runnable> afterCommit = senders.values().stream()
+        List<Runnable> afterCommit = workers.values().stream()
                 .map(sender -> sender.saveInto(transaction))
                 .toList();
         (transaction.isEmpty() ? Future.<Void>succeededFuture() : table.commit(transaction)).onSuccess(v -> {
@@ -142,7 +142,7 @@ final class Dispatcher {
     void close() {
         closed = true;
         timers.forEach(shared.vertx()::cancelTimer);
-        senders.values().forEach(WebhookDeliveryWorker::close);
-        senders.clear();
+        workers.values().forEach(WebhookDeliveryWorker::close);
+        workers.clear();
     }
 }

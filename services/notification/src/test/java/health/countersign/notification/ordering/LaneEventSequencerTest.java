@@ -41,12 +41,12 @@ class LaneEventSequencerTest {
     @ValueSource(longs = {1, 2, 3, 5, 8, 13, 21, 34})
     void orderIsIndependentOfTopicInterleaving(long seed) {
         LaneEventScript script = LaneEventScript.of(MEMBERS, seed, 25);
-        List<String> expected = story(SequencerDriver.of(script, 0));
+        List<String> expected = summarize(SequencerDriver.of(script, 0));
 
         for (int order = 1; order <= 20; order++) {
             SequencerDriver driver = SequencerDriver.of(script, order);
 
-            assertThat(story(driver)).isEqualTo(expected);
+            assertThat(summarize(driver)).isEqualTo(expected);
             byChange(driver).values().forEach(LaneEventSequencerTest::assertCausalOrder);
             assertThat(driver.emitted().stream().map(Notification::id)).doesNotHaveDuplicates();
             assertThat(driver.isDrained()).isTrue();
@@ -56,7 +56,7 @@ class LaneEventSequencerTest {
     @Test
     void emitsOutcomeWithDependenciesAtOnceAndDelaysOtherResponses() {
 
-        LaneEventSequencer sequencer = story();
+        LaneEventSequencer sequencer = newSequencer();
         Instant now = Instant.ofEpochSecond(100);
         sequencer.offer(
                 Topic.PROPOSALS, List.of(at(100, event(Topic.PROPOSALS, 0, eventFactory.submitted(proposal)))), 1);
@@ -80,7 +80,7 @@ class LaneEventSequencerTest {
     @Test
     void doesNotWaitForBrokerClockThatIsAhead() {
 
-        LaneEventSequencer sequencer = story();
+        LaneEventSequencer sequencer = newSequencer();
 
         sequencer.offer(
                 Topic.PROPOSALS, List.of(at(3_600, event(Topic.PROPOSALS, 0, eventFactory.submitted(proposal)))), 1);
@@ -94,7 +94,7 @@ class LaneEventSequencerTest {
 
         Proposal unknown = eventFactory.medical(0);
         Event other = eventFactory.submitted(eventFactory.medical(0));
-        LaneEventSequencer sequencer = story();
+        LaneEventSequencer sequencer = newSequencer();
         sequencer.offer(Topic.OUTCOMES, List.of(event(Topic.OUTCOMES, 0, expired(unknown))), 1);
         sequencer.offer(
                 Topic.PROPOSALS,
@@ -113,7 +113,7 @@ class LaneEventSequencerTest {
     @Test
     void responseWaitsForItsProposal() {
 
-        LaneEventSequencer sequencer = story();
+        LaneEventSequencer sequencer = newSequencer();
 
         sequencer.offer(
                 Topic.ANSWERS,
@@ -134,7 +134,7 @@ class LaneEventSequencerTest {
 
         Proposal unknown = eventFactory.medical(0);
         Proposal known = eventFactory.medical(0);
-        LaneEventSequencer sequencer = story();
+        LaneEventSequencer sequencer = newSequencer();
         sequencer.offer(Topic.PROPOSALS, List.of(event(Topic.PROPOSALS, 0, eventFactory.submitted(known))), 1);
         sequencer.offer(
                 Topic.ANSWERS,
@@ -156,7 +156,7 @@ class LaneEventSequencerTest {
     @Test
     void retainsOpenChangesHoweverManyFinish() {
 
-        LaneEventSequencer sequencer = story(1);
+        LaneEventSequencer sequencer = newSequencer(1);
         List<Proposal> proposals =
                 Stream.generate(() -> eventFactory.medical(0)).limit(3).toList();
         List<VerifiedEvent> submitted = new ArrayList<>();
@@ -184,7 +184,7 @@ class LaneEventSequencerTest {
         Proposal before = eventFactory.medical(0);
         Proposal ended = eventFactory.medical(0);
         Proposal open = eventFactory.medical(0);
-        LaneEventSequencer sequencer = story();
+        LaneEventSequencer sequencer = newSequencer();
         sequencer.cache().startMidLog();
         sequencer.offer(
                 Topic.PROPOSALS,
@@ -204,7 +204,7 @@ class LaneEventSequencerTest {
     @Test
     void ignoresSecondResponseOfAnOrganization() {
 
-        LaneEventSequencer sequencer = story();
+        LaneEventSequencer sequencer = newSequencer();
         sequencer.offer(Topic.PROPOSALS, List.of(event(Topic.PROPOSALS, 0, eventFactory.submitted(proposal))), 1);
 
         sequencer.offer(
@@ -241,11 +241,11 @@ class LaneEventSequencerTest {
         return emitted.notification().step();
     }
 
-    private static LaneEventSequencer story() {
-        return story(100);
+    private static LaneEventSequencer newSequencer() {
+        return newSequencer(100);
     }
 
-    private static LaneEventSequencer story(int past) {
+    private static LaneEventSequencer newSequencer(int past) {
         ChangeNotificationDeriver cache =
                 new ChangeNotificationDeriver(new ReasonCodeMessageCatalog(Map.of()), past, change -> Optional.empty());
         return new LaneEventSequencer(0, cache, new long[LifecycleTopics.TOPICS.size()], eventPosition -> false);
@@ -271,7 +271,7 @@ class LaneEventSequencerTest {
                         notification -> notification.change().subject().change()));
     }
 
-    private static List<String> story(SequencerDriver driver) {
+    private static List<String> summarize(SequencerDriver driver) {
         return driver.emitted().stream()
                 .map(notification -> notification.id() + notification.data())
                 .toList();

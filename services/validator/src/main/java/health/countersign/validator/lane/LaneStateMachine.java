@@ -174,7 +174,7 @@ public final class LaneStateMachine {
         }
         if (!AmendmentSignatureCounter.isValid(components.rules().epoch(), amendment, verifier)) {
             output.violation("amendment-invalid");
-        } else if (ProtocolFeature.supportedNames().containsAll(amendment.forms())) {
+        } else if (ProtocolFeature.supportedNames().containsAll(amendment.features())) {
             components.next().request(epochs.amendmentAfter(version).orElse(amendment));
             if (components.flight().assembled().isEmpty()) {
                 components.flight().end();

@@ -57,7 +57,7 @@ public record StreamsSettings(
         properties.put(StreamsConfig.NUM_STREAM_THREADS_CONFIG, threads);
         properties.put(StreamsConfig.NUM_STANDBY_REPLICAS_CONFIG, standbys);
         properties.put(StreamsConfig.REPLICATION_FACTOR_CONFIG, kafka.replication());
-        kafka.confirming()
+        kafka.minInSyncReplicas()
                 .ifPresent(replicas -> properties.put(StreamsConfig.topicPrefix("min.insync.replicas"), replicas));
         properties.put(StreamsConfig.COMMIT_INTERVAL_MS_CONFIG, commit.toMillis());
         // Set the size of the state store cache. The cache merges repeated updates of a key into one write per commit.

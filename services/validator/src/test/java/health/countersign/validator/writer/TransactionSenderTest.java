@@ -95,7 +95,7 @@ class TransactionSenderTest {
 
     @Test
     void unavailableNodeIsNotTreatedAsRefusal() throws Exception {
-        ledgerProxy.mode(FaultyLedgerProxy.Mode.SHUT);
+        ledgerProxy.mode(FaultyLedgerProxy.Mode.UNAVAILABLE);
 
         Future<Optional<LedgerRefused>> done = transactionSender.start();
         await().until(() -> ledgerProxy.intercepted() > 0);

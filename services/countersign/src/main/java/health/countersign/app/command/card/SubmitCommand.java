@@ -208,7 +208,9 @@ public final class SubmitCommand extends ServiceCommand {
      */
     private int sendAll(Console console, FhirFileContents records, boolean singleChange) {
         if (noWait || !bases.isEmpty()) {
-            throw CommandFailure.usage("--no-wait and --base can only be used if the input fits in a single change: one resource," + " or several resources of the same section");
+            throw CommandFailure.usage(
+                    "--no-wait and --base can only be used if the input fits in a single change: one resource,"
+                            + " or several resources of the same section");
         }
         boolean onlyCaller = spec.commandLine().getParseResult().hasMatchedOption("--as");
         FhirFileSubmitter submission = new FhirFileSubmitter(console, caller, onlyCaller, Duration.ofSeconds(seconds));

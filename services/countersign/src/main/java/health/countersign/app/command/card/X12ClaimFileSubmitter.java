@@ -11,7 +11,7 @@ import health.countersign.domain.ConsortiumDocument;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Section;
 import health.countersign.gateway.http.GatewayAddressFile;
-import health.countersign.gateway.x12.syntax.NormalizedInterchange;
+import health.countersign.gateway.x12.syntax.CleanedInterchangeText;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -45,7 +45,7 @@ record X12ClaimFileSubmitter(Console console, CallerOptions caller, Duration tim
         }
         try (InputStream bytes = Files.newInputStream(file)) {
             return file.toString().matches("(?i).*\\.(837[pi]?|x12|edi)")
-                    || NormalizedInterchange.looksLikeX12(bytes.readNBytes(FIRST_BYTES));
+                    || CleanedInterchangeText.looksLikeX12(bytes.readNBytes(FIRST_BYTES));
         } catch (IOException unreadable) {
             return false;
         }

@@ -153,7 +153,7 @@ final class DraftAmendmentCommand extends ConsortiumFileCommand {
     }
 
     private static boolean changesNothing(Epoch before, Amendment amendment) {
-        return amendment.forms().equals(before.features()) && amendment.equals(new AmendmentBuilder(before).build());
+        return amendment.features().equals(before.features()) && amendment.equals(new AmendmentBuilder(before).build());
     }
 
     private Optional<SignedMemberContacts> contactBundle(ConsortiumHistory history, Amendment amendment)
@@ -173,7 +173,8 @@ final class DraftAmendmentCommand extends ConsortiumFileCommand {
                 .organization(self)
                 .flatMap(member -> ring.of(member.keys()))
                 .orElseThrow(() -> CommandFailure.usage(
-                        ("cannot add a member: this requires the current keys of an existing member, and %s does" + " not contain them")
+                        ("cannot add a member: this requires the current keys of an existing member, and %s does"
+                                        + " not contain them")
                                 .formatted(files().keys(self))));
         return Optional.of(SignedMemberContacts.sign(amendment, self, all, keys.approval()));
     }

@@ -114,7 +114,7 @@ final class JoinCommand extends ConsortiumFileCommand {
                                     + " for the original file written by 'consortium amend'")
                             .formatted(amendment));
         }
-        if (!ProtocolFeature.supportedNames().containsAll(file.amendment().forms())) {
+        if (!ProtocolFeature.supportedNames().containsAll(file.amendment().features())) {
             throw CommandFailure.no("not signed: this program does not support all protocol features that the amendment"
                     + " enables. Upgrade it and try again");
         }

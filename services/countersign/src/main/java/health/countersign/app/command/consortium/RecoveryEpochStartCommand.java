@@ -94,7 +94,9 @@ final class RecoveryEpochStartCommand extends ConsortiumFileCommand {
         AmendmentFile chosen = agreed.stream()
                 .filter(file -> file.fingerprint().equalsIgnoreCase(fingerprint))
                 .findFirst()
-                .orElseThrow(() -> CommandFailure.no("not signed: none of the approved amendments has this fingerprint; run the command" + " without --fingerprint to list them"));
+                .orElseThrow(() -> CommandFailure.no(
+                        "not signed: none of the approved amendments has this fingerprint; run the command"
+                                + " without --fingerprint to list them"));
         RecoveryKeySigner keys = offline.keys(caller.directory().files(), caller.organization());
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
         while (!sealReadyLanes(console, service, keys, chosen)) {

@@ -146,7 +146,9 @@ public final class ConsortiumApiClient {
                 .getJsonArray("stranded");
         List<String> lines = new ArrayList<>();
         for (JsonObject section : ConsortiumStatusFormatter.objects(sections)) {
-            lines.add(("This amendment would block changes to section %s on %s, because the parties could no longer" + " write or approve them. Use 'countersign handover' to change the parties of these" + " cards:")
+            lines.add(("This amendment would block changes to section %s on %s, because the parties could no longer"
+                            + " write or approve them. Use 'countersign handover' to change the parties of these"
+                            + " cards:")
                     .formatted(
                             section.getString("section"),
                             ConsortiumStatusFormatter.count(section.getLong("count"), "card")));

@@ -175,7 +175,8 @@ public final class OutboundFeed {
             LOG.atWarn()
                     .addKeyValue("feed", mllpSender.name())
                     .addKeyValue("change", change)
-                    .log("the outbound HL7 v2 feed skipped a change that it could not fetch from the" + " organization's service; the change may be erased or inaccessible");
+                    .log("the outbound HL7 v2 feed skipped a change that it could not fetch from the"
+                            + " organization's service; the change may be erased or inaccessible");
             return Future.succeededFuture();
         });
     }

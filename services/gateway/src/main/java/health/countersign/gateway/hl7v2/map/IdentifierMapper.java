@@ -101,7 +101,7 @@ record IdentifierMapper(SenderDefaults defaults, Segment header) {
     }
 
     static boolean isPlaceholder(JsonNode identifier) {
-        return PlaceholderDetector.isIdentifier(
+        return PlaceholderDetector.isPlaceholderIdentifier(
                 identifier.path("system").asText(), identifier.path("value").asText());
     }
 

@@ -48,12 +48,12 @@ public final class InterchangeReader {
 
     /** Returns all interchanges of a file. Throws {@link X12Exception} if one of them cannot be read. */
     public static List<Interchange> read(byte[] file) {
-        return NormalizedInterchange.of(file).stream()
+        return CleanedInterchangeText.of(file).stream()
                 .map(text -> new InterchangeReader().read(text))
                 .toList();
     }
 
-    private Interchange read(NormalizedInterchange text) {
+    private Interchange read(CleanedInterchangeText text) {
         EDIInputFactory factory = EDIInputFactory.newFactory();
         factory.setProperty(EDIInputFactory.EDI_VALIDATE_CONTROL_CODE_VALUES, false);
         byte[] bytes = text.text().getBytes(StandardCharsets.UTF_8);

@@ -19,8 +19,8 @@ import org.junit.jupiter.api.extension.ParameterResolver;
  * JUnit extension that injects a {@link ProxiedConsortiumFixture}. The fixture is started once and shared by all test
  * classes. After each class, the extension reports a failure if any recorded response was not valid FHIR.
  */
-final class OrganizationsExtension implements ParameterResolver, AfterAllCallback {
-    private static final Namespace NAMESPACE = Namespace.create(OrganizationsExtension.class);
+final class ProxiedConsortiumExtension implements ParameterResolver, AfterAllCallback {
+    private static final Namespace NAMESPACE = Namespace.create(ProxiedConsortiumExtension.class);
 
     /** The resources that all test classes share. */
     private record SharedState(

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
  *
  * @param text the normalized text, with {@link #NO_REPETITION} in ISA11
  */
-public record NormalizedInterchange(Delimiters delimiters, String text) {
+public record CleanedInterchangeText(Delimiters delimiters, String text) {
     /**
      * The character that replaces the repetition separator (ISA11), so that the parser never splits an element into
      * repetitions. Some senders put a letter in ISA11, or use the separator inside names. The replacement is safe,
@@ -38,9 +38,9 @@ public record NormalizedInterchange(Delimiters delimiters, String text) {
     }
 
     /** Returns the interchanges of a file. There is always at least one. */
-    static List<NormalizedInterchange> of(byte[] file) {
+    static List<CleanedInterchangeText> of(byte[] file) {
         String all = decode(file).replace("\r\n", "\n").replace('\r', '\n');
-        List<NormalizedInterchange> texts = new ArrayList<>();
+        List<CleanedInterchangeText> texts = new ArrayList<>();
         int at = skipSpace(all, 0);
         do {
             Matcher header = ISA.matcher(all).region(at, all.length());
@@ -60,7 +60,7 @@ public record NormalizedInterchange(Delimiters delimiters, String text) {
      * Reads one X12 interchange from the file's text, normalizes it and adds it to {@code texts}. Returns the index in
      * the file's text at which the interchange ends.
      */
-    private static int read(String all, Matcher header, List<NormalizedInterchange> texts) {
+    private static int read(String all, Matcher header, List<CleanedInterchangeText> texts) {
         String[] fields = header.group(2).replace("\n", "").split(Pattern.quote(header.group(1)), -1);
         Delimiters delimiters = delimiters(header, fields[REPETITION]);
         String terminator = String.valueOf(delimiters.segment());
@@ -82,7 +82,7 @@ public record NormalizedInterchange(Delimiters delimiters, String text) {
                 text.append(whole).append(terminator);
             }
         }
-        texts.add(new NormalizedInterchange(delimiters, text.toString()));
+        texts.add(new CleanedInterchangeText(delimiters, text.toString()));
         return trailer.end();
     }
 

@@ -1,4 +1,4 @@
-package health.countersign.faults.judge;
+package health.countersign.faults.invariant;
 
 import com.amazon.corretto.crypto.provider.AmazonCorrettoCryptoProvider;
 import com.fasterxml.jackson.databind.JsonNode;

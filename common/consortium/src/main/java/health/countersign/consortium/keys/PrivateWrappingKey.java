@@ -14,21 +14,21 @@ import java.util.Optional;
 import org.bouncycastle.crypto.AsymmetricCipherKeyPair;
 
 /** An organization's private X25519 key, which decrypts the wraps that others encrypted to it. */
-public final class WrappingKey {
+public final class PrivateWrappingKey {
     private static final Signature UNSIGNED = Signature.of(new byte[64]);
 
     private final PublicKey publicKey;
     private final AsymmetricCipherKeyPair pair;
 
-    private WrappingKey(PublicKey publicKey, AsymmetricCipherKeyPair pair) {
+    private PrivateWrappingKey(PublicKey publicKey, AsymmetricCipherKeyPair pair) {
         this.publicKey = publicKey;
         this.pair = pair;
     }
 
     /** Creates a key from its 32 private bytes. */
-    public static WrappingKey of(byte[] privateKey) {
+    public static PrivateWrappingKey of(byte[] privateKey) {
         PublicKey publicKey = publicKey(privateKey);
-        return new WrappingKey(publicKey, Hpke.pair(privateKey, publicKey));
+        return new PrivateWrappingKey(publicKey, Hpke.pair(privateKey, publicKey));
     }
 
     private static PublicKey publicKey(byte[] privateKey) {

@@ -17,16 +17,16 @@ import java.util.function.UnaryOperator;
  * @param left whether the organization has left the consortium
  * @param names maps an organization id to its display name
  */
-public record OrganizationReadStatus(
+public record ReadAccessAndFreshness(
         Predicate<Section> reads, boolean behind, boolean left, UnaryOperator<String> names) {
     /** A status that allows reading every section. It is used to read back data that the caller has just written. */
-    public static final OrganizationReadStatus ALL =
-            new OrganizationReadStatus(section -> true, false, false, id -> id);
+    public static final ReadAccessAndFreshness ALL =
+            new ReadAccessAndFreshness(section -> true, false, false, id -> id);
 
     private static final String PROVENANCE = "Provenance";
 
-    public static OrganizationReadStatus of(LocalMember self, boolean behind) {
-        return new OrganizationReadStatus(
+    public static ReadAccessAndFreshness of(LocalMember self, boolean behind) {
+        return new ReadAccessAndFreshness(
                 self::reads,
                 behind,
                 self.hasLeft(),

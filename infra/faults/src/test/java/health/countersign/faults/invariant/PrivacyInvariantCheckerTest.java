@@ -1,9 +1,9 @@
-package health.countersign.faults.judge;
+package health.countersign.faults.invariant;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import health.countersign.faults.judge.LedgerLane.Change;
+import health.countersign.faults.invariant.LedgerLane.Change;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
-package health.countersign.faults.judge;
+package health.countersign.faults.invariant;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import health.countersign.faults.judge.LedgerLane.Change;
+import health.countersign.faults.invariant.LedgerLane.Change;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -77,7 +77,8 @@ final class PrivacyInvariantChecker {
         if (change != null && !change.concerns(organization)) {
             addViolation(
                     "I12",
-                    ("organization %s received an event for change %s, although it is not entitled to know about" + " that change")
+                    ("organization %s received an event for change %s, although it is not entitled to know about"
+                                    + " that change")
                             .formatted(organization, change.id()));
         }
     }

@@ -10,13 +10,13 @@ import health.countersign.domain.Section;
  * The Kafka record key of a request for missing keys or contents: the card, the section and the requesting
  * organization. Log compaction retains the last record for each key.
  */
-record KeyRequestKey(CardId card, Section section, OrganizationId reader) {
-    static KeyRequestKey of(KeyRequest request) {
-        return new KeyRequestKey(request.card(), request.section(), request.reader());
+record KeyRequestRecordKey(CardId card, Section section, OrganizationId reader) {
+    static KeyRequestRecordKey of(KeyRequest request) {
+        return new KeyRequestRecordKey(request.card(), request.section(), request.reader());
     }
 
-    static KeyRequestKey of(KeysGiven given) {
-        return new KeyRequestKey(
+    static KeyRequestRecordKey of(KeysGiven given) {
+        return new KeyRequestRecordKey(
                 given.section().card(),
                 given.section().section(),
                 given.section().reader());

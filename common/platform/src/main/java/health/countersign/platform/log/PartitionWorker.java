@@ -14,7 +14,7 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
  * Passes one lane's records to the handler in order, one batch at a time, and retries until each batch succeeds.
  * Confined to one Vert.x context.
  */
-final class RetryingPartitionDispatcher {
+final class PartitionWorker {
 
     /** A batch in progress, the offset that follows it, and its number of failures so far. */
     private record Attempt(List<FetchedRecord> batch, OffsetAndMetadata end, int failures) {
@@ -58,7 +58,7 @@ final class RetryingPartitionDispatcher {
     private long retryTimer = NO_TIMER;
     private Optional<OffsetAndMetadata> next = Optional.empty();
 
-    RetryingPartitionDispatcher(TopicLane lane, LaneHandler handler, RecordErrorHandler errorHandler, Vertx vertx) {
+    PartitionWorker(TopicLane lane, LaneHandler handler, RecordErrorHandler errorHandler, Vertx vertx) {
         this.lane = lane;
         this.handler = handler;
         this.errorHandler = errorHandler;

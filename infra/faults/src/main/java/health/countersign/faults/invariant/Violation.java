@@ -1,4 +1,4 @@
-package health.countersign.faults.judge;
+package health.countersign.faults.invariant;
 
 /** A violation of an invariant: the invariant's id and a description of the finding. */
 public record Violation(String invariant, String message) {

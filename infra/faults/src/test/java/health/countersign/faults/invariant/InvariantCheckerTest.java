@@ -1,4 +1,4 @@
-package health.countersign.faults.judge;
+package health.countersign.faults.invariant;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
