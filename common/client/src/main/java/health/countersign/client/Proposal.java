@@ -57,8 +57,8 @@ public record Proposal(
     }
 
     /**
-     * Returns a code that explains why the change was not committed, such as {@code stale} or {@code withdrawn}. If
-     * there is no such code, returns the state.
+     * Returns a code that explains why the change was not committed, such as {@code stale} or {@code withdrawn}. If the
+     * server sent no such code, returns {@link #state()} instead.
      */
     public String code() {
         return json.getJsonObject("outcome", new JsonObject()).getString("code", state);

@@ -13,11 +13,11 @@ import java.util.Optional;
  * @param parent the id of the lane's previous ledger transaction, whose output this one spends, as 64 lower-case hex
  *     digits
  * @param attempt counts the attempts to build a batch for this position, starting at 1
- * @param late refusals that arrived after the refused change was included in an earlier batch
+ * @param late refusals of changes in earlier batches; they arrived too late to be included in those batches
  * @param numbers the position of each change among the changes of its card; empty unless {@link
  *     ProtocolFeature#NUMBERS} is enabled
  * @param amendment a new version of the consortium document, which applies from the next transaction on. A batch with
- *     an amendment starts an epoch and contains nothing else
+ *     an amendment contains nothing else
  */
 public record Batch(
         ConsortiumVersion consortium,

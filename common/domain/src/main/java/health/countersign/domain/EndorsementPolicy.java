@@ -20,11 +20,11 @@ public sealed interface EndorsementPolicy {
     String text();
 
     /**
-     * Turns this policy into one that names only concrete organizations, for one card and author. Each role is replaced
-     * by the parties that have it, without duplicates and without the author.
+     * Replaces each role in this policy with the card's parties that have the role. Duplicates and the change's author
+     * are left out.
      *
      * @param roles the key is a party of the card, and the value is its roles
-     * @param author the organization to exclude; empty when resolving who must seal a batch, which has no author
+     * @param author the organization to exclude; empty for the policy on sealing batches, because a batch has no author
      * @throws UnsatisfiablePolicyException if no party has a required role, or too few organizations remain to reach a
      *     quorum such as "2 of"
      */
@@ -110,9 +110,10 @@ public sealed interface EndorsementPolicy {
     }
 
     /**
-     * The number of elements in a policy's list that must be satisfied: a fixed number, all or any.
+     * The quorum of a policy list, which says how many of the listed terms must be satisfied. It is written as {@code
+     * all}, {@code any} or a number such as {@code 2 of}.
      *
-     * @param needed the required number, or 0 for all elements
+     * @param needed the required number of terms; 0 stands for {@code all}
      */
     record Quorum(String text, int needed) {
         static final Quorum ALL = new Quorum("all", 0);

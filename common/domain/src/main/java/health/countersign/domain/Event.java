@@ -52,11 +52,11 @@ public sealed interface Event {
     record ApprovalRefused(Refusal refusal) implements Event {}
 
     /**
-     * The validator service asks for a clock tick on an idle lane. Its only clock is the timestamps of the Kafka
-     * records that it reads, so without a new record it cannot notice that a deadline has passed.
+     * The validator service asks for the current time on an idle lane.
      *
-     * <p>The tick must arrive on the topic of approvals and refusals, to which the validator does not write. A member
-     * therefore responds by writing {@link Ticked} to that topic.
+     * <p>The validator takes the time from the Kafka timestamps on the topic of approvals and refusals. Without a new
+     * record on that topic, it cannot notice that a deadline has passed. The validator does not write to that topic
+     * itself, so a member responds by writing a {@link Ticked} event there.
      */
     record TimeAsked(int lane) implements Event {}
 
@@ -126,8 +126,8 @@ public sealed interface Event {
     record KeysAsked(KeyRequest request) implements Event {}
 
     /**
-     * An organization sends a section's keys to another organization that requested them. The same Kafka record also
-     * carries the encrypted content of the change that created the keys.
+     * The response to a request for a section's keys. Keys are created as part of a change. The encrypted content of
+     * that change is sent in the same Kafka record as this event.
      */
     record KeysGiven(Wrap index, Wrap section) implements Event {}
 

@@ -10,8 +10,8 @@ public final class UnsatisfiablePolicyException extends IllegalArgumentException
     }
 
     /**
-     * Creates the exception for a policy under which a change could be approved although no approver can read its
-     * content.
+     * Creates the exception for a policy that allows blind approval: all required approvals could come from
+     * organizations that cannot read the change.
      */
     UnsatisfiablePolicyException(Section section, OrganizationId author) {
         super(("the endorsement policy of section %s is invalid: a change by %s could be approved entirely by"

@@ -42,8 +42,8 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
- * The FHIR write endpoints. Every request, even for a single resource, is processed as a Bundle. The response reports
- * the outcome of its changes.
+ * The FHIR write endpoints. Every request, even for a single resource, is processed as a Bundle. The Bundle is
+ * submitted as one or more changes, and the response reports their outcomes.
  */
 record FhirWriteApi(
         StoreExecutor store,
@@ -274,8 +274,9 @@ record FhirWriteApi(
     }
 
     /**
-     * Sends the response to a write, and then deletes the request's idempotency keys. If the client has disconnected,
-     * the keys are kept. The client's retry then gets the original changes instead of creating new ones.
+     * Sends the response to a write. Then deletes the request's idempotency keys, so that a later identical request
+     * counts as new. If the client has disconnected, the keys are kept, so that the client's retry does not write the
+     * data twice.
      */
     private Future<Void> send(RoutingContext context, WriteResult result, ApiResponse response) {
         boolean disconnected = context.response().closed();

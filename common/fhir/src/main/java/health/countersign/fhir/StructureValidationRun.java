@@ -21,8 +21,8 @@ final class StructureValidationRun {
     private final Map<String, TypeDefinition> structures;
     /**
      * The FHIR type definition for JSON fields such as {@code _given}, which hold the id and extensions of a primitive
-     * value. An object with nothing but an id is normally invalid. This type is the exception, because its value is in
-     * the sibling field, such as {@code given}.
+     * value. FHIR normally forbids an element that has only an id. {@code _given} is exempt, because the element's
+     * value is stored next to it in {@code given}.
      */
     private final TypeDefinition extensionsOfPrimitive;
 
@@ -114,8 +114,10 @@ final class StructureValidationRun {
     }
 
     /**
-     * Validates one JSON field. Returns the bit that marks the field's element as present. The caller collects these
-     * bits in a mask. Only required elements and choice elements have a bit; the result is 0 for all others.
+     * Validates one JSON field. The caller uses a bit mask to track which required elements and choice elements are
+     * present.
+     *
+     * @return the mask bit for this field's element, or 0 if the element is not tracked
      */
     private long checkProperty(
             JsonNode object, Map.Entry<String, JsonNode> property, TypeDefinition structure, ElementLocation location) {

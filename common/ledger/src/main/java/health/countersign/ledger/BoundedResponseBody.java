@@ -29,7 +29,7 @@ public final class BoundedResponseBody implements BodyStream<Buffer> {
 
     /**
      * Returns a codec that reads response bodies within the given limits. If a body exceeds a limit, the codec stops
-     * reading, and the request then times out.
+     * reading. The client's inactivity timeout then fails the request.
      *
      * @param maxDuration the maximum time from the start of the body to its end
      */

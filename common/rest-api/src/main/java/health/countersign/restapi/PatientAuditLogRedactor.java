@@ -6,20 +6,25 @@ import java.util.regex.Pattern;
 
 /**
  * Removes information about other people from an audit log entry before a patient sees it. A query about several
- * patients appears in the log of each of them. Its parameters and its free-text purpose can therefore name other
- * people. Redaction happens when the log is read, so that it also covers older entries.
+ * patients appears in each patient's log, so the query's parameters and free-text purpose can name other people.
+ * Entries are redacted on reading rather than on writing, so that existing entries are covered too.
  */
 final class PatientAuditLogRedactor {
     /**
-     * Matches the end of an audit log description, from the point where search terms begin. These terms can name other
-     * patients. They begin at a URL query string, at the first {@code name=value} pair, or after the leading word
-     * {@code trace}.
+     * Matches the search terms in an audit log description, because they can name other patients. The match extends to
+     * the end of the description, and starts at the first of:
+     *
+     * <ul>
+     *   <li>a URL query string
+     *   <li>a {@code name=value} pair
+     *   <li>the argument in a description of the form {@code trace ARGUMENT}
+     * </ul>
      */
     private static final Pattern QUERY = Pattern.compile("(\\?| [^ ?=]*=|(?<=^trace) ).*", Pattern.DOTALL);
 
     /**
-     * Matches the audit log descriptions of actions that concern only one card. The reason that a caller gave for such
-     * an action is about that card's patient, so the patient can see it unredacted.
+     * Matches the audit log descriptions of actions that concern only one card. Callers can give a free-text reason for
+     * an action. With only one card involved, the reason is about that card's patient and needs no redaction.
      */
     private static final Pattern SINGLE_CARD_ACTION = Pattern.compile(
             "(card|history|proposals?|reads|proof|lane|(no )?citation|emergency|erasure|withdrawal|refused"

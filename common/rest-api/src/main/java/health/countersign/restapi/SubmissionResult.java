@@ -24,9 +24,9 @@ import java.util.List;
  */
 record SubmissionResult(ApiResponse response, List<OutboxRecord> linked) {
     /**
-     * Applies a change of one card's parties to the patient's other (linked) cards as well, by signing an equivalent
-     * change for each. Does nothing for other kinds of change. Adds a warning to the response for each linked card that
-     * could not be included.
+     * Builds the result of a submission. If the submission adds or removes parties of a card, also signs an equivalent
+     * change for each linked card of the same patient. If that fails for a linked card, the response includes a
+     * warning.
      */
     static SubmissionResult withLinkedCards(
             LocalMember self, SqlSession session, Submitter submitter, Submission submission, OutboxRecord signed) {

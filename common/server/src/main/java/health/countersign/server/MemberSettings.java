@@ -56,10 +56,11 @@ public record MemberSettings(
     }
 
     /**
-     * The organization's ledger nodes, the preferred one first.
+     * The organization's ledger nodes. The preferred node is listed first.
      *
-     * @param apis addresses such as {@code http://localhost:9984}
-     * @param streams addresses such as {@code ws://localhost:9985}, in the same order
+     * @param apis the HTTP API URL of each node, such as {@code http://localhost:9984}
+     * @param streams the WebSocket URL of each node, such as {@code ws://localhost:9985}, in the same order as {@code
+     *     apis}
      * @param timeout the maximum time to wait for a node's response
      */
     public record LedgerNodes(

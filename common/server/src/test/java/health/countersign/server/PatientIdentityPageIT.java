@@ -21,8 +21,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests how the patient record page shows possible duplicates, links that need confirmation, and linked cards. The
- * clinic is not a party of any card.
+ * Tests how the patient record page shows possible duplicates, links that need confirmation, and linked cards. The test
+ * organization {@code clinic} starts without access to any card.
  */
 @LongRunning
 class PatientIdentityPageIT extends MemberApiTestBase {

@@ -26,8 +26,13 @@ class FullFileTest {
     Path directory;
 
     /**
-     * Runs in a process with a file size limit. Its arguments are a directory and the number of bytes by which each
-     * file grows per write.
+     * A program that writes to the store until it hits the file size limit of its process. It takes three arguments:
+     *
+     * <ol>
+     *   <li>the store's directory
+     *   <li>the number of bytes that each write adds to the audit log
+     *   <li>the number of bytes that each write adds to the read model
+     * </ol>
      */
     static final class Reader {
         private Reader() {}

@@ -147,8 +147,8 @@ class KilledStoreTest {
     }
 
     /**
-     * Simulates the first release writing to the database after a crash. That release ignores the write journal, which
-     * then cannot be replayed.
+     * Simulates a crash followed by a downgrade to Countersign's first release. That release modifies the database
+     * without reading the write journal. The journal then conflicts with the database and cannot be replayed.
      */
     @Test
     void rejectsReadModelChangedByEarlierVersionAfterCrash() throws Exception {

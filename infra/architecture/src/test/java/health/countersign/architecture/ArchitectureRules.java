@@ -288,8 +288,8 @@ final class ArchitectureRules {
     }
 
     /**
-     * Matches the classes that must not make blocking calls. Only the classes that run on Kafka's threads and the
-     * database class are exempt, because their blocking code never runs on an event loop.
+     * Matches the classes that must not make blocking calls. The only exemptions are {@code Database} and two classes
+     * that run on Kafka's threads. Their blocking code never runs on an event loop.
      */
     private static DescribedPredicate<JavaClass> mustNotBlock() {
         Set<String> blocking = Set.of(

@@ -42,7 +42,8 @@ public final class EmbeddedProgramRunner {
     }
 
     /**
-     * Waits for SIGTERM or SIGINT, and closes {@code running} before the JVM exits. No cleanup is needed after SIGKILL.
+     * Waits for SIGTERM or SIGINT, and closes {@code running} before the JVM exits. The programs also tolerate SIGKILL,
+     * which skips this step.
      */
     public static void awaitShutdown(AutoCloseable running) throws InterruptedException {
         CountDownLatch stopped = new CountDownLatch(1);

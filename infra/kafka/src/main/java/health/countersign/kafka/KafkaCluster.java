@@ -12,8 +12,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
 /**
- * A local cluster of one or three real brokers. Each is a separate process that outlives this one. A directory stores
- * their data, certificates and ports. All methods block, so never call them on an event loop.
+ * A local cluster of one or three real brokers. Each broker is a separate process that keeps running after this JVM
+ * exits. One directory stores the brokers' data, certificates and ports. All methods block, so never call them on an
+ * event loop.
  */
 public final class KafkaCluster {
     /** The superuser that creates topics and ACLs. */
@@ -83,8 +84,8 @@ public final class KafkaCluster {
     }
 
     /**
-     * Returns the properties for connecting as this principal, for {@code KafkaSettings.client}. Issues its certificate
-     * if needed.
+     * Returns the Kafka client properties that authenticate as the given principal, and issues the principal's
+     * certificate if needed. Use the result as the value of {@code KafkaSettings.client}.
      */
     public Map<String, String> clientSettings(Principal principal) {
         return authority.clientSettings(principal);

@@ -124,8 +124,8 @@ final class HelmInstallationFixture {
         Path agreement = Path.of(found("agreement.json").toURI());
         AmendmentSteps.run(
                 List.of("consortium", "init", files.directory().toString(), "--consortium", agreement.toString()));
-        // Delete the generated settings files, because the Helm chart creates its own. These files name local ports,
-        // which CLI commands would otherwise connect to.
+        // Delete the settings files that "consortium init" generated. They would make CLI commands connect to local
+        // ports. The Helm chart creates its own settings.
         try (Stream<Path> all = Files.walk(files.organizations())) {
             for (Path settings :
                     all.filter(file -> file.toString().endsWith(".yaml")).toList()) {

@@ -273,8 +273,8 @@ class InstallationIT {
     }
 
     /**
-     * Returns whether the test's proxy pod ({@code gate}) can connect to the service's port. Pods in that namespace
-     * should be able to reach only the API ports.
+     * Returns whether the test's proxy pod ({@code gate}) can connect to the service's port. The network policy should
+     * let this pod reach only the API ports.
      */
     private boolean reaches(String service, int port) {
         String connect = "import socket; socket.create_connection((%s, %d), 5)".formatted("\"" + service + "\"", port);

@@ -1,5 +1,5 @@
 /**
- * The evaluation build, which runs from a source checkout or the release archive. It contains the product, plus a
- * single-machine consortium for trying it out.
+ * A build of Countersign for trying out the product. It adds the ability to run a whole consortium on one machine. Run
+ * it from a source checkout or the release archive.
  */
 package health.countersign.lab;

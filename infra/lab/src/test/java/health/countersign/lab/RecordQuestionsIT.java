@@ -25,8 +25,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests that the patient record web page answers typical questions about the demo data, each for the kind of user who
- * would ask it.
+ * Tests that users, such as hospital or insurer staff, can answer their typical questions with the patient record web
+ * page. The tests use the demo data.
  */
 @LongRunning
 class RecordQuestionsIT {
@@ -144,8 +144,8 @@ class RecordQuestionsIT {
     }
 
     /**
-     * Navigates the browser to the card that the demo's attacks targeted. To find it, this method looks for the only
-     * card that has a payment and does not belong to the sample patient.
+     * Opens the card that the demo's simulated attacks targeted. Apart from the sample patient's card, it is the only
+     * card with a PaymentNotice.
      */
     private void openAttackedRecord(OrganizationId organization) throws Exception {
         String victim = null;

@@ -15,8 +15,8 @@ final class BundleResourceExtractor {
     private BundleResourceExtractor() {}
 
     /**
-     * Returns the resources by type and id, without the parts that a server may change: the id, {@code meta} and the
-     * reference targets.
+     * Returns a map from {@code Type/id} to the JSON of each resource in the Bundle. A server may rewrite the id,
+     * {@code meta} and reference targets, so these are stripped from the JSON.
      */
     static Map<String, String> normalizedResources(byte[] bundle) {
         Map<String, String> resources = new TreeMap<>();

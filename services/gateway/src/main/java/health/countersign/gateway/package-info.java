@@ -1,5 +1,5 @@
 /**
- * One organization's gateway for formats other than FHIR. It stores each message in a journal before acknowledging it,
- * and later delivers it to the organization's own FHIR server. It has no access to Kafka or the ledger.
+ * One organization's gateway for formats other than FHIR. Each message is stored in a journal, then acknowledged, and
+ * later delivered to the organization's own FHIR server. The gateway has no access to Kafka or the ledger.
  */
 package health.countersign.gateway;

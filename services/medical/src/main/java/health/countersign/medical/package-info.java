@@ -1,6 +1,6 @@
 /**
- * The service of a clinical organization, which owns the identity, medical and consent sections. It adds clinical
- * review rules and routes to the common member server. It does not depend on other services; they communicate only
- * through the event log.
+ * The service that a clinical organization runs. It is responsible for the identity, medical and consent sections of a
+ * card. It extends the common member server with clinical review rules and HTTP routes. It communicates with other
+ * services through the event log and does not depend on their code.
  */
 package health.countersign.medical;

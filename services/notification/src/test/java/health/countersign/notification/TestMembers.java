@@ -50,9 +50,10 @@ public record TestMembers(TestEpoch members) {
     }
 
     /**
-     * Returns the members after an amendment that all remaining and joining members have signed.
+     * Returns a copy of this test consortium with updated members and keys. All remaining and new members sign the
+     * update.
      *
-     * @param renewed the organizations that get new keys; any that is not yet a member joins as a hospital
+     * @param renewed the organizations that get new keys. A non-member in this set joins the consortium as a hospital.
      */
     public TestMembers amended(Set<OrganizationId> renewed, Set<OrganizationId> leaving, String sealPolicy) {
         TestAmendmentBuilder next = members.amend();

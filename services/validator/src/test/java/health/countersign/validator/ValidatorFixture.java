@@ -175,8 +175,8 @@ final class ValidatorFixture implements AutoCloseable {
     }
 
     /**
-     * Commits a competing batch at the same lane position as the given one, bypassing the validator. It contains only
-     * the given batch's first change.
+     * Bypasses the validator and commits a competing batch at the lane position that {@code drafted} was meant for. The
+     * competing batch contains only the first change of {@code drafted}.
      */
     void overtake(BatchDrafted drafted) {
         Batch batch = members.batch(drafted);

@@ -20,7 +20,10 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Chooses and validates each member's partners: the other members that become parties of the cards that it creates. */
+/**
+ * Chooses and validates the partners of each member. When a member creates a card, the member's partners become parties
+ * of that card.
+ */
 public final class DefaultCardPartiesAssigner {
     private final ConsortiumDocument document;
     private final Epoch epoch;
@@ -77,10 +80,10 @@ public final class DefaultCardPartiesAssigner {
     }
 
     /**
-     * Chooses a minimal set of partners with which the member {@code opener} shares its new cards.
+     * Chooses a minimal set of organizations with which {@code opener} shares its new cards.
      *
-     * <p>Each round adds one candidate from each list in {@code queues}, until every section has a writer and enough
-     * approvers. At worst, this adds all members. A final pass removes the partners that are not needed.
+     * <p>The method takes candidates from {@code queues} in round-robin order until every section has a writer and
+     * enough approvers. At worst, it takes all members. It then drops each candidate that turns out to be unnecessary.
      */
     private List<OrganizationId> minimalPartners(OrganizationId opener, List<List<OrganizationId>> queues) {
         Set<OrganizationId> chosen = document.sections().values().stream()
@@ -108,9 +111,9 @@ public final class DefaultCardPartiesAssigner {
     }
 
     /**
-     * Returns the sections that would be unusable on a card that {@code opener} creates and shares with {@code
-     * partners}. A section is unusable if these organizations include no writer or too few approvers for it. Sections
-     * that would be unusable even on a card shared with all members are left out.
+     * Returns the sections that would be unusable if {@code opener} shared a new card with {@code partners}. To be
+     * usable, a section needs a writer and enough approvers among these organizations. A section is reported only if
+     * adding more partners could make it usable.
      */
     public List<Section> blockedSections(OrganizationId opener, Collection<OrganizationId> partners) {
         Parties parties = parties(opener, partners);

@@ -28,16 +28,16 @@ public final class KeyRing {
     }
 
     /**
-     * Returns whether the organization has generated new keys by rotation. Such keys are not in the first version of
-     * the consortium document.
+     * Returns whether the organization has ever rotated its keys. If so, its keys may differ from the keys listed in
+     * the original consortium document.
      */
     public boolean hasRotatedKeys() {
         return rotated;
     }
 
     /**
-     * Returns the private keys that match a member's public approval, seal and wrapping keys, if available. Rereads the
-     * key files on a miss, because keys may have been added since startup.
+     * Returns the private keys that match the given public keys, if available. Keys may have been added since startup,
+     * so this method rereads the key files if it finds no match in memory.
      */
     public Optional<OrganizationKeys> of(Organization.Keys publicKeys) {
         return find(publicKeys).or(() -> {

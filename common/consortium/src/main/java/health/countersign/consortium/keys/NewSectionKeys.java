@@ -20,8 +20,8 @@ public record NewSectionKeys(SectionKeys keys, List<Wrap> wraps) {
 
     /**
      * Generates a new encryption key for a section, and wraps it for every party that is allowed to read the section.
-     * These parties also get a wrap of the section's index key, the secret from which the identifiers of touches are
-     * derived.
+     * These parties also get a wrap of the section's index key. The index key is used to hash resource names, so that
+     * touches do not reveal them.
      *
      * @param index the section's existing index key; if empty, a new one is generated
      */

@@ -20,8 +20,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Finds a patient's card by identifier, name or contained Patient. It searches the Patients in the current request and
- * those that have a card on this server.
+ * Finds a patient's card, given an identifier, a name or a contained Patient resource. The search covers both the
+ * Patients in the current request and the Patients stored on this server.
  */
 public final class SubjectPatientFinder {
     private static final String PATIENT = "Patient";
@@ -35,7 +35,7 @@ public final class SubjectPatientFinder {
     }
 
     /**
-     * A Patient that a search can match, with the card of that person.
+     * A Patient to consider in a search, together with the Patient's card.
      *
      * @param resource the stored resource; empty if the Patient comes from the current request
      */
@@ -86,9 +86,13 @@ public final class SubjectPatientFinder {
     }
 
     /**
-     * Returns whether the given Patient could be the same person as a Patient in the current request, possibly with
-     * updated details. Also returns true if the given Patient has no identifying data, or if the request has no
-     * Patients.
+     * Returns whether the given Patient is consistent with the current request. One of the following must be true:
+     *
+     * <ul>
+     *   <li>The request has a Patient who could be the same person, allowing for updated details.
+     *   <li>The request has no Patients.
+     *   <li>The given Patient has no identifying data.
+     * </ul>
      */
     boolean isCompatible(JsonNode patient) {
         return bundled.isEmpty()

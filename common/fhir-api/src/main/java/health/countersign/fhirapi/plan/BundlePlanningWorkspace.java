@@ -42,8 +42,8 @@ final class BundlePlanningWorkspace {
     }
 
     /**
-     * Returns a snapshot of all entries to plan. The Bundle's own entries come first. They are followed by copies, one
-     * for each additional card to which an entry is written.
+     * Returns a snapshot of all entries to plan. If an entry belongs on several cards, the list holds a copy of the
+     * entry for each extra card. These copies come after the Bundle's original entries.
      */
     List<EntryPlanState> all() {
         return List.copyOf(drafts);
@@ -61,8 +61,8 @@ final class BundlePlanningWorkspace {
     }
 
     /**
-     * Applies a planning step to each Bundle entry for which the planner has not yet decided whether to write it.
-     * Entries are visited in Bundle order.
+     * Applies a planning step to each undecided Bundle entry, in Bundle order. An entry is undecided until the planner
+     * has chosen to write or skip it.
      */
     void forEachUndecided(Consumer<EntryPlanState> step) {
         forEachUndecided(all(), step);
@@ -70,7 +70,8 @@ final class BundlePlanningWorkspace {
 
     /**
      * Applies a planning step to each Bundle entry that has no decision yet. In a batch Bundle, a failure becomes that
-     * entry's response and the others continue. In a transaction Bundle, it fails the whole request.
+     * entry's response and planning continues with the next entry. In a transaction Bundle, a failure aborts the whole
+     * request.
      */
     void forEachUndecided(List<EntryPlanState> all, Consumer<EntryPlanState> step) {
         for (EntryPlanState entryPlan : all) {
@@ -93,9 +94,9 @@ final class BundlePlanningWorkspace {
     }
 
     /**
-     * Returns the Bundle's entries, most recently updated first. If a Bundle has several versions of one resource, the
-     * latest is thus the one that is written. Entries are sorted by {@code meta.lastUpdated}; on a tie, the later
-     * position in the Bundle comes first.
+     * Returns the Bundle's entries sorted by {@code meta.lastUpdated}, newest first. On a tie, the later entry in the
+     * Bundle comes first. The order matters if a Bundle has several versions of one resource, because the planner
+     * writes only the first version that it sees.
      */
     List<EntryPlanState> latestFirst() {
         List<EntryPlanState> latestFirst = new ArrayList<>(drafts);
@@ -122,8 +123,8 @@ final class BundlePlanningWorkspace {
     }
 
     /**
-     * Finds the stored resource that a reference points to. During a file import, an id that is not globally unique is
-     * looked up only on the card into which the file is imported.
+     * Finds the stored resource that a reference points to. Imported files can use ids such as {@code 1}, which are not
+     * globally unique. Such an id is looked up only on the import's target card.
      */
     Optional<StoredResource> findStored(FhirReference reference) {
         Sender sender = bundle.sender();

@@ -13,16 +13,16 @@ import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
- * The decision whether and where to write one entry of a Bundle. It is stored while the Bundle's changes are in
- * progress, so that a repeated request gets the same plan.
+ * The decision whether and where to write one entry of a Bundle. The decision is stored while the Bundle is being
+ * written, so that a retried request can reuse it.
  *
  * @param name the entry's logical id; empty for a request that writes nothing
  * @param card the card to which the entry is written; empty if it is not written
  * @param opens whether the entry creates that card
  * @param base the version that the entry replaces
  * @param response the response, if nothing is written
- * @param sameAs the index of the Bundle entry that this entry duplicates. A duplicate either reuses that entry's
- *     response, or writes the same resource to an additional card
+ * @param sameAs the index of the Bundle entry that this entry duplicates. The duplicate either gets the same response
+ *     as the original, or writes the same resource to an additional card
  */
 public record EntryDecision(
         String name,
@@ -37,7 +37,7 @@ public record EntryDecision(
 
     /**
      * Creates the decision to write a Bundle entry to the given card. If the resource already exists, the entry
-     * replaces the latest version that this organization knows.
+     * replaces the latest version in the local database.
      */
     static EntryDecision written(String name, CardId card, boolean opens) {
         return new EntryDecision(

@@ -47,13 +47,13 @@ final class LegacyEntryMatcher {
     }
 
     /**
-     * Returns the stored resources that could be earlier versions of a Bundle entry. A resource qualifies if it shares
-     * any of the following with the entry:
+     * Returns the stored resources that could be earlier versions of a Bundle entry. The resource and the entry must
+     * have one of the following:
      *
      * <ul>
-     *   <li>its content
-     *   <li>an identifier and its code
-     *   <li>its id and its date
+     *   <li>the same content
+     *   <li>a common identifier and the same code
+     *   <li>the same id and the same date
      * </ul>
      */
     Stream<StoredResource> candidates(SourceResourceIdentity source, JsonNode entry) {

@@ -29,8 +29,8 @@ public record MatchSearch(SqlSession session, ReadAccessAndFreshness visibility,
     /** Returns a searchset Bundle with one Patient for each matching person, best match first. */
     public FhirReader.Page run(MatchRequest request) {
         visibility.require(PATIENT);
-        // Get the warnings that apply to every Patient search, such as the warning that the database lags behind the
-        // ledger. The empty id matches no Patient, so the result has no warnings about a specific Patient.
+        // Pass an empty Patient id to get only the general warnings, such as the warning that the database lags behind
+        // the ledger.
         List<SearchWarning> warnings = new ArrayList<>(new SearchWarningFinder(session, visibility).of(PATIENT, ""));
         List<Person> people = new PersonMatchFinder(session)
                 .find(request.wanted()).stream()

@@ -41,8 +41,8 @@ public record ResourceSearch(
      *
      * @param next the cursor of the next page; empty if there are no more matches
      * @param total the number of matches on all pages, if known
-     * @param countedCards for the access audit log, the cards of resources that were counted but not returned; an empty
-     *     set if there are too many
+     * @param countedCards the cards to record in the access audit log if the search returns only a count; empty if the
+     *     number of cards exceeds the maximum page size
      * @param scope the cards and conditions that the search used
      */
     public record SearchResult(
@@ -74,7 +74,7 @@ public record ResourceSearch(
      * Describes which cards a search covered and which conditions it applied.
      *
      * @param cards the cards to which the search is limited, for example by a {@code patient} parameter; empty if the
-     *     search identifies no known card
+     *     search has no such limit or names only unknown patients
      */
     record Scope(Set<CardId> cards, Predicate<StoredResource> filters, ChainedSearch.ChainResult chainResult) {
         Scope(Set<CardId> cards, Predicate<StoredResource> filters) {
@@ -103,8 +103,8 @@ public record ResourceSearch(
     /**
      * Compiles the conditions of a query to predicates, and calls {@code finder} to run the search.
      *
-     * @param finder runs the search. Its first argument is the cards to which the search is limited, or empty if they
-     *     are not known. Its second argument is the predicates.
+     * @param finder takes the cards to search and the predicates. The first argument is empty if the search is not
+     *     limited to specific cards.
      */
     private SearchResult find(
             SearchQuery query, BiFunction<Optional<Set<CardId>>, List<SearchPredicate>, SearchResult> finder) {
@@ -260,9 +260,9 @@ public record ResourceSearch(
     }
 
     /**
-     * Returns the cards to record in the access audit log for a search that returns only a count. These are the cards
-     * of the counted resources, because a count over a few patients discloses information about each of them. Returns
-     * an empty set if there are more cards than the maximum page size.
+     * Returns the cards to record in the access audit log for a count-only search. A count over a few patients
+     * discloses information about each patient, so their cards are recorded. A count over many patients is exempt: the
+     * result is empty if the number of cards exceeds the maximum page size.
      */
     private static Set<CardId> countedCards(List<Match> matches, PageRequest page) {
         Set<CardId> cards = page.count() > 0

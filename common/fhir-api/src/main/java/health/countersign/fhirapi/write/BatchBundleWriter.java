@@ -43,8 +43,8 @@ final class BatchBundleWriter {
     private record SubmittedGroup(List<Integer> indexes, ChangeId change) {}
 
     /**
-     * Submits one change for each group of entries and waits for all outcomes. It then repeats this for the entries
-     * that must be submitted again.
+     * Submits one change for each group of entries and waits for all outcomes. If a change fails, any of its entries
+     * that can still succeed are submitted in another round.
      */
     Future<Completion> write(List<List<Integer>> groups) {
         List<SubmittedGroup> sent = new ArrayList<>();
@@ -97,8 +97,9 @@ final class BatchBundleWriter {
     }
 
     /**
-     * Waits for the outcome of a concurrent request's change, and then resubmits this request's Bundle entry. This
-     * keeps two conditional writes with the same search criteria from both creating the resource.
+     * Waits for the outcome of the change {@code other}, and then resubmits this request's Bundle entry. {@code other}
+     * comes from a concurrent conditional write with the same search criteria. Without the wait, both requests could
+     * create the resource.
      */
     private Future<Void> submitAfter(ChangeId other, List<Integer> group, List<SubmittedGroup> sent) {
         return writer.follow(other, bundle.sender().deadline()).compose(outcome -> {

@@ -17,9 +17,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Links duplicate cards, which arise when two organizations register the same patient concurrently. The organization
- * that created the second card proposes the link on both cards. If someone later removes the link, it is not proposed
- * again. This class runs as a periodic task, which also keeps the Consents of linked cards in sync.
+ * A periodic task that links duplicate cards and keeps their Consents in sync. Duplicates arise when two organizations
+ * register the same patient concurrently. The creator of the newer card then proposes a link from each card to the
+ * other. If someone later removes a link, the task does not restore it.
  */
 public record DuplicateCardLinker(LocalMember self, StoreExecutor store, Submitter submitter, ConsentCopier consents) {
     private static final int BATCH_SIZE = 200;

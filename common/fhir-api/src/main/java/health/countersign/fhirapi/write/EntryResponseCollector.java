@@ -26,8 +26,8 @@ final class EntryResponseCollector {
     private final BundleResponseEntryBuilder responses;
     private final Map<Integer, ObjectNode> results = new HashMap<>();
     /**
-     * The cards that could not be created. The key is a card id. The value is the error response for that card's
-     * remaining Bundle entries.
+     * The error response for each card whose creation failed. All further Bundle entries for such a card get this
+     * response.
      */
     private final Map<CardId, ObjectNode> failedCards = new HashMap<>();
 
@@ -50,7 +50,7 @@ final class EntryResponseCollector {
     }
 
     /**
-     * Gives the listed Bundle entries an error response if their card could not be created. Returns true if the entries
+     * Refuses the given Bundle entries if an earlier attempt to create their card failed. Returns whether the entries
      * were refused.
      */
     boolean refuseIfCardFailed(List<Integer> group) {
@@ -62,8 +62,8 @@ final class EntryResponseCollector {
     }
 
     /**
-     * Records an error response for these entries. If the error is retryable, the Bundle is marked as unfinished, so
-     * that a retry completes the remaining work.
+     * Records an error response for the given Bundle entries. A retryable error also marks the Bundle as unfinished.
+     * The client can then resend the Bundle to write the missing entries.
      */
     void refuse(List<Integer> group, Problem problem) {
         undecided |= problem.retryable();
@@ -81,8 +81,8 @@ final class EntryResponseCollector {
     }
 
     /**
-     * Records that the change with these entries is still pending. A retry of the same Bundle waits for that change
-     * again.
+     * Gives the listed Bundle entries a response saying that their change is still pending. If the client resends the
+     * Bundle, the server resumes waiting for the same change.
      */
     void markUndecided(List<Integer> indexes, ChangeId change) {
         undecided = true;
@@ -116,9 +116,11 @@ final class EntryResponseCollector {
     }
 
     /**
-     * Returns the resource version that was written for a Bundle entry. The version is normally looked up by type and
-     * id. A single-resource request simply takes the only version, because an older Countersign release might have
-     * stored the resource under an id other than the expected one.
+     * Returns the resource version that was written for a Bundle entry. The version is normally looked up in {@code
+     * all} by type and id.
+     *
+     * <p>That lookup can miss if an older Countersign release stored the resource under a different id. A
+     * single-resource request therefore skips the lookup and takes the only element of {@code all}.
      */
     private WrittenVersion version(int index, Map<String, WrittenVersion> all) {
         return isSingle()

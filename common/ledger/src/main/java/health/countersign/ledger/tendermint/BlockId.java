@@ -22,8 +22,8 @@ record BlockId(String hash, long parts, String partsHash) {
     }
 
     /**
-     * Encodes this id as it appears in a block header. In this encoding, the field {@code parts} comes before {@code
-     * partsHash}.
+     * Encodes this id as it appears in a block header. Unlike {@link #canonical}, this encoding puts {@code parts}
+     * before {@code partsHash}.
      */
     byte[] encoded() {
         byte[] header =
@@ -32,8 +32,8 @@ record BlockId(String hash, long parts, String partsHash) {
     }
 
     /**
-     * Encodes this id as it appears in a signed vote (Tendermint's CanonicalBlockID). In this encoding, the field
-     * {@code partsHash} comes before {@code parts}.
+     * Encodes this id as it appears in a signed vote (Tendermint's CanonicalBlockID). Unlike {@link #encoded}, this
+     * encoding puts {@code partsHash} before {@code parts}.
      */
     byte[] canonical() {
         byte[] header =

@@ -101,7 +101,8 @@ public final class AttachmentDownloader {
     }
 
     /**
-     * Starts downloading immediately if, since the previous call, a review has begun to wait for an attachment file.
+     * Starts downloading immediately if the reviewer needs new attachment files. Does nothing if the reviewer has
+     * requested no files since the previous call.
      */
     public void fetchForReviewer() {
         if (reviewer.pollFilesNeeded()) {

@@ -20,8 +20,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Decides which organizations may receive a committed change of a card. These are the parties that the change names,
- * and organizations that gained access later as new parties or by the patient's consent.
+ * Decides which organizations may receive a committed change of a card. The parties listed in the change's header may
+ * receive the change. So may organizations that gained access later, by becoming a party or through the patient's
+ * consent.
  */
 public record HistoryAccessPolicy(LocalMember self, SqlSession session, CardId card) {
 

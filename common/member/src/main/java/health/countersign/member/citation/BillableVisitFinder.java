@@ -29,7 +29,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Finds the Encounters of a patient that a bill may refer to. It runs at an organization that can read those
+ * Finds a patient's billable Encounters in the local database. Use it only at an organization that is allowed to read
  * Encounters.
  */
 public record BillableVisitFinder(LocalMember self, SqlSession session) {

@@ -74,9 +74,9 @@ public final class ClaimCitationCollector {
     }
 
     /**
-     * Adds a citation to the submission for each billed clinical entry, as proof that the entry was committed. If this
-     * organization is not allowed to write claims, the submission will be rejected anyway, so no other organization is
-     * asked for citations.
+     * Completes a submitted claim with proof that each billed clinical entry was committed. The proofs may have to be
+     * requested from other organizations. These requests are skipped if this organization is not allowed to write
+     * claims, because the submission will be rejected anyway.
      *
      * @param purpose the caller's stated purpose of use, which the queried organizations record
      */
@@ -101,8 +101,8 @@ public final class ClaimCitationCollector {
     }
 
     /**
-     * Returns the patient's visits that match a billing query. They come from the first responding organization that
-     * can read Encounters.
+     * Returns the patient's visits that match a billing query. Asks the organizations that wrote the card's medical
+     * data, one by one, and returns the first successful response.
      */
     public Future<List<BillableVisit>> visits(CardId card, BillableVisitQuery query, Optional<String> purpose) {
         return store.read(session -> authors(session, card)).compose(authors -> {
@@ -124,9 +124,9 @@ public final class ClaimCitationCollector {
     }
 
     /**
-     * Builds a citation for each referenced entry from this organization's own data. A citation proves that an entry
-     * was committed, so uncommitted entries are skipped. The claim's reviewers decide whether to accept it without
-     * those citations.
+     * Builds a citation for each referenced entry from the local database. A citation proves that an entry was
+     * committed, so uncommitted entries are skipped. Reviewers later decide whether to accept a claim with missing
+     * citations.
      */
     private List<Citation> citeLocally(SqlSession session, CardId card, Set<FhirReference> references) {
         EntryTable entries = new EntryTable(session);
@@ -139,8 +139,10 @@ public final class ClaimCitationCollector {
     }
 
     /**
-     * The JSON pointer at which a claim first references a clinical entry, and the Encounter for which that entry is
-     * billed.
+     * A claim's reference to a clinical entry.
+     *
+     * @param pointer the JSON pointer to the first occurrence of the reference
+     * @param visit the Encounter for which the entry is billed
      */
     private record CareReference(String pointer, Optional<FhirReference> visit) {}
 
@@ -200,8 +202,8 @@ public final class ClaimCitationCollector {
     }
 
     /**
-     * Asks one organization after another for proof of a clinical entry, until one is available. Returns that
-     * organization's response, or the last failure if none is available.
+     * Requests proof that a clinical entry was committed. If an organization is unavailable, tries the next
+     * organization. Returns the last failure if all organizations are unavailable.
      */
     private Future<Optional<CitationResponse>> ask(
             Iterator<OrganizationId> remaining, Query query, Optional<CitationResponse> last) {

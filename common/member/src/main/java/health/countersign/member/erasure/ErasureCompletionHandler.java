@@ -18,9 +18,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Completes erasures: deletes attachment files, rewrites the store's files, and then signs a receipt (a confirmation of
- * the deletion). It also stores the receipts of all organizations that held the data. Confined to the organization's
- * event loop.
+ * Completes erasures. It deletes the attachment files and rewrites the database files, so that no erased data remains
+ * on disk. It then signs a receipt that confirms the deletion. It also stores the receipts from the other organizations
+ * that held the data. Confined to the organization's event loop.
  */
 public final class ErasureCompletionHandler {
 
@@ -79,8 +79,8 @@ public final class ErasureCompletionHandler {
     }
 
     /**
-     * Removes erased data from the attachment storage and the database files. Returns whether any erasure was waiting
-     * for this step.
+     * Removes erased data from the attachment storage and the database files. Returns false if there were no new
+     * erasures to process.
      */
     private Future<Boolean> scrub() {
         return store.readCommitted(session -> new ErasureTable(session).unscrubbed())

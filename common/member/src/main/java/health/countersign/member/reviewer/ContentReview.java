@@ -65,9 +65,11 @@ record ContentReview(LocalMember self, RuleSet rules, SqlSession session, Parsed
     }
 
     /**
-     * Translates the touches in a change's header back to readable names, such as {@code Type/id}. Each name is mapped
-     * to the version that the author saw, if any. Returns empty if the touches do not exactly match the items in the
-     * change's content.
+     * Finds the name, such as {@code Type/id}, of each item that a change touches. The header holds only hashes of the
+     * names, so this method hashes the names in the decrypted content and matches the results against the header.
+     *
+     * @return a map from each name to the version that the change replaces, if any; empty if the header and the content
+     *     list different items
      */
     private static Optional<Map<String, Optional<ChangeId>>> touchedNames(Header header, Opened opened) {
         Map<TouchKey, String> names = new HashMap<>();

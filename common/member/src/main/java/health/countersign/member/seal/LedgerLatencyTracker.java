@@ -5,8 +5,8 @@ import java.util.Map;
 import java.util.function.LongSupplier;
 
 /**
- * Moving average of the ledger's latency, from this organization's seal of a batch until the batch arrives from the
- * ledger. It is largely independent of the number of queued changes.
+ * Tracks the moving average of the ledger's latency. A measurement starts when this organization seals a batch, and
+ * ends when the committed batch arrives from the ledger. This latency hardly depends on how many changes are queued.
  */
 final class LedgerLatencyTracker {
     /** Each new measurement has a weight of 1/8 in the moving average, so one slow batch has little effect. */

@@ -52,9 +52,9 @@ public record ErasedDataCheck(SqlSession session) {
     }
 
     /**
-     * Returns whether writing a Patient resource would bring back a person whose whole card was erased. If the person
-     * has since registered again, new Patient resources are allowed on the new card. A Patient resource that was on the
-     * erased card is never allowed.
+     * Returns whether writing a Patient resource would undo the erasure of a whole card. This is the case if the erased
+     * card held the same resource. It is also the case if the resource describes the same person, unless that person
+     * has registered again and the write goes to the new card.
      */
     private static boolean isErasedPatient(JsonNode patient, Set<CardId> related, ErasedDataRegistry tombstones) {
         return Stream.concat(

@@ -11,8 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The cards in which nobody could write to the given section anymore if a proposed amendment to the consortium document
- * were adopted.
+ * The cards that a proposed amendment to the consortium document would block. After the amendment, no organization
+ * could write to {@code section} on these cards.
  *
  * @param count the number of such cards in the whole consortium
  * @param cards the affected cards that have this organization as a party, up to a fixed limit
@@ -25,7 +25,8 @@ public record CardsBlockedByAmendment(Section section, long count, List<CardId> 
     }
 
     /**
-     * Finds the cards that could no longer be changed in the new epoch. Returns one result for each affected section.
+     * Finds the cards on which a section is writable before the amendment but not after it. Returns one result for each
+     * affected section.
      */
     public static List<CardsBlockedByAmendment> of(SqlSession session, OrganizationId self, Epoch before, Epoch after) {
         CardTable parties = new CardTable(session);

@@ -24,8 +24,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Follows all lanes on the organization's own ledger node. It applies each new transaction, and then signs the proposed
- * batches that were waiting for it.
+ * Follows all lanes on the organization's own ledger node, and applies each new transaction to the local database. The
+ * organization can seal a batch only after applying the preceding transaction, so this class also triggers the sealing
+ * of waiting batches.
  */
 public final class LedgerFollowerService {
     private static final long CATCH_UP_MILLIS = 600_000;
@@ -56,8 +57,8 @@ public final class LedgerFollowerService {
     }
 
     /**
-     * Starts following the ledger. The future succeeds when all current transactions are applied. It succeeds
-     * immediately if the ledger is unavailable, because the rest of the service need not wait for it.
+     * Starts following the ledger. The future succeeds when all existing transactions have been applied. If the ledger
+     * is unavailable, the future succeeds immediately, so that the rest of the service can start.
      */
     public Future<Void> start(EpochListener epochs) {
         return memberContext

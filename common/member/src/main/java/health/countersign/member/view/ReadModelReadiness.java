@@ -40,8 +40,8 @@ public final class ReadModelReadiness {
     }
 
     /**
-     * The progress of reading a data source (Kafka or the ledger) after startup. The source is still being read, is
-     * unavailable, or has delivered everything that it held at startup.
+     * Whether the service has caught up with a data source, either Kafka or the ledger. {@code READ} means that the
+     * service has read everything that the source held at startup.
      */
     private enum SourceState {
         NOT_READ,
@@ -66,8 +66,8 @@ public final class ReadModelReadiness {
 
     /**
      * Starts checking periodically whether the local database has caught up with its data sources, Kafka and the
-     * ledger. The future succeeds when the database can serve queries. It fails if the access audit log is missing,
-     * because no reads are allowed then.
+     * ledger. The future succeeds when the database can serve queries. Queries must be audited, so the future fails if
+     * the access audit log is missing.
      *
      * @param checks maps a source's name to a check of whether the database has caught up with that source. A check
      *     fails or is slow while its source is unavailable.
@@ -91,8 +91,8 @@ public final class ReadModelReadiness {
     }
 
     /**
-     * Returns the names of the data sources that are unavailable and have not been read since startup, such as {@code
-     * log} for Kafka.
+     * Returns the names of the data sources whose outage keeps the service from catching up after startup. Kafka is
+     * reported under the name {@code log}.
      */
     public List<String> unavailableSources() {
         return sources.entrySet().stream()
@@ -119,9 +119,10 @@ public final class ReadModelReadiness {
 
     /**
      * Checks that the access audit log has not been lost or replaced. If the ledger shows activity by this
-     * organization, the service has run before and must already have an audit log. The check must run before the
-     * service signs or writes anything. Otherwise a new service would find its own activity on the ledger and report
-     * its log as lost.
+     * organization, the service has run before and must already have an audit log.
+     *
+     * <p>Run this check before the service signs or writes anything. Otherwise a service on its first run would mistake
+     * its own writes for evidence of an earlier run.
      */
     private Future<Boolean> checkAuditLog() {
         return store.write(session -> new MissingAuditLogCheck(session).confirm(self))

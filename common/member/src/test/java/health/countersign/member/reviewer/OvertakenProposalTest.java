@@ -27,7 +27,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests what happens to pending proposals and their reviews when a new epoch begins or the card's parties change. */
+/**
+ * Tests what happens to pending proposals and their reviews when the consortium document is amended or the card's
+ * parties change.
+ */
 class OvertakenProposalTest extends InMemoryConsortiumTestBase {
 
     private CardId card;

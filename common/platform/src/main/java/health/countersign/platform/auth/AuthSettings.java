@@ -35,16 +35,17 @@ public record AuthSettings(String audience, Map<String, Issuer> issuers, Optiona
      *
      * @param issuer the exact {@code iss} claim
      * @param jwks the file with its public keys (RFC 7517); an alternative to {@code jwksUri}
-     * @param jwksUri the URL of its public keys, named as in OpenID Connect Discovery
+     * @param jwksUri the URL of its public keys ({@code jwks_uri} in OpenID Connect Discovery)
      * @param organizations the organizations for which it may issue tokens; empty for a local issuer that serves all
-     * @param organization the only organization for which it issues tokens, regardless of their claims
+     *     organizations
+     * @param organization if set, every token from this issuer is attributed to this organization
      * @param organizationClaim the claim that names the organization; ignored if {@code organization} is set
-     * @param audience the audience of its tokens, if it differs from the service's; Microsoft Entra ID has its own
-     *     names for APIs
+     * @param audience overrides the required {@code aud} claim, for issuers that choose their own value, such as
+     *     Microsoft Entra ID
      * @param maxLifetime the maximum lifetime of its tokens; Entra ID tokens live for 60 to 90 minutes
      * @param smart the details of this issuer that the service publishes to SMART apps
-     * @param scopeClaim the only claim from which scopes are read. Entra ID grants {@code scp} per application, so only
-     *     {@code roles} distinguishes its users.
+     * @param scopeClaim the only claim from which scopes are read. In Entra ID, all users of an application get the
+     *     same {@code scp} claim, so use {@code roles} for per-user permissions.
      */
     public record Issuer(
             String issuer,

@@ -51,8 +51,8 @@ public final class CrossOrganizationHttpClient {
     }
 
     /**
-     * Sends a GET request to another organization's service, whose URL must be known. If there is no response, the
-     * failure's message gives the reason.
+     * Sends a GET request to another organization's service. Call this method only if {@link #hasEndpoint} returns
+     * true. If no response arrives, the future fails with a message that explains why.
      *
      * @param path the path and query, such as {@code /v1/cards}
      */
@@ -61,8 +61,8 @@ public final class CrossOrganizationHttpClient {
     }
 
     /**
-     * Sends a POST request with a JSON body to another organization's service, whose URL must be known. Fails in the
-     * same way as {@link #get}.
+     * Sends a POST request with a JSON body to another organization's service. The precondition and the failures are
+     * the same as for {@link #get}.
      */
     public Future<Reply> post(OrganizationId service, String path, Buffer json) {
         return send(
@@ -72,8 +72,8 @@ public final class CrossOrganizationHttpClient {
     }
 
     /**
-     * Downloads a 200 response from another organization's service, whose URL must be known. The body is streamed to
-     * the given reader, which must limit its size.
+     * Downloads data from another organization's service. If the status is 200, the body is streamed to {@code reader}.
+     * The reader must enforce a size limit. Call this method only if {@link #hasEndpoint} returns true.
      */
     public Future<Void> download(
             OrganizationId service, String path, Function<ReadStream<Buffer>, Future<Void>> reader) {

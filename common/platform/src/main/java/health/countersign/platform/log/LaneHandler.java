@@ -3,9 +3,9 @@ package health.countersign.platform.log;
 import io.vertx.core.Future;
 
 /**
- * Processes records from the event log. It is called on the context that opened the reader or consumer. Each lane has
- * one batch in progress at a time, and different lanes run concurrently. Records may be redelivered after a crash or a
- * failure.
+ * Processes records from the event log. The handler runs on the Vert.x context that opened the reader or consumer. Each
+ * lane has one batch in progress at a time, and different lanes run concurrently. Records may be redelivered after a
+ * crash or a failure.
  */
 @FunctionalInterface
 public interface LaneHandler {

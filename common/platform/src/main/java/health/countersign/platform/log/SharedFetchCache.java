@@ -24,9 +24,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Fetches and decodes the newest Kafka records once for all consumers of this process. It caches a range of recent
- * offsets for each lane; consumers fetch older records themselves. It runs only while there are at least two consumers.
- * This class is thread-safe.
+ * Fetches and decodes the newest Kafka records once for all consumers of this process. Consumers fetch older records
+ * from Kafka themselves. The cache is active only while at least two consumers share it. This class is thread-safe.
  */
 final class SharedFetchCache {
     private static final Logger LOG = LoggerFactory.getLogger(SharedFetchCache.class);
@@ -39,8 +38,8 @@ final class SharedFetchCache {
      */
     private static final long TOTAL_BYTES = 16L * 1024 * 1024;
     /**
-     * The interval between evictions. A record stays cached for one to two intervals; after that, a consumer must fetch
-     * it from Kafka itself.
+     * The interval between eviction runs. A record is evicted by the second run after its arrival. From then on,
+     * consumers must fetch the record directly from Kafka.
      */
     private static final long RETENTION_NANOS = TimeUnit.SECONDS.toNanos(5);
 
@@ -125,9 +124,10 @@ final class SharedFetchCache {
     }
 
     /**
-     * Replaces the set of lanes that this consumer is subscribed to.
+     * Sets the lanes that a consumer subscribes to.
      *
-     * @param consumer a semaphore that is released when one of the lanes has new records
+     * @param consumer the semaphore that identifies the consumer. The cache releases it when one of the lanes has new
+     *     records
      * @return whether the cache is running, which requires at least two subscribed consumers
      */
     synchronized boolean subscribe(Semaphore consumer, Set<TopicPartition> lanes) {
@@ -175,9 +175,9 @@ final class SharedFetchCache {
     }
 
     /**
-     * Returns whether the cache's fetch thread should keep running, which requires at least two consumers. If there are
-     * fewer, also marks the thread as stopped. The check and the marking happen under one lock, so that the next
-     * subscription reliably starts a new thread.
+     * Returns whether the fetch thread should keep running. If fewer than two consumers remain, marks the thread as
+     * stopped and returns false. The method is synchronized, so that a concurrent subscriber either keeps this thread
+     * alive or starts a new one.
      */
     private synchronized boolean isNeeded() {
         if (consumers.size() < MIN_CONSUMERS) {

@@ -32,9 +32,9 @@ public enum Topic {
     /** The topic for proposed changes: their headers, author signatures, encrypted content and wraps. */
     PROPOSALS("proposals", Retention.FOREVER),
     /**
-     * The Kafka topic for the reviewers' approvals and refusals of changes. It also serves as a clock: time-based
-     * decisions, such as whether a change has expired, use the broker's timestamps on its records. An idle lane gets
-     * tick records, so that its clock keeps advancing.
+     * The Kafka topic for the reviewers' approvals and refusals of changes. The broker's timestamps on this topic also
+     * serve as the clock that decides, for example, whether a change has expired. If a lane is idle, members write
+     * filler records to advance this clock.
      */
     ANSWERS("answers", Retention.FOR_A_WHILE),
     /**
@@ -51,13 +51,13 @@ public enum Topic {
     OUTCOMES("outcomes", Retention.FOR_A_WHILE),
     /**
      * The Kafka topic for amendments, which are signed updates to the consortium's members and policies. Members also
-     * use this topic to confirm that they have seen an amendment take effect on the ledger, which starts a new epoch.
-     * Only the first partition is used.
+     * use this topic to confirm that they have seen an amendment take effect on the ledger. Only the first partition is
+     * used.
      */
     CONSORTIUM("consortium", Retention.FOREVER),
     /**
-     * A reserved Kafka topic that is not used. Despite its name, it holds no wraps: the topic retains records forever,
-     * so wraps in it could never be erased. Organizations get missing keys from the topic {@link #KEYS} instead.
+     * A reserved Kafka topic that is not used. Wraps must be erasable, but this topic retains records forever.
+     * Organizations therefore get missing wraps from the topic {@link #KEYS}.
      */
     WRAPS("wraps", Retention.FOREVER),
     /** The topic for records that could not be processed, with their original bytes and the reason. */
@@ -127,8 +127,8 @@ public enum Topic {
     }
 
     /**
-     * Returns whether this type of event belongs in this topic. Kafka grants write access per topic. Without this
-     * check, a sender could publish an event that it is not authorized for by writing it to another topic.
+     * Returns whether this type of event belongs in this topic. Kafka ACLs apply to topics, not to event types. Without
+     * this check, write access to one topic would let a sender publish every type of event.
      */
     public boolean accepts(Event event) {
         return events().contains(event.getClass());

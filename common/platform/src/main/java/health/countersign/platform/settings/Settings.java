@@ -56,9 +56,10 @@ public final class Settings {
     }
 
     /**
-     * Reads settings from a map, as if it were a file in this folder, and from the given environment.
+     * Reads settings from a map and from the given environment variables. Relative paths in the map are resolved
+     * against {@code folder}.
      *
-     * @param tree keys and values as in a file, with paths, URLs and durations as strings
+     * @param tree the keys and values, structured like a settings file; paths, URLs and durations are strings
      */
     public static <S extends Record> S read(
             Class<S> type, Path folder, Map<String, ?> tree, Map<String, String> environment) {
@@ -66,9 +67,9 @@ public final class Settings {
     }
 
     /**
-     * Creates settings with these values and defaults for all others.
+     * Creates settings from a map. Omitted settings get their default values.
      *
-     * @param tree keys and values as in a file, with paths, URLs and durations as strings
+     * @param tree the keys and values, structured like a settings file; paths, URLs and durations are strings
      */
     public static <S extends Record> S of(Class<S> type, Map<String, ?> tree) {
         return read(type, Path.of(""), tree, Map.of());

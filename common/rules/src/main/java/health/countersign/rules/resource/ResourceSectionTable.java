@@ -56,9 +56,10 @@ public final class ResourceSectionTable {
     }
 
     /**
-     * The section, field paths and time limit of one FHIR type.
+     * The table row for one FHIR resource type.
      *
-     * @param within how long before or after its encounter a resource is allowed to begin; empty if this is not checked
+     * @param paths where resources of this type store their patient, encounter, code and time
+     * @param within how long before or after its encounter a resource is allowed to begin; empty if there is no limit
      */
     public record Row(Section section, EntryFieldPaths paths, Optional<Duration> within) {
         private static final int CELLS = 7;

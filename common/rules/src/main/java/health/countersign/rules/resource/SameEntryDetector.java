@@ -21,8 +21,8 @@ public final class SameEntryDetector {
 
     /**
      * Returns whether two resources are probably versions of the same card entry. A shared identifier is enough.
-     * Without one, they need the same code and no conflicting identifiers or names. As an exception, two Conditions
-     * that start on the same day can have different codes.
+     * Otherwise the resources must have the same code, and their identifiers and names must not conflict. For two
+     * Conditions, the same start date is accepted in place of the same code.
      */
     public static boolean isLikelyMatch(JsonNode one, JsonNode other) {
         return shareIdentifier(one, other)
@@ -45,7 +45,7 @@ public final class SameEntryDetector {
 
     /**
      * Returns whether two resources conflict. They conflict if they have different values for the same identifier
-     * system, or if both have a {@code name} element and these differ.
+     * system, or if their {@code name} elements are both present and different.
      */
     private static boolean contradict(JsonNode one, JsonNode other) {
         return Identifier.anyMatch(one, other, Identifier::contradicts)
@@ -55,8 +55,8 @@ public final class SameEntryDetector {
     }
 
     /**
-     * Returns whether the resources share a code. If either has no code, compares their start days instead. The time of
-     * day is ignored, because an encounter may start later than planned.
+     * Returns whether the resources share a code. If either resource has no code, checks instead whether both start on
+     * the same date. The time of day is ignored, because an encounter may start later than planned.
      */
     public static boolean sameCode(JsonNode one, JsonNode other) {
         Set<String> codes = codes(one);

@@ -61,8 +61,8 @@ final class DuplicateClaimDetector {
 
     /**
      * Returns whether two claims, or two responses to one claim, are duplicates. Claims are duplicates if they bill the
-     * same care to the same insurer. Responses are duplicates if both are final and they do not conflict in insurer or
-     * coverage.
+     * same care to the same insurer. Two final responses are duplicates unless they name different insurers or
+     * coverages.
      */
     static boolean isDuplicate(CardEntry entry, CardEntry other) {
         JsonNode one = entry.resource();
@@ -91,9 +91,8 @@ final class DuplicateClaimDetector {
     }
 
     /**
-     * Returns the insurance that this claim is submitted to, which is the entry of {@code Claim.insurance} marked
-     * {@code focal}. Returns the whole list if no entry is marked. The other entries do not matter here, because each
-     * further insurer receives a separate claim.
+     * Returns the {@code focal} entry of {@code Claim.insurance}, or the whole list if no entry is focal. Each of a
+     * patient's insurers receives a separate claim, and the focal entry identifies the insurance that this claim bills.
      */
     private static JsonNode focal(JsonNode claim) {
         return FieldPath.of("insurance")
@@ -104,8 +103,8 @@ final class DuplicateClaimDetector {
     }
 
     /**
-     * Returns whether two claims have no billed service in common. This happens when one service is billed later than
-     * the other services of the same encounter.
+     * Returns whether two claims have no billed service in common. For example, a second claim for an encounter may
+     * bill only a service that the first claim left out.
      */
     private static boolean billOtherServices(JsonNode one, JsonNode other) {
         boolean dated = Stream.of(one, other)

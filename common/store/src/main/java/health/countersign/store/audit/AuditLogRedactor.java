@@ -80,8 +80,9 @@ public record AuditLogRedactor(SqlSession session) {
     }
 
     /**
-     * Returns whether an audit log entry was redacted legitimately. It must be marked as redacted, and exactly match
-     * one of the given notices. A notice is a later log entry that records a redaction.
+     * Returns whether an audit log entry was redacted legitimately. Every legitimate redaction marks the entry and
+     * appends a notice to the log. The entry must therefore carry the mark, and one of {@code notices} must match the
+     * entry exactly.
      */
     static boolean isRedacted(HashChainPosition previous, LoggedAccess entry, Set<String> notices) {
         AccessEvent event = entry.event();

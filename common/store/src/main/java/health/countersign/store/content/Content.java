@@ -62,8 +62,8 @@ public record Content(Bytes seed, String reason, List<Entry> entries, List<Strin
     /** One FHIR resource, byte for byte as it was received. */
     public record Entry(String type, String id, Bytes body) {
         /**
-         * Returns the entry's type and id, such as {@code Observation/123}. The entry's touch key is derived from this
-         * name.
+         * Returns the entry's type and id, such as {@code Observation/123}. A touch identifies the entry by a keyed
+         * hash of this name.
          */
         public String name() {
             return type + "/" + id;
@@ -94,8 +94,9 @@ public record Content(Bytes seed, String reason, List<Entry> entries, List<Strin
         }
 
         /**
-         * Checks that an entry's type or id fits the database columns and their indexes. A review rule would not be
-         * enough, because this organization must also store changes that only other organizations approved.
+         * Checks that an entry's type or id fits the database columns and their indexes. A change can be committed
+         * without this organization's approval, and must then still be stored here. Checking only during review would
+         * therefore not protect the database.
          */
         private static String requireStorable(String name) {
             if (name.length() > MAX_NAME || name.indexOf('\0') >= 0) {
@@ -112,8 +113,8 @@ public record Content(Bytes seed, String reason, List<Entry> entries, List<Strin
     }
 
     /**
-     * Returns the names from which the change's touch keys are derived: first its entries, then its facts (one-time
-     * business events, such as paying a claim).
+     * Returns the names of the items that this content touches. The entry names come first. They are followed by the
+     * names of one-time business events, such as the payment of a claim.
      */
     public Stream<String> names() {
         return Stream.concat(entries.stream().map(Entry::name), facts.stream());

@@ -19,8 +19,8 @@ import java.util.function.BiConsumer;
 import javax.crypto.Mac;
 
 /**
- * The Merkle tree over the salted fields of a change's content. Each entry (FHIR resource) contributes seven leaves,
- * and the entries keep their order. The change's header contains a hash of the tree's root.
+ * The Merkle tree over the salted fields of a change's content. Each FHIR resource contributes seven leaves. The
+ * resources appear in the same order as in the content. The change's header contains a hash of the tree's root.
  */
 public final class ContentMerkleTree {
     private record Leaf(Bytes random, Bytes value, Digest hash) {}

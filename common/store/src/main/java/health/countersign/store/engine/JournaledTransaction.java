@@ -6,12 +6,12 @@ import java.security.SecureRandom;
 import java.util.List;
 
 /**
- * A long-running SQLite write transaction that spans many groups of writes. It commits rarely, because each SQLite
- * commit writes every modified page. Between commits, a journal file makes each group durable. Readers see only
+ * A long-running SQLite write transaction. Each SQLite commit writes every modified page, so this class commits rarely.
+ * Between commits, it makes each batch of writes durable by appending the batch to a journal file. Readers see only
  * committed data.
  *
- * <p>If the process is killed or a whole group fails, the transaction is never committed. The next transaction then
- * starts by replaying the journal.
+ * <p>If the process is killed or a whole batch fails, the transaction is abandoned. The next transaction then restores
+ * the saved writes from the journal.
  */
 final class JournaledTransaction {
     private static final long MAX_MILLIS = 1_000;
@@ -32,8 +32,8 @@ final class JournaledTransaction {
     private boolean open;
     private long startNanos;
     /**
-     * The sequence number of the last commit, which is used to tag journal entries. Counting starts at a random value,
-     * so that different databases do not use the same numbers.
+     * The sequence number of the latest SQLite commit. Each journal entry is tagged with this number. Counting starts
+     * at a random value, so that entries from another database's journal do not match.
      */
     private long commits;
 
@@ -45,8 +45,9 @@ final class JournaledTransaction {
     }
 
     /**
-     * Begins a transaction unless one is already open. Returns true if a rollback would undo only the writes made after
-     * this call. Returns false if the transaction also holds earlier writes that are saved in the journal file.
+     * Begins a transaction unless one is already open.
+     *
+     * @return true if the transaction holds no earlier writes, so that a rollback would undo only the caller's writes
      */
     boolean begin() {
         if (!open) {
@@ -94,10 +95,11 @@ final class JournaledTransaction {
     }
 
     /**
-     * Makes all writes since {@link #begin} durable.
+     * Makes all writes since {@link #begin} durable, either by committing them or by appending them to the journal.
+     * Readers see the writes only after a commit.
      *
-     * @param commit whether readers must see the writes
-     * @return how many milliseconds the writes may stay invisible to readers; 0 if they are visible
+     * @param commit whether to force a commit
+     * @return how many milliseconds the commit may be postponed, or 0 if the writes were committed
      */
     long persist(boolean commit) {
         PendingWrites pending = session.pendingWrites();

@@ -77,8 +77,8 @@ public record ResourceRepository(SqlSession session) {
     }
 
     /**
-     * Returns the entries of any type with the given local FHIR id. If there are none, treats the id as a global id,
-     * which is the same at every organization.
+     * Returns the entries of any type that have the given id. An entry has a FHIR id on this server, and a global id
+     * that all organizations share. Global ids are searched only if no FHIR id matches.
      */
     public List<StoredResource> findByName(String name) {
         List<StoredResource> local =
@@ -106,7 +106,8 @@ public record ResourceRepository(SqlSession session) {
     }
 
     /**
-     * Returns the Consents that have not been checked yet for whether they must be copied to the patient's other cards.
+     * Returns the Consents that may still have to be copied to the patient's other cards. A Consent is returned until
+     * it is passed to {@link #markCompared}.
      */
     public List<StoredResource> consentsNotCompared(int limit) {
         return session.list(
@@ -116,9 +117,8 @@ public record ResourceRepository(SqlSession session) {
     }
 
     /**
-     * Records that these resources have been compared with other cards, so that they are not compared again. For a
-     * Patient, the comparison looks for duplicates. For a Consent, it determines whether the patient's other cards need
-     * a copy.
+     * Marks Patients and Consents as checked, so that each is checked only once. A Patient is checked for duplicates on
+     * other cards. A Consent is checked to see whether the patient's other cards need a copy.
      */
     public void markCompared(List<StoredResource> resources) {
         session.updateEach(
@@ -192,8 +192,8 @@ public record ResourceRepository(SqlSession session) {
      * Returns a page of the entries whose search index keys are in a range. They are sorted by key, ascending or
      * descending, and then by version.
      *
-     * @param startKey the key at which the page starts. Among the entries with exactly this key, those up to and
-     *     including the version {@code after} are skipped.
+     * @param startKey the key at which the page starts. An entry with exactly this key is included only if its version
+     *     is greater than {@code after}.
      */
     public List<StoredResource> sorted(
             GlobalIndexKeyBuilder.Range range, boolean descending, String startKey, Version after, int limit) {

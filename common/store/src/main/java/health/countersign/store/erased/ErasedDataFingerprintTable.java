@@ -15,8 +15,9 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Stores fingerprints of erased data as HMAC-SHA-256 values, each with the card that it was erased from. The key is
- * random and never leaves this organization's database. An instance is valid for one transaction.
+ * Stores fingerprints of erased data. Each row holds an HMAC-SHA-256 of the data and identifies the card that held the
+ * data. The HMAC key is random and never leaves this organization's database. Use an instance for only one database
+ * transaction.
  */
 final class ErasedDataFingerprintTable {
     private static final String ALGORITHM = "HmacSHA256";

@@ -21,8 +21,8 @@ public record AutoResubmissionTable(SqlSession session) {
     }
 
     /**
-     * Returns how long reviewers have to respond to each attempt, or empty if the proposal is not registered for
-     * resubmission.
+     * Returns how long reviewers have to respond each time the proposal is resubmitted. Returns empty if the proposal
+     * is not registered for automatic resubmission.
      */
     public Optional<Duration> find(ChangeId change) {
         return session.one(

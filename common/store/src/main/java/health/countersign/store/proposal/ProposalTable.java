@@ -77,8 +77,8 @@ public record ProposalTable(SqlSession session) {
     }
 
     /**
-     * Returns an organization's committed changes to a section of a card that were appended to the event log between
-     * the two times.
+     * Returns the committed changes that {@code author} made to a section of a card. A change is included only if its
+     * Kafka append time is between {@code from} and {@code until}.
      */
     public List<ChangeId> committed(CardId card, Section section, OrganizationId author, Instant from, Instant until) {
         return session.list(
@@ -107,9 +107,8 @@ public record ProposalTable(SqlSession session) {
     }
 
     /**
-     * Returns whether this organization signed the proposal while using the current database. After the database is
-     * rebuilt, this is false even for the organization's own earlier proposals. The rebuilt database knows those only
-     * from Kafka, and cannot tell whether they were already resubmitted.
+     * Returns whether this organization signed the proposal since the database was last rebuilt. For older proposals,
+     * the database has no record of whether they were already resubmitted.
      */
     public boolean isSignedLocally(ChangeId change) {
         return session.exists("SELECT 1 FROM proposals WHERE change_id = ? AND made_here = 1", change.hex());
@@ -152,9 +151,10 @@ public record ProposalTable(SqlSession session) {
     }
 
     /**
-     * Records that a stored proposal has appeared in Kafka. This can happen twice, because a proposal is resent if
-     * Kafka loses it. This organization may meanwhile have marked the proposal as expired without an expiry event from
-     * the validator. Such a proposal becomes pending again, unless a resubmission has already replaced it.
+     * Records that a stored proposal has appeared in Kafka.
+     *
+     * <p>If Kafka loses a proposal, the author resends it. By then, {@link #expireWithoutOutcome} may have marked the
+     * proposal as expired. This method makes such a proposal pending again, unless a new proposal has replaced it.
      */
     public void markLogged(Proposal proposal, Instant appended) {
         String change = proposal.id().hex();
@@ -207,8 +207,8 @@ public record ProposalTable(SqlSession session) {
                 change.hex());
         if (ended == 1) {
             new TouchVersionTable(session).removePending(change);
-            // Failed proposals normally stay in the outbox for a while. Delete a withdrawn one at once: if it were
-            // resent, other organizations could still approve it.
+            // A failed proposal normally stays in the outbox for a while and may be resent. If the author withdrew the
+            // proposal, delete it at once. Otherwise other organizations could receive it again and approve it.
             if (new ReviewResponseTable(session).own(change).isPresent()) {
                 new Outbox(session).remove(change);
             }
@@ -217,8 +217,9 @@ public record ProposalTable(SqlSession session) {
     }
 
     /**
-     * Marks a proposal as expired although no rejection or expiry event was received for it. Use this if the proposal
-     * will never be committed and Kafka has already deleted the validator's event.
+     * Marks a proposal as expired without waiting for the validator. Normally the validator ends a failed proposal with
+     * a rejection or expiry event. Use this method if the proposal will never be committed, but Kafka deleted that
+     * event before this organization read it.
      */
     public void expireWithoutOutcome(ChangeId change) {
         session.update(

@@ -50,7 +50,8 @@ final class RocksDbKeyEncoder {
     }
 
     /**
-     * Returns the key prefix for all outputs of a public key. It ends with a zero byte, which never occurs in base 58.
+     * Returns the RocksDB key prefix for all transaction outputs that a public key owns. The prefix ends with a zero
+     * byte. That byte never occurs in base 58 text, so the prefix cannot match a longer public key.
      */
     static byte[] owner(String publicKey) {
         byte[] text = publicKey.getBytes(StandardCharsets.UTF_8);

@@ -23,8 +23,8 @@ public final class FaultCommandFile {
     }
 
     /**
-     * Writes a command to the file, and the program applies it after a short delay. A timestamp is added, so that a
-     * repeated command differs from the previous one.
+     * Writes a command to the file. The program under test applies the command after a short delay. A timestamp is
+     * appended, so that the program notices when the same command is sent twice.
      */
     public void send(FaultCommand command) {
         replace(file, "%s %d".formatted(command.text(), System.nanoTime()));

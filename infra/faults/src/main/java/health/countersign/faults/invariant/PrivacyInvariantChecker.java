@@ -11,8 +11,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Checks invariants I12 to I15: non-parties see only what a consent allows, erasures are complete, and grouped changes
- * are committed together.
+ * Checks invariants I12 to I15 after a fault test.
+ *
+ * <ul>
+ *   <li>I12: An organization sees a card's data only as a party of the card or with the patient's consent.
+ *   <li>I13: Erased data is no longer visible.
+ *   <li>I14: Every organization that held erased data has confirmed the erasure.
+ *   <li>I15: The changes of an atomic group are committed together.
+ * </ul>
  */
 final class PrivacyInvariantChecker {
     private final Map<String, Change> changes = new HashMap<>();
@@ -123,7 +129,7 @@ final class PrivacyInvariantChecker {
 
     /**
      * Checks that a committed test entry is visible only to organizations that are allowed to read it (invariant I12).
-     * Also checks that it is no longer visible after it has been erased (I13).
+     * Also checks that an erased entry is no longer visible (I13).
      *
      * @param since the change that added the entry, followed by all later changes of its card
      */

@@ -50,8 +50,8 @@ public final class AmendmentWorkload implements AutoCloseable {
     private static final Ed25519 ED25519 = Ed25519.preferred();
 
     /**
-     * Two ways to write the same approval policy. By switching from one to the other, the test makes the policy in
-     * pending changes outdated without altering who must approve them.
+     * Two equivalent spellings of one approval policy. Each change records the policy text under which it was proposed.
+     * Switching the spelling makes that text outdated in pending changes, while the required approvers stay the same.
      */
     private static final List<String> POLICIES = List.of("any(role:medical)", "1 of (role:medical)");
 
@@ -201,9 +201,9 @@ public final class AmendmentWorkload implements AutoCloseable {
     }
 
     /**
-     * Puts a new version of the consortium document in force. Returns as soon as one service reports that lane 0 uses
-     * the new version. It deliberately does not wait for the other lanes, so that the next version is proposed while
-     * they are still switching.
+     * Activates a new version of the consortium document. Each lane switches to the new version separately. This method
+     * waits only until one service reports the switch on lane 0. The test thus deliberately proposes the next version
+     * while other lanes are still switching.
      */
     private void amend(
             String description, Map<OrganizationId, Organization> members, Map<Section, SectionAccessRules> sections)

@@ -1,7 +1,8 @@
 package health.countersign.faults.load;
 
 /**
- * A unique string in a committed entry. If a service's response contains the string, that service can read the change.
+ * A unique string that a test writes into an entry to find out who can read the entry. A service has read access if its
+ * response contains the string.
  *
  * @param change the change that added the string
  */

@@ -6,8 +6,8 @@ package health.countersign.faults.plan;
  */
 public enum DataLossKind {
     /**
-     * A validator stays down for a long time. Meanwhile, Kafka deletes tombstones from the changelog before the
-     * validator has read them.
+     * A validator stays down for so long that Kafka compacts away tombstones in the Kafka Streams changelog. The
+     * validator therefore misses those deletions.
      */
     LONG_ABSENCE,
     /** The state of all validators is lost, both on their disks and in Kafka. */

@@ -72,8 +72,8 @@ public final class MessageForger {
     }
 
     /**
-     * Builds a well-formed change to the medical section of an existing card. Its only touch has a random key. No
-     * member has seen the change's content.
+     * Builds a well-formed change to the medical section of an existing card. The change touches one made-up item, and
+     * its content is unknown to all members.
      */
     Proposal proposal(CardId card, OrganizationId author, ChangeId requires, Bytes ciphertext, Header template) {
         Header header = new Header(

@@ -1,9 +1,12 @@
 package health.countersign.lab.cluster;
 
 /**
- * The number of replicas of each program. The replicas of an organization's service share one database. Each validator
- * replica belongs to a different organization. The notification service's replicas share the secret key that protects
- * event stream cursors, so a subscriber can resume at any replica.
+ * The number of replicas of each program.
+ *
+ * @param services the number of replicas of each organization's service; they share one database
+ * @param validators the number of validators; each belongs to a different organization
+ * @param notifications the number of notification service replicas; they share the key that protects stream cursors, so
+ *     a subscriber can resume at any replica
  */
 public record ReplicaCounts(int services, int validators, int notifications) {
     public static final ReplicaCounts ONE = new ReplicaCounts(1, 1, 1);

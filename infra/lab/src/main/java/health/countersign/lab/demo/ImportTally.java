@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Counts the outcomes of all FHIR entries that the demo read. An entry that several patients share counts as committed
- * only if it is on the cards of all of them.
+ * Counts the outcomes of all FHIR entries that the demo read. If several patients share an entry, the entry counts as
+ * committed only when each of their cards has it.
  *
  * @param committed the number of entries that were written to their cards
  * @param refused maps each refusal reason to the number of entries that were refused for it

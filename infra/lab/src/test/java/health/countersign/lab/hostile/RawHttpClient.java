@@ -14,8 +14,8 @@ import java.util.UUID;
 import java.util.zip.GZIPOutputStream;
 
 /**
- * HTTP client that sends bytes unchanged. Each request uses its own connection, because some requests cause it to be
- * closed.
+ * HTTP client that sends bytes unchanged. Each request uses its own connection, because some test requests make the
+ * server close the connection.
  */
 final class RawHttpClient {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);

@@ -34,8 +34,8 @@ public final class CanaryRegistry {
     }
 
     /**
-     * Creates a canary (a unique marker value) that belongs to no section. It must not spread beyond the service that
-     * receives it.
+     * Creates a unique marker value for use outside of card content. When a test sends the value to a service, the
+     * value must not leak from that service.
      */
     public String create() {
         String text = "Kanarie%05dqzj".formatted(++counter);
@@ -55,8 +55,8 @@ public final class CanaryRegistry {
     }
 
     /**
-     * Registers strings that must not appear in Kafka, on the ledger or in other shared data, regardless of who may
-     * read them.
+     * Registers strings that must never appear as plaintext in Kafka, on the ledger or in other shared data. This
+     * method does not record which organizations may read the strings.
      */
     public void add(Collection<String> texts) {
         all.addAll(texts);
@@ -81,9 +81,9 @@ public final class CanaryRegistry {
     }
 
     /**
-     * Returns whether an organization may request a citation from a section of a card. A citation discloses selected
-     * fields of an entry, with proofs. It is available to the section's readers and to parties that write insurance
-     * claims.
+     * Returns whether an organization may request a citation from a section of a card. A citation is an excerpt of an
+     * entry, with proof that the excerpt is authentic. The requester must be a reader of the section, or a party that
+     * writes insurance claims.
      */
     public boolean mayCite(OrganizationId requester, Section section, Parties parties) {
         return reads(requester, section, parties)

@@ -40,8 +40,9 @@ public final class RouteAccessCheck {
     /**
      * Prepares the check of one organization's services.
      *
-     * @param own the medical organization under test, which has a gateway at the given address
+     * @param own the medical organization under test
      * @param peer another medical organization
+     * @param gateway the address of the gateway that {@code own} runs
      */
     public RouteAccessCheck(ConsortiumDirectoryLayout files, OrganizationId own, OrganizationId peer, URI gateway)
             throws IOException {

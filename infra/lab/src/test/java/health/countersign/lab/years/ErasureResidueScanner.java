@@ -39,8 +39,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Searches for traces of a card's medical section, as an attacker with access to every disk of the running consortium
- * could.
+ * Searches for leftover data from a card's medical section. It simulates an attacker who can read every disk of the
+ * running consortium.
  */
 final class ErasureResidueScanner {
     private static final Pattern WRAPPING_KEY = Pattern.compile("\"algorithm\":\"X25519\",\"private\":\"([\\w-]+)\"");
@@ -63,8 +63,8 @@ final class ErasureResidueScanner {
     }
 
     /**
-     * Returns the secret keys that the party's database holds for the card's medical section: those that encrypt
-     * content, and those that hash entry names.
+     * Returns the secret keys of the card's medical section from the database of {@code party}. The result includes
+     * both the encryption keys and the keys for hashing entry names.
      */
     List<byte[]> keys() throws SQLException {
         Path view = consortium.path("%1$s/organizations/%1$s/view/view.db".formatted(party));

@@ -80,8 +80,9 @@ public record ProgramAddresses(
     }
 
     /**
-     * Writes the addresses to a JSON file atomically. The file has format version 2 if each organization requires its
-     * own audience ({@code aud}) in access tokens. Otherwise it has version 1.
+     * Writes the addresses to a JSON file atomically. The file's format version also tells readers which token audience
+     * ({@code aud}) to use. Version 1 means one audience for all organizations, and version 2 means one audience per
+     * organization.
      */
     public void write(Path file) throws IOException {
         Map<String, Object> uris = new LinkedHashMap<>();

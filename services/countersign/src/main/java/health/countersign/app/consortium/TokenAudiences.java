@@ -10,7 +10,7 @@ import java.nio.file.Files;
  * with one audience for all organizations, and continue to use it.
  *
  * @param separate whether each organization has its own audience
- * @param notification the audience of the notification service that users of this machine connect to
+ * @param notification the audience that the notification service requires
  */
 public record TokenAudiences(boolean separate, String notification) {
     /** The token audience ({@code aud}) of any service that all organizations share. */

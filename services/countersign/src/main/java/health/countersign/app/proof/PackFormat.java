@@ -82,8 +82,8 @@ final class PackFormat {
     }
 
     /**
-     * Returns the JSON content of the pack's description file ({@link #DESCRIPTION}). The content depends on the number
-     * of lanes, on the cards, and on whether the pack has proofs or attachments.
+     * Returns the JSON content of the pack's description file ({@link #DESCRIPTION}). The flags {@code proofs} and
+     * {@code attachments} say what the pack contains, and determine the format version.
      */
     static Map<String, Object> description(int lanes, NavigableSet<CardId> cards, boolean proofs, boolean attachments) {
         Map<String, Object> tree = new LinkedHashMap<>();

@@ -17,8 +17,11 @@ import java.util.stream.Stream;
 import org.apache.commons.io.function.IOSupplier;
 
 /**
- * Reads FHIR R4 files with bundles of any type or single resources. Supports JSON, NDJSON and XML, optionally gzipped,
- * in UTF-8, UTF-16 or unambiguous Windows-1252. The bytes of JSON resources are preserved.
+ * Reads FHIR R4 files that contain Bundles of any type or single resources. Supports JSON, NDJSON and XML, optionally
+ * gzipped. The bytes of JSON resources are preserved.
+ *
+ * <p>The encoding can be UTF-8, UTF-16 or Windows-1252. A Windows-1252 file is rejected if its bytes could mean
+ * different characters in another Windows code page.
  */
 public final class FhirFileReader {
     /** The extensions of the files that are read from a folder, worded for use in messages. */

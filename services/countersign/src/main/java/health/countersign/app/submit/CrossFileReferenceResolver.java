@@ -94,9 +94,9 @@ final class CrossFileReferenceResolver {
     }
 
     /**
-     * Records which FHIR server a reference points to, because the referenced resource might not state where it came
-     * from. An absolute reference contains the server's URL. A relative reference points to the server in the fullUrl
-     * of {@code from}.
+     * Records which FHIR server a referenced resource came from. The resource itself might not name its server, so the
+     * server is inferred from the reference. An absolute reference contains the server's URL. For a relative reference,
+     * the URL is taken from the {@code fullUrl} of the referencing entry.
      */
     private void recordServer(SourceEntry from, String text) {
         Matcher address = ADDRESS.matcher(text);

@@ -22,7 +22,8 @@ public record SubmissionSummary(FhirFileContents records, FhirBulkImporter.Resul
     }
 
     /**
-     * Returns the summary: the number of stored entries, and the other entries counted by reason with one example each.
+     * Returns the lines of the summary, starting with the number of stored entries. Entries that were not stored are
+     * grouped by reason, with a count and one example for each reason.
      */
     public List<String> lines() {
         List<String> lines = new ArrayList<>();

@@ -24,8 +24,8 @@ import health.countersign.ledger.Transaction;
 import java.util.List;
 
 /**
- * A test consortium whose members and keys change over several epochs. It has one card, whose parties are the founding
- * members. Tests that forge data have access to all keys.
+ * A test consortium whose members and keys change over time. It has one card, shared by the founding members. The
+ * fixture exposes all private keys, so that tests can forge data.
  */
 final class AmendedConsortiumFixture {
     static final TestEpoch THIRD = SECOND.next(SECOND.amend()
@@ -62,8 +62,8 @@ final class AmendedConsortiumFixture {
     }
 
     /**
-     * Amends the consortium twice, and adds changes to the card along the way. One change is proposed in version 1 but
-     * not committed until version 3. Another change makes the newly joined member a party of the card.
+     * Builds a test history that spans three versions of the consortium document. One change to the test card is
+     * proposed under version 1 and committed under version 3. Another change makes a new member a party of the card.
      */
     AmendedConsortiumFixture withHistory() {
         enterSecond().lane.add(addition(SECOND, HOSPITAL_B), addition(SECOND, CLINIC));

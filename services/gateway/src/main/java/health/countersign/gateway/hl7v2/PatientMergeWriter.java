@@ -35,8 +35,8 @@ record PatientMergeWriter(FhirServer fhir, PatientUpdate surviving, PatientUpdat
     }
 
     /**
-     * Merges the two patients. If the patient being replaced (MRG) is not stored, only their identifier is recorded on
-     * the surviving patient.
+     * Merges the old patient, named in the MRG segment, into the surviving patient. If the FHIR server has no record of
+     * the old patient, this method only adds the old identifier to the surviving patient.
      */
     private Future<DeliveryResult> merge(
             PatientDataWriter survivor, Optional<ObjectNode> target, Optional<ObjectNode> old) {

@@ -16,7 +16,10 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.sqlite.SQLiteConfig;
 
-/** The journal's SQLite file, which one process locks exclusively. All methods block, and it is not thread-safe. */
+/**
+ * The SQLite database of the message journal. One process locks the database file exclusively. All methods block, and
+ * this class is not thread-safe.
+ */
 final class JournalDatabase {
     private final Connection connection;
 

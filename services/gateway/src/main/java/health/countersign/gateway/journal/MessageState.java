@@ -26,8 +26,8 @@ public enum MessageState {
     DISCARDED;
 
     /**
-     * Returns whether a message in this state normally holds up later messages about the same patient. A delivery
-     * result can override this for a single message and let the later ones through.
+     * Returns whether a message in this state blocks the delivery of later messages about the same patient. This is
+     * only the default: an individual message can be marked as non-blocking after a delivery attempt.
      */
     public boolean isBlocking() {
         return this == QUEUED || this == WAITING || this == REFUSED;

@@ -63,9 +63,9 @@ record ClaimEncounterFinder(MemberServiceConnection service, X12Settings setting
     }
 
     /**
-     * Finds the card of each Patient that matches a claim, and returns a map from card id to Patient id. A card is
-     * found through the change that wrote the Patient. Searching by patient identifier would be unsafe, because twins
-     * can share an identifier.
+     * Finds the card of each given Patient, and returns a map from card id to Patient id. Twins can share an
+     * identifier, so a search by identifier would be unsafe. Instead, this method fetches the change that wrote the
+     * Patient and reads the card id from that change.
      */
     private Future<Map<String, String>> cards(List<MatchedPatient> patients) {
         Map<String, String> cards = new LinkedHashMap<>();

@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Supplies the next notification of one subscription, before any access check. It reads from the in-memory buffer of
- * recent notifications, or from Kafka if the subscriber is further behind. Switching between the two sources neither
- * repeats nor skips a notification, because the subscriber's position records exactly what was delivered.
+ * Reads the notifications of one subscription in order, without checking access rights. Recent notifications come from
+ * an in-memory buffer, and older ones from Kafka. The subscriber's position records exactly what was delivered, so
+ * switching sources neither repeats nor skips a notification.
  */
 public final class NextNotificationReader {
     /** Opens replays, which reread from Kafka the notifications that are no longer in memory. */
@@ -136,8 +136,8 @@ public final class NextNotificationReader {
     }
 
     /**
-     * Recovers a subscription whose next notification has been evicted from the in-memory buffer. It continues from
-     * Kafka and reports any range that Kafka has deleted.
+     * Recovers a subscription whose next notification has been evicted from the in-memory buffer. Reading continues
+     * from Kafka. If Kafka has deleted the records too, the listener is told about the gap.
      */
     private void reopen() {
         if (window.covers(position)) {

@@ -44,9 +44,9 @@ public final class NotificationPipeline {
     private LaneSequencerFeeder sequencers;
     private EventReader reader;
     /**
-     * The id of the timer that periodically saves the Kafka offsets for a restart. It is empty until the existing
-     * records have been read. Before that, the offsets cannot be computed, because the pending changes are not yet
-     * known.
+     * The id of the timer that periodically saves the Kafka offsets for a restart. These offsets depend on which
+     * changes are pending, and the pipeline knows that only after it has caught up with Kafka. The field is empty until
+     * then.
      */
     private Optional<Long> checkpointTimer = Optional.empty();
 
@@ -138,8 +138,8 @@ public final class NotificationPipeline {
     }
 
     /**
-     * Saves the position from which to read after a restart. It lies far enough back to rebuild the recent
-     * notifications that a new subscriber can ask for.
+     * Saves the Kafka position at which reading resumes after a restart. New subscribers can ask for recent
+     * notifications, so the position is early enough to rebuild those notifications.
      */
     private Future<Void> writeCheckpoint() {
         if (checkpointedEnd == window.end()) {

@@ -1,5 +1,5 @@
 /**
- * Reads the event log: the latest notifications into memory, and older ones again on demand. Start with {@code
- * NotificationPipeline}.
+ * Reads notifications from the Kafka event log. The latest notifications are held in memory, and older ones are reread
+ * on demand. The main class is {@code NotificationPipeline}.
  */
 package health.countersign.notification.log;

@@ -59,8 +59,8 @@ public final class NotifiedStepTracker {
     /**
      * Starts tracking a change.
      *
-     * @param startOffsets the next offset in each of the lane's topics when the change was submitted; none of the
-     *     change's events precedes these offsets
+     * @param startOffsets the offset that each of the lane's topics had reached when the change was submitted; all
+     *     events of the change are at or after these offsets
      * @param submittedAt when the change was submitted
      * @param fullHistory whether all events of the change will be read
      */
@@ -78,8 +78,8 @@ public final class NotifiedStepTracker {
     }
 
     /**
-     * Returns a copy of this tracker as it was at the given Kafka offsets, without any later steps. A replay that
-     * starts at those offsets uses the copy to detect events that only repeat an earlier step.
+     * Returns a copy of this tracker that remembers only the events before the given Kafka offsets. A replay that
+     * starts at these offsets needs the copy to recognize duplicates of the earlier events.
      */
     NotifiedStepTracker before(long[] from) {
         Predicate<EventPosition> earlier =

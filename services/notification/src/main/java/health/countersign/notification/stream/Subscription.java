@@ -14,8 +14,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * One subscriber's stream. It selects the notifications that match the filter and that the organization may see,
- * numbers them, and delivers them as fast as the sink accepts them. It buffers nothing and stores only its position.
+ * One subscriber's stream of notifications. A notification is included if it matches the filter and the subscriber's
+ * organization may see it. Notifications get sequence numbers and are delivered as fast as the sink accepts them. The
+ * subscription has no buffer and stores only its read position.
  */
 public final class Subscription implements NextNotificationReader.Listener {
     /** The number of entries to examine before yielding the event loop. */
@@ -79,7 +80,8 @@ public final class Subscription implements NextNotificationReader.Listener {
     /**
      * The filter and start position of a subscription.
      *
-     * @param skipDeleted whether to skip records that the log has deleted instead of failing
+     * @param skipDeleted what to do if Kafka has deleted some of the requested records: true skips them, and false
+     *     fails the subscription
      * @param since if present, records appended before this time are skipped
      */
     public record Request(

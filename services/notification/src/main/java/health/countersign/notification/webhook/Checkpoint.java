@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The saved progress of a webhook subscription. Every event before the cursor is delivered or queued for delivery,
- * because the checkpoint and the queue are written in one transaction.
+ * The saved progress of a webhook subscription. The checkpoint is written in the same transaction as the queue of
+ * outgoing deliveries. Every event before {@code cursor} has therefore been queued or already delivered.
  *
  * @param sequence the sequence number of the last notification
  * @param number the serial number of the last webhook delivery that was queued

@@ -6,11 +6,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The creator of a webhook subscription, and its filter.
+ * The caller who created a webhook subscription, and the notification filter that the caller chose.
  *
  * @param subject the person or system within the organization
  * @param purpose the purpose of use, if the caller stated one
- * @param filter the filter, in the format that streams accept
+ * @param filter the filter, in the same format as for event streams
  * @param address the address at which the caller reached this service
  */
 public record WebhookSubscriptionOwner(

@@ -226,7 +226,10 @@ class LaneEventSequencerTest {
         return new Event.ProposalExpired(ChangeRef.of(proposal), Instant.EPOCH);
     }
 
-    /** Advances time far beyond all events given to the sequencer, and returns the notifications that it then emits. */
+    /**
+     * Advances the sequencer's clock far past the last test event, and returns the notifications that the sequencer
+     * emits.
+     */
     private static List<PositionedNotification> advance(LaneEventSequencer sequencer) {
         LifecycleTopics.TOPICS.forEach(topic -> sequencer.markCurrent(topic, SequencerDriver.LATER));
         return sequencer.advance(SequencerDriver.LATER);

@@ -14,8 +14,8 @@ import java.util.Optional;
 record ChangeGroupFinder(ChangeStateStore changes, PendingChangeIndex waiting) {
 
     /**
-     * Returns the changes that must enter a batch together with this one, in order and including itself. Returns an
-     * empty list unless all of them have reached their quorum.
+     * Returns all changes of the given change's atomic group, in order. Returns an empty list until every change of the
+     * group has enough approvals.
      */
     List<PendingChange> endorsed(PendingChange change) {
         List<PendingChange> all = openMembers(change);
@@ -23,9 +23,8 @@ record ChangeGroupFinder(ChangeStateStore changes, PendingChangeIndex waiting) {
     }
 
     /**
-     * Returns the sort key that orders the change's atomic group in the batch queue. It is the Kafka log position at
-     * which the group's last change was approved. Returns {@code Long.MAX_VALUE} if a change in the group is not yet
-     * approved.
+     * Returns the sort key of the change's atomic group in the batch queue. The key is the Kafka log position at which
+     * the whole group became approved, or {@code Long.MAX_VALUE} if approvals are still missing.
      */
     long rank(PendingChange change) {
         return endorsed(change).stream()

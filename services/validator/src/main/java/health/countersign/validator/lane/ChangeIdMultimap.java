@@ -5,14 +5,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A persistent multimap from string keys to any number of change ids. Up to {@link #MAX_LISTED} ids per key are stored
- * as one list, which is the only format that earlier releases can read. The limit keeps the list within one Kafka
- * changelog record. Each further id gets its own entry.
+ * A persistent multimap from string keys to change ids. The first {@link #MAX_LISTED} ids of a key are stored as one
+ * list, which must fit into one Kafka changelog record. Any further ids are stored individually. Earlier releases can
+ * read only the list.
  */
 record ChangeIdMultimap(LaneStateKeyValueStore table) {
     /**
-     * The maximum number of change ids that are stored as one list under a key. A full list is 670 KB, and Kafka
-     * accepts records of up to 1.4 MB.
+     * The maximum number of change ids that are stored as one list under a key. A full list takes 670 KB, which is well
+     * below the 1.4 MB limit for a Kafka record.
      */
     static final int MAX_LISTED = 10_000;
 

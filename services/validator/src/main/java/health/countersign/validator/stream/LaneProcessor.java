@@ -88,7 +88,8 @@ final class LaneProcessor implements Processor<byte[], byte[], byte[], byte[]> {
     }
 
     /**
-     * Rebuilds all in-memory state from the store. This also runs after a task has moved or its state was discarded.
+     * Rebuilds all in-memory state from the state store. Kafka Streams calls this method at startup, and again after it
+     * has reassigned the task or discarded the task's state.
      */
     @Override
     public void init(ProcessorContext<byte[], byte[]> processorContext) {
@@ -235,13 +236,13 @@ final class LaneProcessor implements Processor<byte[], byte[], byte[], byte[]> {
     }
 
     /**
-     * Commits the Kafka transaction when it is due. A transaction that publishes a batch is due immediately. Any other
-     * transaction is due a minimum interval after the previous commit. Waiting has a cost: an open transaction hides
-     * all later records in its topics from consumers, including the events that report ledger commits.
+     * Commits the Kafka transaction if it publishes a batch, or if the minimum interval since the previous commit has
+     * passed. A transaction should not stay open for long, because consumers cannot read past it. This would delay, for
+     * example, the events that report ledger commits.
      *
-     * <p>The input record's append time, not the wall clock, decides whether the interval has passed. With the wall
-     * clock, a slow commit could use up the whole interval. A lane with a backlog would then commit after every record
-     * and never catch up.
+     * <p>The elapsed time is measured up to the input record's append time. If the wall clock were used, one slow
+     * commit could use up the whole interval. A lane with a backlog would then commit after every record and never
+     * catch up.
      */
     private void commit(Set<String> sinks, long appended) {
         long now = context.currentSystemTimeMs();

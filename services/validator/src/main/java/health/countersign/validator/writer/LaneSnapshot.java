@@ -25,8 +25,8 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
 /**
- * The locally stored state of one lane, up to a transaction whose commit has been reported to Kafka. It is stored in
- * {@link LaneSnapshotStore}.
+ * A snapshot of one lane's state, stored locally in {@link LaneSnapshotStore}. A ledger transaction is added to the
+ * snapshot only after its commit has been published to Kafka.
  */
 final class LaneSnapshot implements LaneState {
     /** The placeholder offset for a commit event that is so old that Kafka no longer has it. */
@@ -60,9 +60,8 @@ final class LaneSnapshot implements LaneState {
     }
 
     /**
-     * Returns whether every transaction in the snapshot was verified by a software release that supports epochs. A
-     * snapshot from an earlier release may be wrong, because those releases treat a transaction that starts an epoch as
-     * invalid.
+     * Returns whether the whole snapshot was verified by a release that supports amendments to the consortium document.
+     * Older releases treat a transaction with an amendment as invalid, so their snapshots may be wrong.
      */
     boolean knowsEpochs() {
         return seq == 0 || lanes.get(key("judged", "")).equals(Optional.of(head));
@@ -79,11 +78,11 @@ final class LaneSnapshot implements LaneState {
     }
 
     /**
-     * A verified transaction that comes after the snapshot's last one.
+     * A verified ledger transaction that has not been applied to the snapshot yet.
      *
      * @param seq its position in the lane
      * @param changes its valid changes
-     * @param entered the new version of the consortium document, if the transaction starts an epoch
+     * @param entered the new version of the consortium document, if the transaction activates one
      */
     record Step(String transaction, long seq, List<Proposal> changes, Optional<Amendment> entered) {
         /** Applies this transaction to a lane. */
@@ -95,7 +94,7 @@ final class LaneSnapshot implements LaneState {
     }
 
     /**
-     * Advances the snapshot by these transactions.
+     * Applies the given ledger transactions to the snapshot.
      *
      * @param offset the Kafka offset of the event that reported the last transaction's commit, or {@link #NO_OFFSET}
      */
@@ -144,8 +143,8 @@ final class LaneSnapshot implements LaneState {
     }
 
     /**
-     * Builds a storage key. It starts with the id of the lane's first transaction, which separates the lanes of
-     * different consortiums.
+     * Builds a storage key. The key starts with the id of the lane's first transaction, so that keys from different
+     * consortiums never collide.
      */
     private String key(String kind, String of) {
         return genesis + "|" + kind + "|" + of;

@@ -18,7 +18,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /**
- * {@code countersign consortium finish}: writes a new consortium's files from its founding file, the agreement that all
+ * {@code countersign consortium finish}: generates the files of a new consortium. The input is the agreement that all
  * founding organizations have signed.
  */
 @Command(

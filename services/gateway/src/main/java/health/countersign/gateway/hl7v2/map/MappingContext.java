@@ -14,8 +14,8 @@ import java.util.stream.Stream;
 /**
  * The data that the mappers share while they translate one HL7 v2 message. Not thread-safe.
  *
- * @param keys counts repeated items. The map's key is the string from which a resource's id is derived, and the value
- *     is how often that string has occurred.
+ * @param keys how often each string has been passed to {@link #uniqueKey}, so that repeated items in the message get
+ *     different resource ids
  */
 record MappingContext(Hl7Message message, DataTypeMapper types, Map<String, Integer> keys) {
 

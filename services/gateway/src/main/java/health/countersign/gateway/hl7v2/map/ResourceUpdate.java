@@ -27,12 +27,12 @@ public final class ResourceUpdate {
     private String code = "";
 
     /**
-     * Creates an update without edits.
+     * Creates an update that has no edits yet.
      *
-     * @param key distinguishes the resource from the patient's other resources of its type. The id of a new resource is
-     *     derived from it.
-     * @param numbers the business identifiers for finding the stored resource, whichever organization wrote it. If the
-     *     list is empty, the resource is found by its id.
+     * @param key a string that is unique among the patient's resources of this type. A new resource's id is derived
+     *     from this string.
+     * @param numbers the business identifiers to search for. They also match resources that other organizations wrote.
+     *     If the list is empty, the resource is found by its id.
      */
     ResourceUpdate(String type, String key, List<ObjectNode> numbers) {
         this.type = type;
