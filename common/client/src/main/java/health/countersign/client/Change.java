@@ -48,8 +48,8 @@ public final class Change {
     }
 
     /**
-     * Adds a citation and returns this change. A citation proves that the clinical resource that a claim bills for was
-     * committed to the ledger.
+     * Adds a citation and returns this change. A citation supports a claim: it proves that a billed clinical resource
+     * was committed to the ledger.
      *
      * @param citation the JSON exactly as the issuing service returned it
      */

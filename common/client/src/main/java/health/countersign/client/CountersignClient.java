@@ -60,8 +60,8 @@ public final class CountersignClient implements AutoCloseable {
     }
 
     /**
-     * Returns a client that states a purpose of use for its reads, which the audit log records. It shares its
-     * connections with this client, so closing one closes the other.
+     * Returns a client that sends a purpose of use with each read. The server records the purpose in its audit log. The
+     * new client shares this client's connections, so closing either client closes both.
      *
      * @param code an HL7 PurposeOfUse code, such as {@code TREAT}
      */
@@ -105,7 +105,7 @@ public final class CountersignClient implements AutoCloseable {
 
     /**
      * Waits until a change is committed, rejected or expired. If the service proposed the change again under another
-     * id, this follows the replacement. Polling continues while the service is unavailable.
+     * id, this method waits for the new change. Polling continues while the service is unavailable.
      *
      * <pre>{@code
      * client.outcome(submitted.change(), Duration.ofMinutes(2))

@@ -8,7 +8,7 @@ import java.util.List;
  * Selects the events that an {@link EventStream} receives, and the services that deliver them.
  *
  * @param services the URLs of the notification services. After an interruption, the stream resumes on the next service.
- *     A cursor (stream position) from one service must therefore be valid on all of them
+ *     All listed services must therefore accept each other's cursors
  * @param filter a JSON object that can restrict the events with the lists {@code types}, {@code sections}, {@code
  *     organizations} and {@code cards}. Its boolean field {@code own} selects the changes that the caller's
  *     organization submitted. An empty object selects all events

@@ -185,9 +185,9 @@ public final class BatchValidator {
     }
 
     /**
-     * Returns whether a change is a valid handover, that is, allowed to replace the parties of its card. A handover
-     * must name the earlier change that set the current parties. This makes concurrent handovers detectable: they name
-     * the same earlier change, and therefore conflict.
+     * Returns whether a change is a valid handover. A handover replaces the list of organizations that share a card,
+     * and must reference the change that set the current list. Two concurrent handovers thus reference the same change,
+     * which is detected as a conflict.
      */
     public boolean mayHandOver(Header header) {
         return epoch.allows(ProtocolFeature.HANDOVER)
@@ -196,8 +196,10 @@ public final class BatchValidator {
     }
 
     /**
-     * Checks whether a change can follow the changes that are already in the lane. Returns the violated condition, or
-     * empty if there is none. Signatures, approvals and refusals are not checked.
+     * Checks that a change is consistent with the lane's committed changes. For example, the change must not be a
+     * duplicate, and its dependencies must be committed. Signatures, approvals and refusals are not checked.
+     *
+     * @return the violated rule, or empty if there is none
      */
     public Optional<BatchValidityRule> continuityViolation(EndorsedChange change, LaneState state) {
         Header header = change.header();
@@ -277,9 +279,8 @@ public final class BatchValidator {
     }
 
     /**
-     * Verifies the signature of an approval or refusal, using the key that the responding organization has in this
-     * epoch. The signature also covers a version number of the consortium document. It is accepted if it was made for
-     * the current version or for any earlier one.
+     * Verifies the signature of an approval or refusal with the reviewer's current key. The signed bytes include a
+     * version number of the consortium document. The current version and all earlier versions are accepted.
      */
     public boolean hasValidSignature(ReviewResponse response) {
         List<Epoch> all = epoch.all();

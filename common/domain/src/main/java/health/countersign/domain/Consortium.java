@@ -7,15 +7,20 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The content of the consortium file, which every organization receives and which auditors use as their root of trust.
- * It contains the consortium document (members and policies), an annex, and the members' signatures. The annex lists
- * the first transaction of each lane, and can also identify the ledger's blockchain.
+ * The content of the consortium file. Every organization receives this file, and auditors use it as their root of
+ * trust. The file has three parts:
  *
- * @param lanes the ids of the lanes' genesis transactions, indexed by lane
- * @param chain the id of the blockchain, and the nodes that sign its blocks; empty if the ledger cannot prove that a
- *     transaction was committed
- * @param signatures each member's signature over the document, made with its approval key
- * @param annexSignatures each member's signature over the annex, made with its approval key
+ * <ul>
+ *   <li>The consortium document, which lists the members and policies.
+ *   <li>An annex, which consists of {@code lanes} and {@code chain}.
+ *   <li>The members' signatures, made with their approval keys.
+ * </ul>
+ *
+ * @param lanes the id of each lane's first transaction, indexed by lane
+ * @param chain the id of the blockchain, and the nodes that sign its blocks; empty if the ledger provides no commit
+ *     proofs
+ * @param signatures each member's signature over the document
+ * @param annexSignatures each member's signature over the annex
  */
 public record Consortium(
         ConsortiumDocument document,

@@ -3,7 +3,8 @@ package health.countersign.domain;
 import java.util.List;
 
 /**
- * The part of a change that replaces the parties of a card. The previous parties approve the change.
+ * The part of a change that gives a card a new list of parties. Parties are the organizations that share the card. Such
+ * a change needs approval from the old parties, not the new ones.
  *
  * @param parties the new parties, in ascending order; never empty
  * @param history whether all new parties are allowed to read the card's earlier changes. Earlier changes to the

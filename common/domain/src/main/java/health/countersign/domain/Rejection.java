@@ -64,8 +64,9 @@ public sealed interface Rejection {
     }
 
     /**
-     * The change cannot be included in a sealed batch. Too many organizations refused to seal it, because it violates
-     * the given validation rule.
+     * The change was rejected because too many organizations refused to seal a batch containing it.
+     *
+     * @param condition the validation rule that the change violates
      */
     record Unsealable(BatchValidityRule condition, List<OrganizationId> objecting) implements Rejection {
         public Unsealable {

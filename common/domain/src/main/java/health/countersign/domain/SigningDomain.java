@@ -4,8 +4,14 @@ import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 
 /**
- * Domain separation for signed and hashed data. The bytes start with the kind of statement, so that a signature for one
- * kind is never valid for another: {@code "countersign/<kind>/v1" 0x00 canon(statement)}.
+ * The kinds of data that are signed or hashed. Each kind has its own prefix, so that a signature for one kind is never
+ * valid for another. The signed or hashed bytes are, in order:
+ *
+ * <ul>
+ *   <li>The prefix {@code countersign/<kind>/v1}.
+ *   <li>A zero byte.
+ *   <li>The data as canonical JSON.
+ * </ul>
  */
 public enum SigningDomain {
     CHANGE,

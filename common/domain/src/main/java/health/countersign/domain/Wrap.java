@@ -23,8 +23,8 @@ public record Wrap(
     /** The purpose of the wrapped key. */
     public enum Purpose {
         /**
-         * The section's secret for deriving touch keys, the opaque identifiers of the items that changes modify. It is
-         * never rotated.
+         * The secret key for hashing the names of a section's entries. Touches contain these hashes instead of the
+         * names. This key is never rotated.
          */
         INDEX,
         /** The key from which the content encryption keys are derived. */

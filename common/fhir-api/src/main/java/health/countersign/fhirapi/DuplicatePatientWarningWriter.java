@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
 
 /**
  * Adds a possible-duplicate warning to the response for each newly created Patient that resembles an existing one.
- * {@link DuplicatePatientWarningPolicy} decides which Patients get it.
+ * {@link DuplicatePatientWarningPolicy} decides when a warning is needed.
  */
 final class DuplicatePatientWarningWriter {
     private static final Pattern PATIENT_URL = Pattern.compile(".*/Patient/([^/]+)");

@@ -13,8 +13,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
 
 /**
- * Tracks the epochs that this process has read from lane 0 so far. Lane 0 determines the order of epochs for all lanes.
- * If two proposed epochs compete, the one committed on lane 0 wins. Thread-safe.
+ * Tracks the epochs that this process has read from the ledger so far. An epoch is the period in which one version of
+ * the consortium document applies. Each new version is committed on lane 0 first, and the other lanes follow. If two
+ * proposed versions compete, the one committed on lane 0 wins. Thread-safe.
  */
 public final class EpochRegistry {
     private final SignatureVerifier verifier;
@@ -31,9 +32,9 @@ public final class EpochRegistry {
     }
 
     /**
-     * Returns the epoch of the given consortium version, with its batch validator and transaction builder.
+     * Returns the rules for building and validating transactions under the given version of the consortium document.
      *
-     * @throws UnsupportedTransactionException if lane 0 has not yet been read up to that version
+     * @throws UnsupportedTransactionException if this process has not yet read that version from the ledger
      */
     public EpochTransactionRules at(long version) {
         if (version > entered.size()) {
@@ -43,15 +44,17 @@ public final class EpochRegistry {
     }
 
     /**
-     * Returns the amendment that replaced the given version of the consortium document on lane 0, or empty if none has.
+     * Returns the amendment that replaced the given version of the consortium document, or empty if no later version is
+     * known.
      */
     public Optional<Amendment> amendmentAfter(long version) {
         return version < entered.size() ? at(version + 1).epoch().amendment() : Optional.empty();
     }
 
     /**
-     * Returns whether a lane is allowed to apply an amendment (a new version of the consortium document). Lane 0 can
-     * apply any valid amendment. Every other lane must apply the same amendment as lane 0.
+     * Returns whether a lane is allowed to apply an amendment to the consortium document. Lane 0 chooses the next
+     * amendment for all lanes, so it can apply any valid one. Every other lane must apply the amendment that lane 0
+     * chose.
      */
     public boolean admits(LaneState lane, Amendment amendment) {
         return AmendmentSignatureCounter.isValid(at(lane.version()).epoch(), amendment, verifier)
@@ -62,8 +65,8 @@ public final class EpochRegistry {
     }
 
     /**
-     * Records that an amendment has taken effect on lane 0 and started a new epoch. The caller must already have
-     * validated the amendment. Idempotent.
+     * Registers the new version of the consortium document that an amendment creates. The caller must already have
+     * validated the amendment. Registering the same amendment again has no effect.
      */
     public synchronized void enter(Amendment amendment) {
         if (amendment.version() > entered.size()) {

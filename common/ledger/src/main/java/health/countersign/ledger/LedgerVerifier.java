@@ -41,8 +41,10 @@ public final class LedgerVerifier {
 
     /**
      * Verifies a lane's transactions in order, starting with the first. Verification stops at a transaction that uses
-     * an unknown protocol feature. It also stops at an epoch that has not been seen on lane 0 yet, so verify lane 0
-     * before the other lanes.
+     * an unknown protocol feature.
+     *
+     * <p>Verify lane 0 first, because the verifier learns the versions of the consortium document from that lane.
+     * Verification of another lane stops when it reaches a version that is still unknown.
      */
     public LaneVerdict verifyLane(int lane, Iterable<Transaction> chain) {
         MutableLaneState state =
@@ -76,20 +78,20 @@ public final class LedgerVerifier {
     }
 
     /**
-     * Verifies the next transaction of a lane and applies each valid change to the lane's state. A transaction that
-     * spends the previous transaction's output always becomes the lane's latest transaction. This holds even if it is
-     * invalid, because the ledger has already committed it.
+     * Verifies the next transaction of a lane and applies each valid change to the lane's state. The ledger cannot undo
+     * a committed transaction. Even an invalid transaction therefore becomes the lane's head, provided that it spends
+     * the output of the previous head.
      *
-     * @throws UnsupportedTransactionException if the transaction cannot be verified; the state is then unchanged
+     * @throws UnsupportedTransactionException if this verifier cannot decide whether the transaction is valid; the
+     *     state is then unchanged
      */
     public TransactionVerdict verify(Transaction tx, MutableLaneState state) {
         return verify(tx, state, () -> verifyBatch(tx, state));
     }
 
     /**
-     * Verifies the next transaction of a lane and applies it to the lane's state, but skips the validation of its
-     * batch. Use it only for a batch that was validated before sealing, and only if the lane's state has not changed
-     * since.
+     * Verifies and applies the next transaction of a lane without validating its batch again. The caller must already
+     * have validated the batch against the lane's current state.
      */
     public TransactionVerdict verify(Transaction tx, MutableLaneState state, Batch validated) {
         return verify(tx, state, () -> {
@@ -122,15 +124,15 @@ public final class LedgerVerifier {
     }
 
     /**
-     * Verifies a transaction that starts a new epoch by amending the consortium document. The epoch starts if both of
+     * Verifies a transaction that amends the consortium document. The amendment takes effect on the lane if both of
      * these conditions hold:
      *
      * <ul>
      *   <li>The amendment is valid.
-     *   <li>The transaction's output requires the new epoch's signers to sign the lane's next transaction.
+     *   <li>The transaction's output can be spent only by the signers that the amended document requires.
      * </ul>
      *
-     * <p>Any other violation is reported, but does not prevent the epoch from starting.
+     * <p>Any other violation is reported, but the amendment still takes effect.
      */
     private TransactionVerdict verifyEpoch(
             Transaction tx, MutableLaneState state, LaneSpendingCondition lock, Amendment amendment) {
@@ -179,8 +181,8 @@ public final class LedgerVerifier {
     }
 
     /**
-     * Checks that the transaction's output has the expected spending condition, and that the public keys it declares
-     * are the actual ones. Returns the violation, if any.
+     * Checks that the transaction's output has the expected spending condition. Also checks that the public keys listed
+     * in the transaction match the keys in the spending conditions. Returns the violation, if any.
      */
     private static Optional<LedgerViolation> outputViolation(
             Transaction tx, LaneSpendingCondition spent, LaneSpendingCondition next) {
@@ -227,7 +229,8 @@ public final class LedgerVerifier {
 
     /**
      * Returns whether the transaction's batch has a newer format than this program can read. Members can enable a newer
-     * format only by starting a new epoch. The result is therefore always false in the consortium's first epoch.
+     * format only by amending the consortium document. The result is therefore false until the document has been
+     * amended.
      */
     private static boolean isOfLaterFormat(Transaction tx, LaneState state) {
         return state.version() > 1
@@ -242,9 +245,9 @@ public final class LedgerVerifier {
     }
 
     /**
-     * Returns whether enough organizations have signed to satisfy the seal policy, which defines who must sign a batch.
-     * Each organization counts once. The policy must be met with online seal keys alone or with offline recovery keys
-     * alone.
+     * Returns whether the transaction's signers satisfy the seal policy, which defines who must sign a batch. Each
+     * organization counts once, and can sign with its online seal key or its offline recovery key. Signatures from the
+     * two kinds of key are counted separately, and one kind must be enough.
      */
     private static boolean satisfiesSealPolicy(Fulfillment fulfillment, LaneSpendingCondition lock) {
         for (LaneSpendingCondition.Branch branch : LaneSpendingCondition.Branch.values()) {

@@ -217,8 +217,10 @@ public final class LedgerConsortiumFixture {
     }
 
     /**
-     * Returns the access rules for the identity and medical sections. Organizations with the medical role write both,
-     * under the given endorsement policy.
+     * Returns the access rules for the identity and medical sections. Only medical organizations can write to these
+     * sections.
+     *
+     * @param policy the expression that defines who must approve a change
      */
     public static Map<Section, SectionAccessRules> sections(String policy) {
         Set<Role> medical = Set.of(new Role("medical"));

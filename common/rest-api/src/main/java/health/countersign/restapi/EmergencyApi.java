@@ -84,9 +84,11 @@ record EmergencyApi(
     }
 
     /**
-     * Returns the organizations that can grant emergency access to a card: its parties that are allowed to write
-     * Consents. A forwarded request fails with 404 if this organization is not among them, because requests are never
-     * forwarded twice.
+     * Returns the organizations that can grant emergency access to a card. They must share the card and be allowed to
+     * write Consents.
+     *
+     * <p>A request is forwarded at most once. If this organization receives a forwarded request and cannot grant access
+     * itself, the request fails with 404.
      */
     private List<OrganizationId> writers(SqlSession session, CardId card, boolean own) {
         Epoch epoch = self.epoch();

@@ -26,8 +26,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The endpoint that lets a patient see who at a given organization has read the patient's card. The patient calls their
- * own organization's service. That service forwards the request to the given organization, which holds the audit log.
+ * The endpoint that shows patients who has read their card. Each organization has its own audit log, so a request names
+ * the organization to query. The patient calls their own organization's service, which forwards the request to the
+ * named organization.
  */
 record PatientAccessLogApi(LocalMember self, StoreExecutor store, RemoteAuditLogClient remote, AccessAuditor auditor) {
     private static final Logger LOG = LoggerFactory.getLogger(PatientAccessLogApi.class);
@@ -63,8 +64,9 @@ record PatientAccessLogApi(LocalMember self, StoreExecutor store, RemoteAuditLog
     }
 
     /**
-     * Returns the access policy of the calling patient, or empty if the caller is another organization. Rejects all
-     * other callers.
+     * Checks that the caller is either a patient or another organization.
+     *
+     * @return the policy that limits which cards the patient can access; empty if the caller is another organization
      */
     private Optional<CardAccessPolicy> patient(RoutingContext context, Caller caller) {
         if (!caller.organization().equals(self.id())) {
@@ -80,8 +82,8 @@ record PatientAccessLogApi(LocalMember self, StoreExecutor store, RemoteAuditLog
     }
 
     /**
-     * Fails with 404 unless the organization is a party of the card or has had read access to it. Only such
-     * organizations are allowed to request or supply the card's access audit log.
+     * Fails with 404 unless the organization shares the card or has had read access to it. The check applies both to an
+     * organization that requests the card's audit log and to one that supplies it.
      */
     private void requireParty(SqlSession session, CardId card, OrganizationId organization) {
         boolean hasRead = self.visibleParties(session, card).isPresent()

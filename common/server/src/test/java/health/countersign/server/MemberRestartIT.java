@@ -41,8 +41,9 @@ class MemberRestartIT extends MemberApiTestBase {
     }
 
     /**
-     * Stops a service with two requests in flight: one is about to send its body, and the other is a long poll of 25 s.
-     * A request is in flight once it has received 100 Continue.
+     * Checks that a stopping service completes two requests in flight. One request has not sent its body yet, and the
+     * other is a long poll of 25 s. The test waits for 100 Continue to be sure that the server has started each
+     * request.
      */
     @Test
     void completesInFlightRequestsBeforeStopping() throws Exception {

@@ -16,7 +16,8 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 /**
- * Prints the page load time, measured by the browser, for records of the sizes in {@code -Drecord.entries=250,20000}.
+ * Measures and prints how long a browser takes to load a patient's record. A system property lists the record sizes to
+ * test, for example {@code -Drecord.entries=250,20000}.
  */
 @LongRunning
 class RecordSpeedIT extends MemberApiTestBase {

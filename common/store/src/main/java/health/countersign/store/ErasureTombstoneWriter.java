@@ -56,9 +56,9 @@ record ErasureTombstoneWriter(SqlSession session) {
     }
 
     /**
-     * Redacts the audit log for cards that were erased by an earlier Countersign release. Only the audit entries of
-     * those cards are redacted. Other audit entries may mention the same patients, but cannot be found, because the
-     * names and identifiers to search for were erased.
+     * Redacts the audit entries of previously erased cards, because earlier Countersign releases skipped this step.
+     * Other audit entries may also mention the erased patients, but they stay unchanged. Finding them would require the
+     * patients' names and identifiers, which no longer exist.
      */
     void catchUp() {
         session.map(

@@ -106,8 +106,9 @@ public abstract class AuditLogContract {
     }
 
     /**
-     * Writes audit entries to the read model, as the first release did, and checks that they are migrated only once.
-     * The test also adds an entry after the upgrade, as a replica that still runs the first release would.
+     * Checks that old audit entries are migrated to the separate audit log exactly once. The first release stored audit
+     * entries in the read model. A replica may still run that release after the migration, so the test then adds one
+     * more entry to the read model.
      */
     @Test
     void legacyEntriesAreMigratedOnceAndOutliveReadModel() throws Exception {

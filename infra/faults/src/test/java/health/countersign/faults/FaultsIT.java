@@ -22,8 +22,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Runs small fault injection campaigns. By default, there is one run, with seed 1 and few changes. With {@code
- * CAMPAIGNS=all}, more seeds are run, including one on a real cluster.
+ * Runs short fault injection tests. By default, there is one run with random seed 1 and few changes. The environment
+ * variable {@code CAMPAIGNS=all} adds runs with more seeds, and one run on a real cluster.
  */
 class FaultsIT {
     /** Matches an approval up to the start of its signature. */
@@ -69,8 +69,8 @@ class FaultsIT {
         campaign("--cluster", "--runs", "1");
 
         assertThat(completedSeeds()).hasSize(1);
-        // The standalone verifier checked the pack while the cluster still existed. Now delete the cluster, and check
-        // that the product's verifier accepts the pack without it.
+        // So far, the exported pack was verified only while the cluster existed. Delete the cluster, and check that
+        // "countersign verify" needs nothing but the pack.
         deleteCluster();
         Path pack = directory.resolve("evidence-1").resolve("pack.zip");
         assertThat(CountersignMain.commandLine().execute("verify", "--pack", pack.toString()))
@@ -90,8 +90,8 @@ class FaultsIT {
     }
 
     /**
-     * Runs the fault injection command in a new JVM, as a user would. A failure message includes the command's last
-     * output lines, which the output of other tests would otherwise bury.
+     * Runs the fault injection command in a new JVM, as a user would. The command's output is hard to find in the build
+     * log, so a failed assertion repeats its last lines.
      */
     private void campaign(String... arguments) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of(

@@ -49,9 +49,9 @@ class ManyOrganizationsIT {
             String card = await(ConsortiumFixtures.open(
                             clients, AUTHOR, UUID.randomUUID().toString()))
                     .card();
-            // Make sure that every service has caught up before checking which ones have the card. This call updates
-            // the consortium document and waits until all services have seen the update. By then, they have also
-            // processed all earlier changes on the lane.
+            // A lagging service would appear not to have the card, so let all services catch up first. This call amends
+            // the consortium document and waits until every service has processed the amendment. By then, every service
+            // has also processed all earlier changes.
             FirstAmendmentSubmitter.apply(files);
 
             eventually(() -> assertThat(local.addresses().services().keySet())

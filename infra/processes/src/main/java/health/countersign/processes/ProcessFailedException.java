@@ -1,8 +1,8 @@
 package health.countersign.processes;
 
 /**
- * Thrown when a process cannot be started, exits prematurely or is not ready in time. The message ends with the last
- * part of its log, if there is one.
+ * Thrown when a process cannot be started, exits prematurely or is not ready in time. If the process wrote a log, the
+ * exception message includes the end of that log.
  */
 public final class ProcessFailedException extends RuntimeException {
     public ProcessFailedException(String message) {

@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Review rules that check the start time of a clinical resource against the visit (Encounter) that it references. In
- * real data, one resource in ten starts outside its visit, because results and orders come hours to weeks later
+ * Review rules that check whether a clinical resource's start time falls within its Encounter. In real data, one
+ * resource in ten fails this check, because results and orders can follow a visit by hours or weeks
  * (infra/synthea/data.md). These rules therefore only warn and do not block a change.
  */
 final class VisitRules {
@@ -36,8 +36,8 @@ final class VisitRules {
     }
 
     /**
-     * Returns the rule that flags a resource that starts so long before or after its visit that it cannot belong to
-     * that visit.
+     * Returns the rule that flags a resource whose start time is far outside its Encounter. Such a resource cannot
+     * belong to that Encounter.
      */
     static ReviewRule farFromVisit(RuleSettings settings) {
         return ReviewRule.perEntry(

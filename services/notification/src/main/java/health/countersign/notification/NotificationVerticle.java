@@ -102,8 +102,8 @@ public final class NotificationVerticle extends VerticleBase {
     }
 
     /**
-     * Creates the codec for subscribers' cursors. Cursors are bound to the first version of the consortium, so they
-     * stay valid when the consortium is amended.
+     * Creates the codec for subscribers' cursors. The codec uses only values that were fixed when the consortium was
+     * founded, so cursors stay valid when the consortium document is amended.
      */
     private CursorCodec cursors(ConsortiumAndMessageCatalog config, String topics) {
         ConsortiumDocument document = config.consortium().document();

@@ -21,8 +21,8 @@ import org.junit.jupiter.api.io.TempDir;
 @LongRunning
 class RestartIT {
     /**
-     * The number of notifications for a change that two organizations approve: submitted, approved twice, decided,
-     * sealed, committed.
+     * The number of notifications per change. There is one for each step: submission, two approvals, decision, sealing
+     * and commit.
      */
     private static final int STEPS = 6;
 

@@ -52,8 +52,10 @@ final class ProposalChainFactory {
     }
 
     /**
-     * Returns two more proposals for a card that {@link #card} built and that is committed. One adds a resource; the
-     * other updates the resource that the proposal {@code version} wrote.
+     * Returns two more proposals for a committed card: one adds a resource, and the other updates a resource.
+     *
+     * @param card the card's proposals, as returned by {@link #card}
+     * @param version the proposal that wrote the resource to update
      */
     static List<Proposal> followUps(MemberSigningFixture members, List<Proposal> card, Proposal version) {
         CardId id = card.get(0).header().card();

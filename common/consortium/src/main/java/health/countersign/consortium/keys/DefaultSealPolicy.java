@@ -13,8 +13,8 @@ import java.util.Set;
 /** Chooses the default batch signature policy. */
 public final class DefaultSealPolicy {
     /**
-     * The maximum number of organizations that can sign batches. The ledger allows at most 64 keys to be authorized for
-     * a lane's next transaction. Each organization needs two of them: its seal key and its recovery key.
+     * The maximum number of organizations that can sign batches. The spending condition of a ledger output can name at
+     * most 64 keys. Each organization needs two: its seal key and its recovery key.
      */
     public static final int MAX_SIGNERS = 32;
 
@@ -23,8 +23,8 @@ public final class DefaultSealPolicy {
     private DefaultSealPolicy() {}
 
     /**
-     * Returns a policy that requires a majority of the members, or a majority of a committee if there are too many
-     * members.
+     * Returns the default policy for sealing batches, which requires a majority of the members. If there are more than
+     * {@code MAX_SIGNERS} members, it requires a majority of a small committee instead.
      */
     public static EndorsementPolicy policyFor(List<FoundingOrganization> members) {
         return members.size() > MAX_SIGNERS
@@ -34,9 +34,8 @@ public final class DefaultSealPolicy {
     }
 
     /**
-     * Returns a policy that requires a majority of a five-member committee. The committee is filled by taking one
-     * member from each role in turn, starting with the most common role. Members with the same role are taken in list
-     * order.
+     * Returns a policy that requires a majority of a five-member committee. Committee members are picked round-robin
+     * across the roles, starting with the most common role. Within a role, members are picked in list order.
      */
     static EndorsementPolicy committee(List<FoundingOrganization> members) {
         Map<Set<Role>, List<OrganizationId>> byRoles = new LinkedHashMap<>();

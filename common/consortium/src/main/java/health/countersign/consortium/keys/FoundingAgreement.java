@@ -28,10 +28,9 @@ import java.util.stream.Stream;
  * @param id the consortium's id
  * @param lanes the number of lanes, which can never be changed
  * @param ledger the name of the ledger's chain
- * @param partners for each member, the organizations with which it shares its new cards. An empty map shares every new
- *     card with all members. If the {@code Optional} itself is empty and there are more than {@value
- *     #MAX_WITHOUT_PARTNERS} founders, partners are {@linkplain DefaultCardPartiesAssigner#defaults chosen
- *     automatically}
+ * @param partners maps each member to the organizations that share its new cards. An empty map means that all members
+ *     share all cards, which is the default for up to {@value #MAX_WITHOUT_PARTNERS} founders. With more founders, the
+ *     default partners are {@linkplain DefaultCardPartiesAssigner#defaults chosen automatically}
  */
 public record FoundingAgreement(
         String id,
@@ -43,8 +42,8 @@ public record FoundingAgreement(
         Optional<Map<OrganizationId, List<OrganizationId>>> partners) {
     private static final int MAX_WITHOUT_PARTNERS = 32;
     /**
-     * The maximum size of the consortium document, in bytes. To be changed later, the whole document must fit in an
-     * amendment, which is limited to 160 KiB. Of that, 8 KiB are reserved for the list of ledger nodes, service
+     * The maximum size of the consortium document, in bytes. Every later amendment contains the whole document, and an
+     * amendment is limited to 160 KiB. This maximum leaves 8 KiB for the amendment's other data: ledger nodes, service
      * addresses and token verification keys.
      */
     private static final int MAX_BYTES = 152 * 1024;
@@ -64,10 +63,7 @@ public record FoundingAgreement(
         partners = partners.map(Map::copyOf);
     }
 
-    /**
-     * Creates an agreement without partner lists, so the default rules decide with which organizations a new card is
-     * shared.
-     */
+    /** Creates an agreement that uses the default rules for sharing new cards among the members. */
     public FoundingAgreement(
             String id,
             List<FoundingOrganization> founders,
@@ -131,8 +127,9 @@ public record FoundingAgreement(
     }
 
     /**
-     * Returns an agreement with the default terms. Each section is written by the role that is responsible for it, and
-     * the {@linkplain DefaultSealPolicy#policyFor default signers} sign batches.
+     * Returns an agreement with the default terms. Each section of a card is writable by one role; for example, only
+     * billing offices write the billing section. The {@linkplain DefaultSealPolicy#policyFor default signers} sign
+     * batches.
      *
      * @throws IllegalArgumentException if a founder has a role that the default terms do not cover
      */
@@ -169,7 +166,7 @@ public record FoundingAgreement(
      * <ul>
      *   <li>The founders must be able to satisfy every policy.
      *   <li>No two founders may have the same id or key.
-     *   <li>No member may be left unable to create cards.
+     *   <li>The rules for sharing cards must not prevent a member from creating cards.
      *   <li>The number of batch signers must be within the limit.
      *   <li>The document must be small enough to fit in a later amendment.
      * </ul>

@@ -224,8 +224,8 @@ public final class BundleCardResolver {
     }
 
     /**
-     * Assigns a card to each Bundle entry without a subject. Such an entry takes the card of an entry that it
-     * references. If there is none, it takes the card of an entry that references it.
+     * Assigns a card to each Bundle entry that has no subject, by using the card of a related entry. The entry's
+     * outgoing references are tried first, then its incoming references.
      */
     private void propagate() {
         BundleReferenceGraph linker = new BundleReferenceGraph(items, indexes);
@@ -267,11 +267,12 @@ public final class BundleCardResolver {
     }
 
     /**
-     * Makes sure that a referenced Bundle entry is written to every card of the entry that references it.
+     * Adds the cards of a referencing Bundle entry to the cards of the referenced entry. The referenced entry is then
+     * written to those cards too.
      *
      * @param index the index of the referencing entry
      * @param target the index of the referenced entry
-     * @return whether the referenced entry gained a card
+     * @return whether any card was added
      */
     private boolean addCopy(int index, int target) {
         if (failures.containsKey(target)) {

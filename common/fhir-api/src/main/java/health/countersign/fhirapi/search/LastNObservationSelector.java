@@ -61,7 +61,7 @@ final class LastNObservationSelector {
 
     /**
      * Returns the keys by which an Observation is grouped: its codes, or its code text if it has no codings. Each key
-     * is prefixed with a card id that identifies the patient.
+     * starts with the id of the patient's card, so that different patients never share a group.
      */
     private List<String> codes(StoredResource observation) {
         CardId person = people.computeIfAbsent(

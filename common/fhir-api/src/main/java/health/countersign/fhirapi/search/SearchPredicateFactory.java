@@ -23,13 +23,12 @@ import java.util.stream.Collectors;
  * Converts FHIR search criteria to predicates on stored resources. A reference in a resource is resolved within that
  * resource's card.
  *
- * @param visible if the caller is a patient, that patient's own cards; a referenced resource on any other card is
- *     treated as unknown
+ * @param visible the caller's own cards, if the caller is a patient. References to other cards are then not resolved
  */
 record SearchPredicateFactory(ResourceRepository resources, String baseUrl, Optional<Set<CardId>> visible) {
     /**
-     * The names of the search parameters that refer to a resource's patient. Such a parameter matches every resource on
-     * that patient's card, because a card holds the data of only one patient.
+     * The names of the search parameters that select resources by patient. A card holds the data of only one patient,
+     * so these parameters match every resource on the requested patient's card.
      */
     private static final Set<String> PATIENT_PARAMETERS = Set.of("patient", "subject", "beneficiary");
 
@@ -45,8 +44,8 @@ record SearchPredicateFactory(ResourceRepository resources, String baseUrl, Opti
     }
 
     /**
-     * Returns whether a reference search parameter is {@code patient}, {@code subject} or {@code beneficiary}. Such a
-     * parameter matches every resource on the named Patient's cards.
+     * Returns whether the search parameter is {@code patient}, {@code subject} or {@code beneficiary}. These parameters
+     * match every resource on the requested patient's cards.
      */
     static boolean isPatientParameter(SearchParameter reference) {
         return PATIENT_PARAMETERS.contains(reference.name());
@@ -111,9 +110,10 @@ record SearchPredicateFactory(ResourceRepository resources, String baseUrl, Opti
     }
 
     /**
-     * Adds to {@code texts} the reference strings that can point to {@code target}. In that map, the key is a card, and
-     * the value is the set of strings to search for on that card. On the target's own card, references use the target's
-     * card-local id. On other cards, they use its consortium-wide id.
+     * Collects the reference strings that can point to {@code target}. A resource has two ids: a local id for
+     * references within its card, and a global id for references from other cards.
+     *
+     * @param texts receives the strings to search for, grouped by card
      */
     private void addReferenceTexts(StoredResource target, Map<CardId, Set<String>> texts) {
         texts.computeIfAbsent(target.card(), card -> new HashSet<>())

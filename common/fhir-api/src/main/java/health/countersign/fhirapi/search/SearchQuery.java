@@ -39,8 +39,8 @@ public record SearchQuery(
     static final String CURSOR = "_cursor";
 
     /**
-     * The parameters that are accepted but ignored. {@code _format} has no effect because JSON is the only format.
-     * {@code _pretty} has none because resources keep the formatting with which they were signed.
+     * The parameters that are accepted but ignored. {@code _format} is ignored because JSON is the only format. {@code
+     * _pretty} is ignored because resources are returned with the formatting that their authors signed.
      */
     private static final Set<String> IGNORED = Set.of("_format", "_pretty");
 
@@ -124,8 +124,8 @@ public record SearchQuery(
     }
 
     /**
-     * Returns the exception for an invalid parameter. The message echoes the name only if it looks like a parameter
-     * name.
+     * Returns the exception for an invalid search parameter. The name is untrusted input, so the message omits a name
+     * that is too long or has unexpected characters.
      */
     public static ProblemException invalid(String name, String detail) {
         String shown = name.matches("[\\w:.-]{1,60}") ? "'" + name + "': " : "";

@@ -55,8 +55,8 @@ record SortOrder(List<Key> keys) {
     }
 
     /**
-     * Returns whether the results are unsorted or sorted only by {@code _lastUpdated}. The database can supply that
-     * order without sorting.
+     * Returns whether the search requests no sort order, or sorts only by {@code _lastUpdated}. In both cases, the
+     * database already returns the resources in a suitable order.
      */
     boolean isByChange() {
         return keys.isEmpty()

@@ -27,8 +27,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Tests which card each Bundle entry is assigned to. An unresolved subject is never assumed to be a patient of the
- * Bundle.
+ * Tests how Bundle entries are assigned to cards. If an entry's subject cannot be resolved, the resolver must not guess
+ * that the subject is one of the Bundle's Patients.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 public class BundleCardResolverTest {

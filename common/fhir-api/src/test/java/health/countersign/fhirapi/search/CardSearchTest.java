@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Checks that reading a card from the database page by page gives the same resources as reading the whole card. */
+/** Checks that a card's resources are the same whether they are read from the database page by page or all at once. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class CardSearchTest {
     private static final String OBSERVATION = "Observation";

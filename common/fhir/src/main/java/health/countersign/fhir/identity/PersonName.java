@@ -76,8 +76,8 @@ public record PersonName(List<String> given, List<String> family, boolean struct
     }
 
     /**
-     * Returns whether the words in {@code other} refer to this name. The result is true if they include every word of
-     * this name. It is also true if they consist of the family name and some of the given names.
+     * Returns whether a list of words matches this name. The list matches if it includes every word of the name. It
+     * also matches if it consists of the family name and some of the given names.
      */
     boolean isMeantBy(List<String> other) {
         List<String> words = words();

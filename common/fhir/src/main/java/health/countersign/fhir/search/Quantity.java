@@ -9,7 +9,7 @@ import java.util.Optional;
  * The value of a Quantity, Range or Money element: a single number or an interval.
  *
  * @param low the lower bound; empty if there is none, as in {@code <5}
- * @param strict true if a value with only one bound excludes that bound, as in {@code <5}
+ * @param strict whether the bound is exclusive: true for {@code <5}, false for {@code <=5}
  */
 record Quantity(
         Optional<BigDecimal> low, Optional<BigDecimal> high, boolean strict, String system, String code, String unit) {
@@ -48,14 +48,20 @@ record Quantity(
     }
 
     /**
-     * Returns whether any part of this quantity is greater than the number, or equal to it if {@code orEqual} is set.
+     * Returns whether this quantity, seen as an interval, contains a value greater than {@code number}.
+     *
+     * @param orEqual whether a value equal to {@code number} also qualifies
      */
     boolean reachesAbove(BigDecimal number, boolean orEqual) {
         return high.map(bound -> bound.compareTo(number) >= (orEqual && !strict ? 0 : 1))
                 .orElse(true);
     }
 
-    /** Returns whether any part of this quantity is less than the number, or equal to it if {@code orEqual} is set. */
+    /**
+     * Returns whether this quantity, seen as an interval, contains a value less than {@code number}.
+     *
+     * @param orEqual whether a value equal to {@code number} also qualifies
+     */
     boolean reachesBelow(BigDecimal number, boolean orEqual) {
         return low.map(bound -> number.compareTo(bound) >= (orEqual && !strict ? 0 : 1))
                 .orElse(true);

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A block header. Its hash identifies the block and is a Merkle root over its fields (Tendermint 0.31.5,
+ * A Tendermint block header. The block's hash is the Merkle root of the header's fields (Tendermint 0.31.5,
  * spec/blockchain/blockchain.md, Header).
  */
 public final class BlockHeader {
@@ -65,8 +65,8 @@ public final class BlockHeader {
     }
 
     /**
-     * Decodes a hex string of any length. It is used for the header's application hash, because Tendermint does not
-     * define the length of that hash. In BigchainDB, the hash has 64 characters.
+     * Decodes a hex string of any length. Tendermint does not fix the length of a block header's application hash, so
+     * this method is used for that field. BigchainDB's application hash has 64 characters.
      */
     private static byte[] anyHex(String hex) {
         return ProofFieldParser.hex(hex, hex.length() / 2);

@@ -79,7 +79,7 @@ public final class RequestParameterParser {
 
     /**
      * Returns the query parameter {@code earlier}, a cursor for paging backward through the audit log. For example,
-     * {@code earlier=200} selects the card's 200th audit entry and the entries just before it.
+     * {@code earlier=200} selects the page that ends with the card's 200th audit entry.
      */
     public static Optional<Long> earlier(RoutingContext context) {
         return matching(context, "earlier", "a count of audit log entries", "\\d{1,18}")
@@ -105,8 +105,9 @@ public final class RequestParameterParser {
     }
 
     /**
-     * Returns the query parameter {@code encounter}, which names the Encounter that the caller is billing. Callers send
-     * it when they request proof of a clinical entry. Services on earlier releases omit it.
+     * Returns the query parameter {@code encounter}, which names the Encounter that the caller is billing. The
+     * parameter is part of a request for proof that a clinical entry was committed. Callers that run an earlier release
+     * omit the parameter.
      */
     public static Optional<FhirReference> visit(RoutingContext context) {
         Predicate<FhirReference> visit = reference ->
@@ -152,8 +153,8 @@ public final class RequestParameterParser {
     }
 
     /**
-     * Returns whether the request has {@code ?registration=new}, which allows writing a patient or entry that was
-     * erased earlier.
+     * Parses the query parameter {@code registration}. Erased patients and entries normally cannot be written again,
+     * but {@code registration=new} allows it.
      */
     public static ErasedDataCheckMode registration(RoutingContext context) {
         return parameter(context, "registration", "'new'", ErasedDataCheckMode::parse)

@@ -213,9 +213,8 @@ public final class AttachmentFileService {
     }
 
     /**
-     * Deletes unreferenced files whose retention time has passed. The future fails if any file cannot be deleted, and
-     * the next call retries that file. The failure keeps this organization from confirming that patient data is erased
-     * while a file remains.
+     * Deletes unreferenced files whose retention time has passed. If a file cannot be deleted, the future fails, so
+     * that this organization does not confirm an erasure of patient data too early. The next call retries that file.
      */
     public Future<Void> sweep() {
         return work.write(session -> new OrphanFileTable(session).due(clock.instant()))

@@ -14,14 +14,14 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * Updates this organization's access to a card of which it is not a party. Such access depends on the patient's
- * consent. The update runs when committed changes start or stop listing this organization as a reader.
+ * Tracks this organization's access to cards that it can read only with the patient's consent. Each change lists its
+ * readers. Access is updated when a card's committed changes start or stop listing this organization.
  */
 public record ConsentAccessUpdater(LocalMember self, SqlSession session) {
 
     /**
-     * Updates this organization's access to the card after a change is committed. If the change's content has arrived,
-     * the caller must apply it to the card first.
+     * Updates this organization's access to the card after a change is committed. If the change's content is available,
+     * store that content on the card before calling this method.
      */
     public void onCommit(Proposal change, Instant now) {
         Header header = change.header();
@@ -52,8 +52,8 @@ public record ConsentAccessUpdater(LocalMember self, SqlSession session) {
                     .forEach(earlier -> new CommittedContentApplier(self, session)
                             .requestIfMissing(earlier.evidence().proposal()));
         } else if (!named) {
-            // The patient has allowed this organization to read the card, but the change's author did not know that yet
-            // and did not list it as a reader. Request the change's content from other members.
+            // The patient has allowed this organization to read the card. The change's author did not know about the
+            // consent yet, and left this organization off the list of readers. Request the content from other members.
             new CommittedContentApplier(self, session).requestIfMissing(change);
         }
     }

@@ -25,7 +25,8 @@ public sealed interface ContentDecryptionResult {
     record Waiting() implements ContentDecryptionResult {}
 
     /**
-     * The key and the ciphertext are available, but do not yield content that matches the hash in the change's header.
+     * The key and the ciphertext are available, but the content is damaged. Either it cannot be decoded, or it does not
+     * match the hash in the change's header.
      */
     record Damaged(MandatoryRefusalReason reason) implements ContentDecryptionResult {}
 }

@@ -16,8 +16,7 @@ import java.util.TreeSet;
  * The set of one patient's cards that must be erased together. It includes only the cards that this organization knows.
  *
  * @param cards the requested card and its linked cards, except those with conflicting patient details
- * @param warnings the codes of {@link IdentityWarning}s that suggest that the patient has further cards outside this
- *     set
+ * @param warnings {@link IdentityWarning} codes, each a sign that the patient may have more cards outside this set
  */
 record ErasureCardSet(SortedSet<CardId> cards, List<String> warnings) {
 

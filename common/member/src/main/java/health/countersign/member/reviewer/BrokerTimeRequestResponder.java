@@ -13,9 +13,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Responds when the validator asks for the current time on the Kafka brokers. The response is a tick: an event that is
- * written only so that the broker timestamps it. Ticks go to the topic for approvals and refusals, which only members
- * can write. It is harmless if several members respond to the same request.
+ * Responds to the validator's requests for the current time on the Kafka brokers. The response is a tick, an event
+ * whose only purpose is to get a broker timestamp. Ticks go to the topic for approvals and refusals. Only members can
+ * write to that topic, so the validator cannot write ticks itself. It is harmless if several members respond to the
+ * same request.
  */
 public record BrokerTimeRequestResponder(OrganizationId self, EventLog log) {
     private static final int FIRST_LANE = 0;

@@ -53,8 +53,9 @@ record SectionKeyImporter(LocalMember self, SqlSession session) {
     }
 
     /**
-     * Returns whether the change keeps the section's index key, from which touch keys are derived. A different index
-     * key would yield different touch keys, so conflicts with earlier changes would go undetected.
+     * Returns whether the change leaves the section's index key unchanged. That secret key is used to hash the names of
+     * entries, and conflicts are detected by comparing the hashes. With a different key, conflicts with earlier changes
+     * would go undetected.
      */
     private boolean keepsIndex(Header header, SectionKeys received) {
         return followsOpenErasure(header)
@@ -67,7 +68,7 @@ record SectionKeyImporter(LocalMember self, SqlSession session) {
 
     /**
      * Returns whether the change depends on an erasure of its section, and the local database still shows that erasure
-     * as pending. If so, this organization is lagging: the change's author has already seen the erasure on the ledger.
+     * as pending. This happens when the change's author sees the committed erasure before this organization does.
      */
     private boolean followsOpenErasure(Header header) {
         return header.requires().stream()
@@ -77,8 +78,9 @@ record SectionKeyImporter(LocalMember self, SqlSession session) {
     }
 
     /**
-     * Stores the index keys that this organization receives when it becomes a party of a card. Each section has an
-     * index key, from which its touch keys are derived. A party needs that key to write to the section.
+     * Stores the index keys that this organization receives when it joins a card. Each section has one index key, a
+     * secret that is needed to compute a change's touches. Without that key, the organization cannot write to the
+     * section.
      */
     void importIndexKeys(ProposalSubmitted submitted) {
         Proposal proposal = submitted.proposal();

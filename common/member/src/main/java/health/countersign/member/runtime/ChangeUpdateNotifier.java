@@ -58,7 +58,10 @@ public final class ChangeUpdateNotifier {
     }
 
     /**
-     * Runs a query, and repeats it after each update to the card or change until its result is final or the time is up.
+     * Runs a query, and repeats it each time {@code subject} is updated. Stops when {@code isPending} returns false or
+     * the time is up.
+     *
+     * @param subject the card or change to watch
      */
     public <T> Future<T> awaitUntil(
             Object subject, LongSupplier millisLeft, Supplier<Future<T>> query, Predicate<Future<T>> isPending) {

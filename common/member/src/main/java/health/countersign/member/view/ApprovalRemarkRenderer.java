@@ -41,10 +41,13 @@ final class ApprovalRemarkRenderer {
     }
 
     /**
-     * Returns the reviewers' remarks on one entry, and on the whole change that wrote the entry. The JSON pointers in
-     * the remarks are relative to the entry's resource.
+     * Returns the reviewers' remarks on one entry of a change, together with their remarks on the whole change. JSON
+     * pointers in the remarks are relative to the entry's resource.
      *
-     * @param header supplies the change's header; called only if Kafka has approvals that the ledger lacks
+     * <p>Remarks are attached to approvals. Approvals are read from both Kafka and the ledger, because either source
+     * can be incomplete.
+     *
+     * @param header supplies the change's header; called only if an approval was found in Kafka but not on the ledger
      * @param onLedger the approvals recorded on the ledger; Kafka may no longer retain them
      * @param index the index of the entry in its change
      */

@@ -47,9 +47,9 @@ import java.util.stream.Stream;
 /** Renders a card as this organization may see it, and its history with the author and signers of every version. */
 public record CardJsonRenderer(LocalMember self, ProposalStatusRenderer proposals) {
     /**
-     * The maximum number of cards that one person is assumed to have. A search by patient normally adds the linked
-     * cards of each match. It skips that step if it finds this many cards, because they probably belong to different
-     * people. That can happen if many Patients share an id, or if the search gives an identifier without a system.
+     * The maximum number of cards that one person is assumed to have. A patient search with this many matching cards
+     * has probably matched several people, so linked cards are not added to its result. This can happen if many
+     * Patients share an id, or if the search gives an identifier without a system.
      */
     private static final int MAX_CARDS_PER_PERSON = 100;
 
@@ -111,8 +111,9 @@ public record CardJsonRenderer(LocalMember self, ProposalStatusRenderer proposal
     }
 
     /**
-     * Adds an empty JSON object to {@code sections} for each card section. Returns a map from each section to a JSON
-     * array. The caller fills that array with the section's uncommitted entries.
+     * Adds a JSON object without entries to {@code sections} for each section of a card.
+     *
+     * @return each section's {@code unconfirmed} array, which the caller fills with the uncommitted entries
      */
     private Map<Section, ArrayNode> addSections(ObjectNode sections) {
         Map<Section, ArrayNode> unconfirmed = new EnumMap<>(Section.class);

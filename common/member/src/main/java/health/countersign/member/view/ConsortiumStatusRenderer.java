@@ -80,8 +80,8 @@ public record ConsortiumStatusRenderer(
     }
 
     /**
-     * Returns the time since which a member has been unresponsive. This is the arrival time of the first proposal that
-     * needed the member's review after the member was last heard from.
+     * Returns the time since which a member has been unresponsive. This is the arrival time of the oldest proposal that
+     * the member should have reviewed. Proposals from before the member's last activity are ignored.
      */
     private Optional<Instant> silentSince(OrganizationId member, Optional<LastSeen> lastSeen, Instant now) {
         long joined = epoch.all().stream()

@@ -202,8 +202,8 @@ class KeyRecoveryTest extends InMemoryConsortiumTestBase {
     }
 
     /**
-     * Simulates an author that encrypts to the wrong key: all signatures are valid, but one reader cannot decrypt its
-     * wraps.
+     * Simulates an author that uses the wrong public key for one reader. All signatures are valid, but that reader
+     * cannot decrypt the wraps addressed to it.
      */
     private ProposalSubmitted withBrokenWraps(ProposalSubmitted submitted) {
         MemberNode author = hospital;
@@ -226,7 +226,8 @@ class KeyRecoveryTest extends InMemoryConsortiumTestBase {
     }
 
     /**
-     * Polls twice for missing keys and returns the resulting key requests. The first poll only records what is missing.
+     * Returns the scheduler's requests for missing keys. The scheduler requests a key only after finding it missing
+     * twice, so this method polls twice.
      */
     private List<KeyRequest> dueRequests() {
         MissingContentRequestScheduler keyRequests = new MissingContentRequestScheduler(requester.self());

@@ -88,8 +88,7 @@ class ChangeGroupTest extends InMemoryConsortiumTestBase {
     }
 
     /**
-     * Applies the validator's decision on a proposal at all organizations, and returns the proposals that the author
-     * resubmits.
+     * Records a proposal's outcome at every organization. Returns the proposals that the author resubmits in response.
      */
     private List<ProposalSubmitted> end(Event outcome) {
         Stream.of("hospital-b", "clinic", "billing-office", "insurer")

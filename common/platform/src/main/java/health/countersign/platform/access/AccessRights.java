@@ -19,8 +19,8 @@ import org.apache.kafka.common.resource.ResourcePattern;
  * Updates the brokers' Kafka ACLs to match an {@link AccessPlan}. It creates missing ACLs and removes surplus ones, but
  * does not restore ACLs that an operator revoked by hand.
  *
- * <p>Brokers do not record which ACLs were revoked. A principal's missing ACL is therefore assumed to be revoked if
- * other principals still have the equivalent ACL.
+ * <p>Brokers keep no history of ACLs, so this class has to infer revocations. If one principal lacks an ACL that other
+ * principals have, the class assumes that an operator revoked it.
  */
 public final class AccessRights {
     /**
@@ -44,7 +44,8 @@ public final class AccessRights {
         /**
          * Compares the brokers' current ACLs with the plan.
          *
-         * @param restored the organizations whose revoked ACLs count as missing, so that they are granted again
+         * @param restored the organizations that should get their revoked ACLs back. The result lists those ACLs as
+         *     missing instead of revoked
          */
         static Difference of(AccessPlan plan, Collection<AclBinding> current, Set<String> restored) {
             Set<AclBinding> missing = new HashSet<>(plan.bindings());

@@ -19,9 +19,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Caches the public keys of one token issuer by key id. A token with an unknown key id triggers a reload, and all
- * waiting callers share that reload. Key rotation therefore causes no rejected requests. {@link JwksRateLimiter} limits
- * the reloads that forged key ids can cause. If a reload fails, the cached keys stay valid.
+ * Caches the public keys of one token issuer by key id. If a token has an unknown key id, its request waits while the
+ * keys are reloaded, so key rotation causes no rejected requests. Concurrent requests share one reload. Forged key ids
+ * also trigger reloads, so {@link JwksRateLimiter} limits the reload rate. If a reload fails, the cached keys stay
+ * valid.
  */
 final class JwksCache {
     private static final Logger LOG = LoggerFactory.getLogger(JwksCache.class);

@@ -36,8 +36,8 @@ public final class HttpServerFactory {
     private static final Pattern INVALID_ESCAPE = Pattern.compile("%(?![0-9A-Fa-f]{2})");
 
     /**
-     * The size limit in bytes for the request line. The same limit applies to all headers together. It is large enough
-     * for a request that resumes an event stream and sends a position for each of 256 lanes.
+     * The size limit in bytes for the request line, and also for the total of all headers. The limit leaves room for an
+     * event stream cursor with the offsets of 256 lanes.
      */
     static final int MAX_HEAD_BYTES = 24 * 1024;
 
@@ -47,14 +47,11 @@ public final class HttpServerFactory {
      */
     private static final int MAX_CONNECTIONS = 4_000;
 
-    /**
-     * How long the server keeps reading and discarding a request body that it does not need, before it closes the
-     * connection.
-     */
+    /** How long the server drains an unneeded request body before closing the connection. */
     private static final long DISCARD_MILLIS = 5_000;
 
     /**
-     * How long shutdown waits for requests in flight. A process has 30 s to shut down, and needs the rest for other
+     * How long shutdown waits for requests in flight. A process has 30 s to shut down, so this leaves 10 s for other
      * cleanup.
      */
     private static final long STOP_SECONDS = 20;
@@ -62,10 +59,7 @@ public final class HttpServerFactory {
     /** The key under which the routing context stores the {@code ProblemFormatter} for the request's error response. */
     private static final String FORMATTER = ProblemFormatter.class.getName();
 
-    /**
-     * A key in the Vert.x routing context. Its value supplies one error message for each dependency that is currently
-     * unavailable.
-     */
+    /** The routing context key of a supplier that returns one error message per unavailable dependency. */
     private static final String OUTAGES = HttpServerFactory.class.getName();
 
     /** The routing context key of the request's body size limit. */

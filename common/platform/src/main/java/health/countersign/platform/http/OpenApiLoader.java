@@ -12,9 +12,10 @@ public final class OpenApiLoader {
     private OpenApiLoader() {}
 
     /**
-     * Loads the complete document from the resources {@code openapi.yaml} and {@code components.yaml} next to a class.
+     * Loads an OpenAPI document by merging the classpath resources {@code openapi.yaml} and {@code components.yaml}.
      *
-     * @param schemas the names of additional schema files in the same location
+     * @param api a class in the package that contains the resources
+     * @param schemas the names of additional schema files in that package
      */
     public static ObjectNode load(Class<?> api, String... schemas) {
         ObjectNode components = read(OpenApiLoader.class, "components.yaml");

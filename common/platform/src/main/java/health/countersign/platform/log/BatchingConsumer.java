@@ -23,11 +23,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A Kafka consumer that delays its polls, so that each poll returns more records. Without the delay, a broker responds
- * as soon as it has one record, and the fixed cost of a poll is paid for very few records.
+ * A Kafka consumer that delays its polls, so that each poll returns more records. Every poll has a fixed cost, and
+ * without the delay a broker responds as soon as it has one record.
  *
- * <p>Under load, the delay is the configured poll interval. After an idle period it is much shorter: just long enough
- * for the reviewers' responses to one change to arrive together.
+ * <p>Under load, the delay is the configured poll interval. After an idle period, the delay is much shorter. It is then
+ * just long enough to collect all reviews of one change in a single poll.
  */
 public class BatchingConsumer<K, V> extends KafkaConsumer<K, V> {
     private static final long LINGER_NANOS = TimeUnit.MILLISECONDS.toNanos(3);

@@ -30,8 +30,8 @@ public record ClientCertificate(String subject, Instant expires, String location
             stores.configure(new AbstractConfig(definition, settings.common(), false).values());
             return of(stores.keystore(), settings.common());
         } catch (KafkaException unreadable) {
-            // Treat the certificate as absent. This also covers invalid TLS settings, which the Kafka clients report
-            // themselves.
+            // The key store is unreadable or the TLS settings are invalid. The Kafka clients report that error
+            // themselves, so just return no certificate.
             return Optional.empty();
         }
     }

@@ -83,8 +83,8 @@ public final class EventConsumer {
     }
 
     /**
-     * Returns the lanes in which the group has not yet processed all records before the given offsets. Fails or is slow
-     * while no broker responds.
+     * Returns the lanes in which the consumer group has not yet reached the given offsets. If no broker responds, the
+     * future is delayed or fails.
      */
     public Future<Set<TopicLane>> laggingLanes(Map<TopicLane, Long> ends) {
         return EventLog.runOn(
@@ -112,11 +112,11 @@ public final class EventConsumer {
     }
 
     /**
-     * Returns whether another consumer in the group has processed the lane up to the offset {@code end}, according to
-     * the group's committed offset.
+     * Returns whether the consumer group's committed offset for the lane has reached {@code end}.
      *
-     * <p>For {@link Topic#OUTCOMES}, any committed offset is accepted. That topic can end with a Kafka transaction
-     * marker, which consumers never receive, so the committed offset might never reach {@code end}.
+     * <p>{@link Topic#OUTCOMES} is an exception. Its last record can be a Kafka transaction marker, which consumers
+     * never receive, so the committed offset might never reach {@code end}. For that topic, any committed offset is
+     * enough.
      */
     private static boolean isDoneByOthers(TopicLane lane, long end, OffsetAndMetadata done) {
         return done != null && (done.offset() >= end || lane.topic() == Topic.OUTCOMES);

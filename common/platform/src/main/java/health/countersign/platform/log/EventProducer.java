@@ -23,9 +23,10 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Sends records to Kafka in call order, using an idempotent producer that waits for all replicas. Sends run on a
- * dedicated thread, because the Kafka producer blocks while it has no broker metadata. The Kafka producer is replaced
- * after an authentication failure. Without that, a producer that failed before obtaining its producer id would never
- * recover.
+ * dedicated thread, because the Kafka producer blocks while it has no broker metadata.
+ *
+ * <p>A Kafka producer never recovers if authentication fails before it has a producer id. This class therefore replaces
+ * the producer after an authentication failure.
  */
 final class EventProducer {
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(3);
@@ -70,9 +71,9 @@ final class EventProducer {
     }
 
     /**
-     * Sends a record to Kafka. If the record has already waited in the send queue for the whole delivery timeout, it
-     * fails immediately instead. Without this check, during an outage the queued records would time out one after
-     * another, each blocking the sending thread for a full timeout.
+     * Sends a record to Kafka, unless the record has already been queued for longer than the delivery timeout. Such a
+     * record fails immediately. Without this check, every record queued during an outage would block the sending thread
+     * for another full timeout.
      */
     // Ignore the future that the Kafka producer returns, because the callback receives the same result.
     @SuppressWarnings("FutureReturnValueIgnored")

@@ -118,8 +118,8 @@ public final class Topics {
     }
 
     /**
-     * Handles topics that do not exist. Fails if any of them is required. Missing optional topics are excluded from
-     * further checks; the code that uses them reports which features are disabled.
+     * Fails if a required topic is missing, and excludes missing optional topics from further checks. A feature that
+     * needs a missing optional topic reports the problem itself.
      */
     private Future<Void> without(List<TopicPlan> missing) {
         if (!missing.stream().allMatch(topic -> topic.topic().isOptional())) {

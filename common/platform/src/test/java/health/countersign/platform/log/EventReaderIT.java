@@ -76,8 +76,8 @@ class EventReaderIT {
     }
 
     /**
-     * One poll must return at most one fetch response. This bounds memory, because every subscriber that replays old
-     * events has its own reader.
+     * Checks that a poll returns the records of at most one Kafka fetch response. Every subscriber that replays old
+     * events has its own reader, so each reader must use little memory.
      */
     @Test
     void pollReturnsAtMostOneFetchResponse() {

@@ -16,8 +16,8 @@ import java.util.function.Predicate;
  */
 final class ConsentEnforceabilityCheck {
     /**
-     * The text of {@code Consent.policyRule} that marks a Consent as a record of emergency access. Stored Consents
-     * contain this exact text.
+     * The {@code Consent.policyRule} text that marks a Consent as emergency access. Do not reword it, because stored
+     * Consents contain this exact text.
      */
     private static final String EMERGENCY_POLICY = "Opened in an emergency, without the patient's word";
 
@@ -27,8 +27,8 @@ final class ConsentEnforceabilityCheck {
     private static final String EMERGENCY_PURPOSE = "ETREAT";
 
     /**
-     * The allowed elements of {@code Consent.provision}. Any other element would narrow the permission, which cannot be
-     * enforced because access is granted to whole sections.
+     * The allowed elements of {@code Consent.provision}. Countersign can grant access only to whole sections of a card,
+     * so it cannot enforce the finer restrictions that other elements express.
      */
     private static final Set<String> PROVISION_ELEMENTS = Set.of("type", "actor", "period", "purpose");
 
@@ -108,8 +108,8 @@ final class ConsentEnforceabilityCheck {
     }
 
     /**
-     * Returns whether a {@code Consent.provision.actor} has the role of a recipient of the data. Any other role, such
-     * as custodian or author, would limit the Consent to that actor's data.
+     * Returns whether a {@code Consent.provision.actor} is a recipient of the data. An actor with another role, such as
+     * custodian or author, restricts which data the Consent covers. Countersign cannot enforce such a restriction.
      */
     private static boolean isRecipient(JsonNode actor) {
         JsonNode reference = actor.path("reference");

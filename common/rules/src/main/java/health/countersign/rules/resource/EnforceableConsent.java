@@ -34,7 +34,7 @@ public record EnforceableConsent(List<OrganizationId> readers, Instant from, Ins
     public static final String TYPE = "Consent";
 
     /**
-     * The maximum duration of an emergency-only Consent. A longer one would leave the card readable after the
+     * The maximum duration of a Consent for emergency access. The limit keeps access from continuing long after the
      * emergency.
      */
     private static final Duration MAX_EMERGENCY = Duration.ofHours(24);
@@ -68,9 +68,14 @@ public record EnforceableConsent(List<OrganizationId> readers, Instant from, Ins
     }
 
     /**
-     * Returns whether Consents are enforced under the given version of the consortium's policies. That version must
-     * enable the consent feature. It must also allow all members to read the consent section, because a member has to
-     * know a card's Consents to write or review changes to that card.
+     * Returns whether Consents are enforced under the given amendment to the consortium document. Two conditions must
+     * hold:
+     *
+     * <ul>
+     *   <li>The amendment enables the consent feature.
+     *   <li>All members are allowed to read the consent section. A member needs a card's Consents to write or review
+     *       changes to that card.
+     * </ul>
      */
     public static boolean areEnforced(Amendment latest) {
         Set<Role> readerRoles = latest.document()

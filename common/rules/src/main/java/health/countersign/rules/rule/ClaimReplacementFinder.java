@@ -64,8 +64,8 @@ public final class ClaimReplacementFinder {
     }
 
     /**
-     * Returns the references in {@code Claim.related} that point to the claims that this claim replaces. Each comes
-     * with its JSON pointer within the claim.
+     * Returns the references in {@code Claim.related} that have the relationship {@code prior}. Each reference names a
+     * replaced claim, and is returned with its JSON pointer.
      */
     static Stream<FieldPath.LocatedNode> priors(JsonNode claim) {
         return FieldPath.of("related")

@@ -23,20 +23,20 @@ import java.util.Optional;
  */
 public record MissingAuditLogCheck(SqlSession session) {
     /**
-     * The metadata key that marks a new audit log as a possible replacement for a lost one. The key is removed once the
-     * ledger shows that the organization had no earlier activity, and therefore no earlier log.
+     * The metadata key of a flag that means "this audit log is new, and an earlier log may have been lost". The flag is
+     * removed once the ledger shows that the organization was never active before.
      */
     private static final String UNCONFIRMED_KEY = "record of reads may not be the first";
 
     /**
-     * The name of a table that serves as a version marker. If it exists, the database was written by a release that
-     * stores the audit log separately from the read model.
+     * The name of a table that only newer releases create. Those releases store the audit log separately from the read
+     * model, so if this table exists, a separate audit log should exist too.
      */
     private static final String MARKER_TABLE = "repeats";
 
     /**
-     * The number of committed changes to search for earlier activity of this organization. An active member is assumed
-     * to be an author or approver of at least one change in a sample of this size.
+     * The number of committed changes that are sampled to find out whether this organization was active before. The
+     * check assumes that an active organization authored or approved at least one of the sampled changes.
      */
     private static final int SAMPLE_SIZE = 5_000;
 
@@ -51,9 +51,9 @@ public record MissingAuditLogCheck(SqlSession session) {
     public record StoreState(boolean hasReadModel, boolean hadSeparateLog, boolean hasAuditLog, String location) {}
 
     /**
-     * Inspects the store. Call this before anything is created.
+     * Finds out whether the read model and the audit log exist. Call this at startup, before either is created.
      *
-     * @throws StoreException if the read model's audit log is missing and the settings do not allow a new one
+     * @throws StoreException if an audit log once existed but is now missing, unless the settings allow a new log
      */
     public static StoreState inspect(ReadModelDatabaseSettings settings, Duration lockTimeout) throws SQLException {
         StoreState state = settings.sqlite().isPresent()
@@ -101,10 +101,10 @@ public record MissingAuditLogCheck(SqlSession session) {
     }
 
     /**
-     * Sets a flag if neither the audit log nor the read model existed at startup. In that case, the organization is
-     * either new or has lost all its data, including its audit log. The flag tells {@link #confirm} to find out which.
+     * Marks the audit log as unconfirmed if neither the log nor the read model existed at startup. The organization is
+     * then either new or has lost all its data. {@link #confirm} later tells the two cases apart.
      *
-     * @param allowNewLog whether the settings explicitly allow a new audit log; if true, the flag is removed instead
+     * @param allowNewLog whether the settings explicitly allow a new audit log; if true, the mark is removed instead
      */
     public void begin(StoreState state, boolean allowNewLog) {
         if (allowNewLog) {
@@ -130,7 +130,7 @@ public record MissingAuditLogCheck(SqlSession session) {
         return Optional.empty();
     }
 
-    /** Returns whether the audit log is new and {@link #confirm} has not yet ruled out that an earlier log existed. */
+    /** Returns whether {@link #confirm} still has to check if the organization lost an earlier audit log. */
     public boolean isUnconfirmed() {
         return new StoreMetadata(session).get(UNCONFIRMED_KEY).isPresent();
     }
@@ -141,9 +141,9 @@ public record MissingAuditLogCheck(SqlSession session) {
     }
 
     /**
-     * Returns whether the organization authored or approved any change in a sample of the committed changes. Looking
-     * for its seals is not enough to detect past activity: the ledger has none if other members always sealed the
-     * batches first.
+     * Returns whether the organization authored or approved any change in a sample of the committed changes. This
+     * detects past activity even if the ledger has no seal from the organization. A batch needs seals from only some
+     * members, so a slow member's seals may never reach the ledger.
      */
     private boolean hasWritten(OrganizationId self) {
         return session

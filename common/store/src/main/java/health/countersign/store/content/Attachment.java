@@ -28,8 +28,8 @@ public record Attachment(long size, Digest plain, Digest file, Bytes key) {
     private static final Pattern TEXT_PATTERN = Pattern.compile(TEXT);
 
     /**
-     * Matches a JSON field that holds a reference to an attachment file. It cannot match inside a JSON string, because
-     * quotation marks are escaped there.
+     * Matches a JSON field that references an attachment file. The pattern requires unescaped quotation marks, so it
+     * never matches similar text inside a JSON string value.
      */
     private static final Pattern FIELD = Pattern.compile(String.join(
             "\\s*+",

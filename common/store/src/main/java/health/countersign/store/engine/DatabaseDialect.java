@@ -22,22 +22,23 @@ public interface DatabaseDialect extends AutoCloseable {
 
     /**
      * Begins a group of writes that become durable together. Until the group ends, no other transaction can write, even
-     * from another process.
+     * from another process. Several consecutive groups can share one SQL transaction.
      *
-     * @return true if {@link #rollback} would undo only this group; false if the open transaction also holds earlier
-     *     groups
+     * @return true if this group is the first in its SQL transaction, so that {@link #rollback} would undo only this
+     *     group
      */
     boolean begin(SqlSession writer);
 
     /**
-     * Makes the current group of writes durable before returning. If this method throws, none of these writes is
-     * stored, or ever will be. An implementation can make the writes durable while leaving the SQL transaction open. An
-     * open transaction hides the writes from readers and blocks other writers.
+     * Makes the current group of writes durable before returning. If this method throws, the whole group is permanently
+     * discarded.
+     *
+     * <p>An implementation can make the writes durable first and commit the SQL transaction later. Until that commit,
+     * readers do not see the writes and other writers are blocked.
      *
      * @param visible whether readers must see the writes when this method returns
-     * @param onUnknown called after each failed attempt to find out from the database whether the commit succeeded;
-     *     another attempt follows
-     * @return the milliseconds for which the transaction is allowed to stay open; 0 if the writes are already visible
+     * @param onUnknown called while the outcome of a commit is unknown, after each failed attempt to query that outcome
+     * @return how many milliseconds the SQL transaction can stay open; 0 if the writes are already visible
      */
     long persist(SqlSession writer, boolean visible, Runnable onUnknown);
 

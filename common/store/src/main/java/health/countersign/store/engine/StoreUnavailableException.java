@@ -8,8 +8,8 @@ import org.sqlite.SQLiteErrorCode;
 /** Thrown if the store is unreachable, busy or full. The operation may succeed later. */
 public final class StoreUnavailableException extends StoreException implements TransientFailure {
     /**
-     * The SQL states for idle-in-transaction timeout, serialization failure, deadlock, lock timeout and statement
-     * timeout.
+     * The SQLSTATE codes that mean the database is busy. In order, they stand for idle-in-transaction timeout,
+     * serialization failure, deadlock, lock timeout and statement timeout.
      */
     private static final Set<String> BUSY = Set.of("25P03", "40001", "40P01", "55P03", "57014");
 
@@ -27,8 +27,13 @@ public final class StoreUnavailableException extends StoreException implements T
     }
 
     /**
-     * Returns whether the connection failed or none was free, or the server is starting, stopping or has too many
-     * connections.
+     * Returns whether the failure means that the database cannot be reached. The possible causes are:
+     *
+     * <ul>
+     *   <li>The connection failed, or the pool had no free connection.
+     *   <li>The server is starting or stopping.
+     *   <li>The server has too many connections.
+     * </ul>
      */
     static boolean isUnreachable(SQLException failure) {
         String state = String.valueOf(failure.getSQLState());

@@ -10,7 +10,7 @@ import java.sql.SQLException;
 /**
  * The current version of an entry as a FHIR resource.
  *
- * @param version the position of this version in the store
+ * @param version identifies this version by the proposal that wrote it
  * @param name the FHIR logical id that clients see, unique among the entries of its type in this store
  * @param id the entry's original id, as written on the card
  * @param changed the time at which this version arrived at this organization, in epoch milliseconds

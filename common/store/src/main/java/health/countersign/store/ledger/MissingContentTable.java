@@ -104,9 +104,9 @@ public record MissingContentTable(SqlSession session) {
     }
 
     /**
-     * Runs one batch of the one-time scan for committed changes whose content is missing. The scan finds changes that
-     * an earlier release did not track. It also finds changes that this organization has only recently become entitled
-     * to read.
+     * Scans the next batch of committed changes, and adds a change to this table if its content is missing. A full scan
+     * is needed after an upgrade from a release that did not track missing content. It is also needed after this
+     * organization gains read access to more sections.
      *
      * @param after the result of the previous call
      * @param reads tests whether this organization is entitled to read a change

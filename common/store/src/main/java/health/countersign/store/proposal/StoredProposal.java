@@ -59,8 +59,8 @@ public record StoredProposal(
     }
 
     /**
-     * Returns the change whose rejection caused this proposal to be rejected too. It is either a dependency of this
-     * proposal or a member of the same atomic group.
+     * Returns the rejected change that caused this proposal's rejection, if any. A rejection spreads to dependent
+     * changes, and to changes that must be committed atomically with the rejected one.
      */
     public Optional<ChangeId> rejectedRequirement() {
         return rejection()

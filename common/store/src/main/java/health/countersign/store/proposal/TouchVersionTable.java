@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Tracks which changes have modified each touch key. For each key, it stores the latest committed change, and the
- * undecided proposals that would modify the key next.
+ * Tracks the versions of the items that changes modify, such as entries. Each item is identified by its {@link
+ * TouchKey}. The table stores the item's latest committed change and its pending proposals.
  */
 public record TouchVersionTable(SqlSession session) {
     private record Pending(ChangeId change, String base) {}
@@ -35,18 +35,17 @@ public record TouchVersionTable(SqlSession session) {
     }
 
     /**
-     * Returns the id of the change that a new change to this touch key should build on. The search starts at the key's
-     * committed version and follows the undecided proposals that build on one another. The last one is returned. If two
-     * proposals build on the same version, the earlier one is followed.
+     * Returns the id of the latest committed or pending change that touches this key. A new change should use that id
+     * as its base version.
+     *
+     * <p>Pending proposals form a chain that starts at the committed version, and the result is the end of that chain.
+     * Where the chain forks, this method follows the proposal that arrived first.
      */
     public Optional<ChangeId> latest(CardId card, TouchKey key) {
         return latest(card, key, any -> true);
     }
 
-    /**
-     * Returns the version of a touch key that a new change should build on. Undecided proposals are considered only if
-     * they match the predicate.
-     */
+    /** Works like {@link #latest(CardId, TouchKey)}, but considers only the pending proposals that match the filter. */
     public Optional<ChangeId> latest(CardId card, TouchKey key, Predicate<ChangeId> filter) {
         Optional<ChangeId> latest = current(card, key);
         List<Pending> pending = session

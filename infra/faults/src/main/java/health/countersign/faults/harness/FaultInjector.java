@@ -68,8 +68,8 @@ public final class FaultInjector implements AutoCloseable {
     }
 
     /**
-     * Queues a fault for injection. The fault starts once the earlier faults have ended, even if crashed programs are
-     * still restarting. The returned future completes when the fault starts.
+     * Queues a fault for injection. Faults run one after another. A fault can start while programs are still restarting
+     * after the previous one. The returned future completes when the fault starts.
      */
     public Future<Void> inject(PlannedFault fault) {
         Promise<Void> started = Promise.promise();
@@ -168,8 +168,8 @@ public final class FaultInjector implements AutoCloseable {
     }
 
     /**
-     * Crashes a program at a named place in its code. Two programs receive the crash command, because one alone might
-     * never reach that place. The command is withdrawn as soon as one of them crashes, or after a timeout.
+     * Crashes a process when it reaches a named place in its code. A single process might never reach that place, so
+     * two processes receive the crash command. The command is withdrawn after the first crash or after a timeout.
      */
     private void killAtPoint(PlannedFault fault) {
         KillPoint[] points = KillPoint.values();

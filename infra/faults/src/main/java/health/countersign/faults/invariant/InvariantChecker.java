@@ -92,9 +92,9 @@ public final class InvariantChecker {
             }
         }
         outcomes.forEach((change, types) -> {
-            // Validators that lost their state replay Kafka against a ledger that has moved on. They can then report
-            // one change as both expired and rejected. Tolerate this, because both outcomes mean that the change is not
-            // committed.
+            // A validator that has lost its state processes old Kafka records again, but now sees a newer ledger. It
+            // can thus reach a different outcome, so that one change is reported as both expired and rejected. Tolerate
+            // this, because both outcomes mean that the change is not committed.
             boolean equivalent = replayed && !types.contains("change-committed");
             if (types.size() > 1 && !equivalent) {
                 addViolation("I5", "change %s has conflicting outcomes: %s".formatted(change, types));

@@ -53,8 +53,8 @@ public final class PrivacyWorkload implements AutoCloseable {
     /**
      * Creates the workload without starting it.
      *
-     * @param medical the medical organizations; the first gets access through patient consent, and the next two are the
-     *     parties of the cards
+     * @param medical at least three medical organizations. The second and third share the test's cards. The first gets
+     *     access only through the patients' consent
      */
     public PrivacyWorkload(
             Vertx vertx, ReplicaFailoverClient replicas, List<OrganizationId> medical, Consumer<String> progress) {
@@ -65,8 +65,8 @@ public final class PrivacyWorkload implements AutoCloseable {
     }
 
     /**
-     * Starts the patient scenarios. Most of their steps wait for the first update of the consortium document, which
-     * {@link AmendmentWorkload} applies.
+     * Starts the three privacy scenarios. Most of their steps block until {@link AmendmentWorkload} has amended the
+     * consortium document once.
      */
     public void start() {
         Stream.<Runnable>of(this::revokeConsent, this::eraseEntries, this::sendTransaction)
@@ -161,12 +161,11 @@ public final class PrivacyWorkload implements AutoCloseable {
     }
 
     /**
-     * Adds a Consent that lets an organization read the card without being a party. The Consent reuses the Patient's
-     * id. This method also adds one entry before the Consent and one after it, and waits until the organization can
-     * read the later entry.
+     * Gives an outside organization read access to the card through a Consent. Writes an entry, then the Consent, then
+     * a second entry, and waits until the organization can read the second entry. The Consent reuses the Patient's id.
      *
-     * <p>It does not wait for the earlier entry, which the organization fetches in the background. The test may
-     * therefore revoke the Consent or erase the data before that entry arrives.
+     * <p>The organization fetches the first entry in the background. That fetch may still be running when the test
+     * revokes the Consent or erases the data.
      */
     private void grantConsent(Card card) {
         addNote(card);
@@ -196,8 +195,8 @@ public final class PrivacyWorkload implements AutoCloseable {
 
     /**
      * Submits the change repeatedly until the card has an entry that contains the given text. Returns that entry's
-     * version. The card is checked before each attempt, because the service may have resubmitted the change
-     * automatically.
+     * version. The service can also resubmit a failed change, so this method checks the card before each attempt to
+     * avoid a duplicate.
      */
     private String write(Card card, Change change, String text) {
         return author.until(

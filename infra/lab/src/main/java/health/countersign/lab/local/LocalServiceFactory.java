@@ -96,12 +96,12 @@ final class LocalServiceFactory {
     }
 
     /**
-     * Returns the settings of the notification service. One instance serves all organizations, so these files are
+     * Returns the settings of the notification service. One instance serves all organizations, so two of its files are
      * stored outside the organizations' folders:
      *
      * <ul>
-     *   <li>The key that protects event stream cursors, which subscribers use to resume a stream.
-     *   <li>The audit log of who was notified about which card. It is stored next to the consortium file.
+     *   <li>The key that protects the cursors of event streams.
+     *   <li>The audit log of notifications, which is next to the consortium file.
      * </ul>
      */
     NotificationSettings notificationSettings(OrganizationSettingsWriter organization) throws IOException {

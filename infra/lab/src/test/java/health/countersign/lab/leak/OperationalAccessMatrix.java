@@ -66,8 +66,8 @@ public final class OperationalAccessMatrix {
     }
 
     /**
-     * Checks the routes of the notification service. {@link StreamCapture} covers the data that its streams deliver to
-     * members.
+     * Checks the HTTP status that each caller gets from each route of the notification service. The content of the
+     * event streams is tested separately, with {@link StreamCapture}.
      */
     public void checkNotification(RouteTable table, AccessMatrixRunner matrixRunner) {
         Map<String, ToIntFunction<TestCaller>> expected = new LinkedHashMap<>();

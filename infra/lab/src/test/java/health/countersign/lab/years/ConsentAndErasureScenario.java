@@ -20,16 +20,16 @@ import java.util.regex.Pattern;
 
 /**
  * A test scenario in which a patient grants temporary access to her card and later has its medical section erased. The
- * card's parties are the organizations "hospice" and "lab", and "practice" gets the temporary access. The scenario
- * leaves out "ward", because the test gives that organization's original keys to an attacker.
+ * organizations "hospice" and "lab" share the card, and "practice" gets the temporary access. The organization "ward"
+ * is not used, because another part of the test gives its keys to an attacker.
  */
 final class ConsentAndErasureScenario {
     private static final Pattern PROPOSED = Pattern.compile("proposed the erasure (\\w+)");
     private static final List<String> HOLDERS = List.of("hospice", "lab", "practice");
 
     /**
-     * The marker string of the entry written before the consent. Markers are lowercase, as a search index would store
-     * them.
+     * A unique string in the entry that is written before the consent. The test scans stored files for such strings.
+     * They are lowercase so that the scan also finds them in a search index.
      */
     private static final String BEFORE = "kanariebeforeqzj";
 
@@ -86,9 +86,11 @@ final class ConsentAndErasureScenario {
     }
 
     /**
-     * Asserts that the organization "practice" cannot read entries written after the consent ended. Before calling this
-     * method, write the entries and then amend the consortium document. The method waits until the practice has applied
-     * that amendment, which proves that a missing entry is not just late.
+     * Asserts that the organization "practice" cannot read entries written after the consent ended.
+     *
+     * <p>The caller must first write the entries and then amend the consortium document. This method waits until the
+     * practice has processed the amendment. By then the practice has also processed all earlier changes, so the entries
+     * cannot still be in transit.
      */
     void assertPracticeLostAccess() throws IOException {
         consortium.awaitVersion("practice");
@@ -166,9 +168,10 @@ final class ConsentAndErasureScenario {
     }
 
     /**
-     * Destroys the old private keys of every organization that held the erased data. Call it once all of them have
-     * rotated their keys. The organization "lab" already lost its old keys earlier in the test. Finally, this method
-     * restarts "hospice" to check that a service can start without its old keys.
+     * Destroys the old private keys of every organization that held the erased data. Then restarts the service of
+     * "hospice", to check that a service can start without its old keys.
+     *
+     * <p>Call this after those organizations have rotated their keys.
      */
     void destroyReplacedKeys() {
         for (String holder : HOLDERS) {

@@ -38,8 +38,8 @@ import java.util.Set;
 import java.util.UUID;
 
 /**
- * An attacker who has a copy of the keys and Kafka credentials that an organization's service uses, and creates cards
- * in its name.
+ * A simulated attacker who has stolen an organization's keys and Kafka credentials. The attacker creates cards in that
+ * organization's name.
  */
 final class StolenKeyAttacker {
     private final MemberSettings settings;

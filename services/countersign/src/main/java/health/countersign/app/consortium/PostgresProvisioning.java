@@ -54,8 +54,8 @@ public final class PostgresProvisioning {
     }
 
     /**
-     * Returns the SQL that creates one organization's roles and database. Missing passwords are generated in its
-     * folder. Run the script once with psql as a superuser.
+     * Returns the SQL that creates one organization's roles and database. If a role has no password yet, one is
+     * generated and saved in the organization's folder. Run the script once with psql as a superuser.
      */
     private static String script(OrganizationSettingsWriter organization) throws IOException {
         OrganizationId id = organization.organization().id();

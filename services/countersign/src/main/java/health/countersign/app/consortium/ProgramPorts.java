@@ -12,8 +12,8 @@ import java.util.function.ToIntBiFunction;
 /**
  * The ports of a consortium's programs on one machine.
  *
- * @param api returns a program's API port, given its organization's index in the consortium agreement; validators have
- *     no API
+ * @param api maps a kind of program and an organization's index in the member list to an API port. Validators have no
+ *     API
  * @param management returns a program's management port
  * @param sharedManagement returns the management port of the embedded broker (index 0) or ledger node (index 1)
  * @param remoteAddress returns the address of a service that runs on another machine
@@ -93,8 +93,8 @@ public record ProgramPorts(
     }
 
     /**
-     * Returns a port layout for a large consortium, with at least 500 ports for each kind of program. If {@code base}
-     * is the default port, none of them collides with the ports of Kafka or the ledger.
+     * Returns a port layout for a large consortium, with at least 500 ports for each kind of program. With the default
+     * {@code base}, the layout avoids the ports of Kafka and the ledger.
      */
     public static ProgramPorts wide(int base, int organizations) {
         int rangeSize = Math.max(500, organizations);

@@ -16,8 +16,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Verifies one card's file in a pack. Each line of that file holds the content of one change. The line must belong to a
- * valid change of the card, and must match the content hash in that change's signed header.
+ * Verifies one card's file in a pack. Each line of the file holds the content of one change. The change must be valid
+ * and belong to the card, and the content must match the hash in the change's signed header.
  */
 final class PackCardVerifier {
     private final CardId card;

@@ -74,8 +74,8 @@ class PackVerificationTest {
     }
 
     /**
-     * Checks that a change is invalid if none of its approvers can read its content. The card has two parties, so only
-     * the insurer can approve, and it cannot read the medical section.
+     * Checks that a change is invalid if none of its approvers can read its content. In this test, only the author and
+     * an insurer share the card. The insurer is thus the only approver, and insurers cannot read the medical section.
      */
     @Test
     void rejectsEndorsementWithoutAnyReaderOfTheContent() throws Exception {
@@ -109,7 +109,8 @@ class PackVerificationTest {
     }
 
     /**
-     * A pack proves its data up to each lane's last transaction. It does not prove that no later transactions exist.
+     * Documents a limit of pack verification: it cannot detect that a lane's newest transactions were left out of the
+     * pack.
      */
     @Test
     void truncatedLaneIsNotDetectable() throws Exception {
@@ -156,8 +157,8 @@ class PackVerificationTest {
     }
 
     /**
-     * Checks that both pack verifiers accept a consortium file with different whitespace. Editors and Git can reformat
-     * the file without altering the signed data.
+     * Checks that {@code countersign verify} and the standalone verifier both ignore whitespace in the consortium file.
+     * Editors and Git can reformat the file without altering the signed data.
      */
     @ParameterizedTest
     @ValueSource(strings = {"%s\n", "%s\r\n", "\n  %s"})
@@ -183,9 +184,9 @@ class PackVerificationTest {
     }
 
     /**
-     * Runs pack verification twice with the given text as a consortium file, and returns both exit codes. The first run
-     * passes the text as the user's trusted consortium file, so invalid text is a usage error. The second run puts the
-     * text inside the pack.
+     * Verifies a pack twice and returns both exit codes. Verification reads two consortium files: the user's trusted
+     * copy and the copy inside the pack. The first run replaces the trusted copy with the given text, so invalid text
+     * is a usage error. The second run replaces the copy inside the pack.
      */
     private static List<Integer> exitCodesWith(String consortium) throws Exception {
         Path file = Files.writeString(directory.resolve("edited.json"), consortium);

@@ -24,9 +24,8 @@ record PatientDataWriter(FhirServer fhir, PatientUpdate subject, String organiza
     private static final int IDS_PER_SEARCH = 100;
 
     /**
-     * Writes an HL7 v2 message's data for one patient. The message is refused if a stored Patient has the same
-     * identifier but might be a different person. Such a refusal does not block later messages about the stored
-     * Patient.
+     * Writes an HL7 v2 message's data for one patient. The message is refused if its patient identifier matches a
+     * stored Patient who might be a different person. Later messages about that Patient are still processed.
      */
     Future<DeliveryResult> run() {
         return find().compose(match -> match.conflict()
@@ -85,9 +84,9 @@ record PatientDataWriter(FhirServer fhir, PatientUpdate subject, String organiza
     }
 
     /**
-     * Writes the clinical data of an HL7 v2 message after the message's update to the Patient was refused. Nothing is
-     * written unless the demographics in the message clearly match the stored Patient. Either way, the message is
-     * marked as refused, so that an operator notices that the Patient was not updated.
+     * Handles an HL7 v2 message whose update to the Patient was refused. The message's clinical data is still written
+     * if its demographics clearly match the stored Patient. The message is always marked as refused, so that an
+     * operator notices the failed update.
      */
     private Future<DeliveryResult> withoutUpdate(ObjectNode patient, List<ObjectNode> stored, String cause) {
         DeliveryResult refusal = DeliveryResult.refused(
@@ -103,8 +102,8 @@ record PatientDataWriter(FhirServer fhir, PatientUpdate subject, String organiza
     }
 
     /**
-     * Searches for the patient's stored resources that the message might update. Encounters are also looked up by
-     * identifier, except at a billing office, which is not allowed to read them.
+     * Searches for the patient's stored resources that the message might update. Encounters are searched by identifier.
+     * A billing office is not allowed to read Encounters, so its gateway skips that search.
      */
     private Future<List<ObjectNode>> findStored(String patient) {
         Map<List<String>, Set<String>> wanted = new LinkedHashMap<>();

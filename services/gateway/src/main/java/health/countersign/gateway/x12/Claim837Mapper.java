@@ -27,8 +27,8 @@ final class Claim837Mapper {
     static final String OWN = "https://countersign.health/x12/";
 
     /**
-     * The prefix of the FHIR identifier system for claim numbers. The id of the organization that assigned the number
-     * is appended to it. The other prefixes in this class work the same way.
+     * The prefix of the FHIR identifier system for claim numbers. The full system URI is this prefix followed by the id
+     * of the organization that assigned the number.
      */
     static final String CLAIM_NUMBER = OWN + "claim/";
 

@@ -37,8 +37,8 @@ final class LaneSequencerFeeder implements LaneHandler {
         void onNotifications(int lane, List<PositionedNotification> emitted, LaneEventSequencer sequencer);
 
         /**
-         * Receives newly verified events before they are ordered. An event's notifications arrive later, after those of
-         * the events that it depends on.
+         * Receives events as soon as they are verified, before they are put in dependency order. The notifications for
+         * these events are delivered later.
          */
         default void onEvents(List<VerifiedEvent> events) {
             // Ignored by default; only listeners that track the organizations' activity need these events.
@@ -68,8 +68,8 @@ final class LaneSequencerFeeder implements LaneHandler {
     private boolean closed;
 
     /**
-     * The Kafka offsets of a lane at the moment when an event began to wait for an earlier event. If the earlier event
-     * has not appeared by the time the reader reaches {@code ends}, it is considered missing.
+     * A snapshot of a lane's Kafka offsets, taken when the lane starts to wait for an event that has not arrived. If
+     * the reader reaches {@code ends} without finding that event, the event is considered lost.
      *
      * @param offered how far each topic had been read
      * @param ends the end offset of each topic

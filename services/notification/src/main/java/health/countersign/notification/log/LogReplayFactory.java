@@ -25,11 +25,11 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
- * Opens replays of past notifications from Kafka, each with its own Kafka reader.
+ * Opens replays of past notifications from Kafka. Each replay has its own Kafka reader.
  *
- * @param cacheFactory creates the cache in which a replay tracks the changes of one lane. Its arguments are the lane
- *     number and a function that looks up changes older than the replay's first record.
- * @param live returns, for a lane, the sequencer that orders newly arriving events in this process
+ * @param cacheFactory creates a replay's cache of changes for one lane. It takes the lane number and a fallback lookup
+ *     for changes that were proposed before the replay's start position
+ * @param live maps a lane number to the sequencer of that lane's live events
  */
 record LogReplayFactory(
         Vertx vertx,
@@ -51,8 +51,8 @@ record LogReplayFactory(
     }
 
     /**
-     * Moves a subscriber's position past all Kafka records appended before the given time. A change that was proposed
-     * in the skipped records may still be pending. The subscriber is notified of its remaining steps as long as this
+     * Moves a subscriber's position past all Kafka records appended before the given time. This can skip the proposal
+     * of a change that is still pending. The subscriber still receives that change's later notifications if this
      * process has the change in its cache.
      */
     @Override
@@ -72,10 +72,9 @@ record LogReplayFactory(
     }
 
     /**
-     * Repairs a subscriber's position in case Kafka truncated a log without this process noticing. After a truncation,
-     * new records reuse offsets that the subscriber has already passed, so the subscriber would miss them. This method
-     * uses timestamps instead: it moves the position back to the first record that is newer than the last delivered
-     * event.
+     * Rewinds a subscriber's position in case Kafka has truncated a log unnoticed. After a truncation, new records
+     * reuse old offsets, so a subscriber that resumes by offset would miss records. This method finds the position by
+     * timestamp instead. It rewinds to the first record that is newer than the last delivered event.
      */
     static Future<Void> rewindAfterTruncation(EventLog log, SubscriptionPosition position) {
         return position.latest().equals(Instant.EPOCH)

@@ -36,9 +36,9 @@ public final class NotificationBuffer {
      * Creates an empty buffer.
      *
      * @param size the capacity, in notifications
-     * @param begin the position just before the first notification that it will hold
-     * @param start where a subscriber starts if it asks for the oldest notifications; used only until the first
-     *     eviction
+     * @param begin the position at which buffering begins
+     * @param start the position that {@link #oldest} returns until the first eviction; it can be earlier than {@code
+     *     begin}
      */
     NotificationBuffer(int size, SubscriptionPosition begin, SubscriptionPosition start) {
         this.ring = new PositionedNotification[size];
@@ -63,8 +63,8 @@ public final class NotificationBuffer {
     }
 
     /**
-     * Marks all positions handed out to subscribers so far as possibly stale. Kafka may have truncated a log since
-     * then, in which case their offsets are too high.
+     * Marks all existing subscriber positions as possibly stale. If Kafka has truncated a log, the offsets in those
+     * positions may be too high.
      */
     void markPositionsStale() {
         since = Instant.MAX;
@@ -172,9 +172,8 @@ public final class NotificationBuffer {
     }
 
     /**
-     * Returns the earliest position from which a new subscriber can start. As long as the buffer has not evicted any
-     * entry, this is the {@code start} position passed to the constructor. That position can be older than every
-     * notification in the buffer.
+     * Returns the earliest position from which a new subscriber can start. Until the first eviction, this is the
+     * constructor's {@code start} argument. Afterward, it is the position just before the oldest buffered notification.
      */
     public SubscriptionPosition oldest() {
         return first == 0

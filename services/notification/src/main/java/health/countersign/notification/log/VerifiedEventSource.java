@@ -7,9 +7,9 @@ import io.vertx.core.Vertx;
 import java.util.List;
 
 /**
- * Converts polled Kafka records into verified events. Topics are not ordered relative to each other, so an event may
- * arrive before the consortium amendment that introduces its signing key. An event that fails verification is therefore
- * checked again after all amendments have been read.
+ * Converts polled Kafka records into verified events. New signing keys are announced in amendments to the consortium
+ * document. Kafka does not order records across topics, so an event can arrive before its signing key is known. If
+ * verification fails, this class therefore reads all amendments and tries again.
  */
 record VerifiedEventSource(Vertx vertx, EventVerifier verifier, AmendmentReader amendments) {
     Future<List<VerifiedEvent>> events(RecordBatch poll) {

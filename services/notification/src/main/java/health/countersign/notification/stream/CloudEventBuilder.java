@@ -17,7 +17,7 @@ import java.util.Optional;
  * Builds the envelope of a notification: CloudEvents 1.0 in JSON, with Countersign's extension attributes.
  *
  * @param services the known URLs of the organizations' services
- * @param publicUrl the URL of this service; if empty, the address that each subscriber used
+ * @param publicUrl the URL of this service; if empty, the URL is taken from the subscriber's request
  */
 public record CloudEventBuilder(ConsortiumVersion version, Map<String, URI> services, Optional<URI> publicUrl) {
     /** The path of the JSON Schemas that events refer to. */

@@ -93,8 +93,8 @@ class CursorCodecTest {
     }
 
     /**
-     * After the Kafka topics are recreated, an old cursor must decode to a position before all new records, because its
-     * offsets refer to different records.
+     * Recreating the Kafka topics makes the offsets in an old cursor meaningless. Such a cursor must decode to the
+     * start of the new topics.
      */
     @Test
     void cursorOfDeletedLogStartsBeforeCurrentLog() {

@@ -51,8 +51,8 @@ public final class SequencerDriver {
     }
 
     /**
-     * Runs the script again from the given position, as a resumed subscription would. Changes that were submitted
-     * before that position are looked up in this driver's cache.
+     * Replays the scripted events from the given position, to simulate a resumed subscription. The replay does not see
+     * changes submitted before that position, so it looks them up in this driver's cache.
      */
     public SequencerDriver replay(LaneEventScript script, long seed, LaneOffsets position) {
         long[] from = position.lookback();
@@ -106,8 +106,7 @@ public final class SequencerDriver {
                 readToEnd(sequencer, topic);
                 left.remove(topic);
             } else {
-                // Simulate the worst case: the next record becomes readable only after the longest delay that the
-                // sequencer tolerates.
+                // Simulate the worst case: the next record arrives as late as the sequencer allows.
                 sequencer.markCurrent(topic, events.get(0).time().plus(LaneEventSequencer.TOLERANCE));
             }
             List<PositionedNotification> fresh = sequencer.advance(LATER);

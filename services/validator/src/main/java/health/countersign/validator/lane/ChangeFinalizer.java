@@ -96,8 +96,8 @@ record ChangeFinalizer(ChangeStateStore changes, PendingChangeIndex waiting, Com
     }
 
     /**
-     * Handles a proposal that arrives after the event that reported its commit. Only the proposal says which items the
-     * change modifies, so their versions are updated now.
+     * Handles a proposal that arrives after its change was reported as committed. The commit event does not list the
+     * modified items, but the proposal does. This method therefore updates the versions of those items.
      */
     void applyLateProposal(Proposal proposal, FinalOutcome outcome, LaneOutput output) {
         if (changes.open(proposal.id()).isPresent()) {

@@ -23,7 +23,8 @@ import org.slf4j.LoggerFactory;
  * gathers events that arrive at about the same time, so that they are processed together. It also keeps reading after
  * Kafka has truncated an input topic.
  *
- * @param onTruncation called when an input topic was truncated, because the changelog may have lost records too
+ * @param onTruncation called when an input topic was truncated. The same broker failure may also have truncated the
+ *     state store's changelog
  */
 record StreamsClientSupplier(Duration gather, Runnable onTruncation) implements KafkaClientSupplier {
     private static final Logger LOG = LoggerFactory.getLogger(StreamsClientSupplier.class);

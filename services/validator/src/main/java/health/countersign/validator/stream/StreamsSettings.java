@@ -17,7 +17,7 @@ import org.apache.kafka.streams.StreamsConfig;
  * @param threads the number of lanes that are processed in parallel
  * @param standbys the number of standby replicas of each lane's state on other processes
  * @param commit the Kafka commit interval, which limits how long published events stay invisible to consumers. Events
- *     that carry a batch do not wait for it.
+ *     that carry a batch of changes are committed without this delay.
  * @param session how long it takes until the lanes of a dead process are reassigned
  */
 public record StreamsSettings(
@@ -63,8 +63,8 @@ public record StreamsSettings(
         // Set the size of the state store cache. The cache merges repeated updates of a key into one write per commit.
         // It does not delay published events.
         properties.put(StreamsConfig.STATESTORE_CACHE_MAX_BYTES_CONFIG, CACHE_BYTES);
-        // Set the poll timeout to the commit interval, to avoid the cost of frequent empty polls. This does not delay
-        // records, because a poll returns as soon as one arrives. It can delay only a Kafka commit.
+        // Avoid frequent empty polls by letting each poll block for up to one commit interval. Records are not delayed,
+        // because a poll returns as soon as a record arrives. At worst, a blocked poll delays the next Kafka commit.
         properties.put(StreamsConfig.POLL_MS_CONFIG, commit.toMillis());
         // Process the records of all input topics in order of append time, but do not wait for a topic that has no new
         // records on the broker.
@@ -97,8 +97,8 @@ public record StreamsSettings(
         // Send one request at a time. Until a new producer's first request has completed, brokers reject its other
         // requests.
         properties.put(StreamsConfig.producerPrefix(ProducerConfig.MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION), 1);
-        // Set the Kafka transaction timeout to the session timeout. If a process dies with an open transaction,
-        // consumers cannot see later records until that transaction times out.
+        // If a process dies with an open Kafka transaction, consumers cannot see later records until that transaction
+        // times out. Limit this delay to the session timeout.
         properties.put(
                 StreamsConfig.producerPrefix(ProducerConfig.TRANSACTION_TIMEOUT_CONFIG), (int) session.toMillis());
     }

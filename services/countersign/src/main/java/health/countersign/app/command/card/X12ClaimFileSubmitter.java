@@ -162,9 +162,13 @@ record X12ClaimFileSubmitter(Console console, CallerOptions caller, Duration tim
     }
 
     /**
-     * Chooses the organization whose gateway receives the claims. The first choice is the organization given with
-     * {@code --as}. The second choice is the only organization that has a folder in the local consortium directory. The
-     * last choice is the first member that is allowed to write the billing section.
+     * Chooses the organization whose gateway receives the claims. In order of preference, this is:
+     *
+     * <ul>
+     *   <li>The organization given with {@code --as}.
+     *   <li>The organization in the local consortium directory, if that directory holds exactly one.
+     *   <li>The first member that is allowed to write the billing section.
+     * </ul>
      */
     private OrganizationId organization(boolean explicitOrg) {
         if (explicitOrg || caller.directory().soleOrganization().isPresent()) {

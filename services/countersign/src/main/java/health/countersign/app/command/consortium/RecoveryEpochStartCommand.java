@@ -113,9 +113,8 @@ final class RecoveryEpochStartCommand extends ConsortiumFileCommand {
     }
 
     /**
-     * Returns all amendments to the consortium agreement that have enough signatures, whether they are already in
-     * effect or still pending. An amendment counts as in effect once lane 0 uses it, because lane 0 always switches
-     * first.
+     * Returns all amendments to the consortium document that have enough signatures. The result includes both
+     * amendments that are already in effect and pending ones.
      */
     private List<AmendmentFile> agreedAmendments(ConsortiumApiClient service, ConsortiumHistory history) {
         return Stream.concat(
@@ -148,8 +147,10 @@ final class RecoveryEpochStartCommand extends ConsortiumFileCommand {
     }
 
     /**
-     * Signs the transactions that switch the lanes to the new consortium version, one per lane. A lane whose
-     * transaction is not ready yet is skipped. Returns true once the new version is in effect on all lanes.
+     * Signs one transaction per lane to switch that lane to the new version of the consortium document. Skips lanes
+     * that have no transaction to sign yet.
+     *
+     * @return whether all lanes have switched to the new version
      */
     private boolean sealReadyLanes(
             Console console, ConsortiumApiClient service, RecoveryKeySigner keys, AmendmentFile file) {

@@ -14,9 +14,8 @@ import java.util.function.Function;
 import org.apache.kafka.common.KafkaException;
 
 /**
- * Creates a consortium's Kafka topics and ACLs. This is a separate class so that {@code countersign verify} can run
- * without the Kafka libraries. Every run of the program loads all command classes, so those classes must not use Kafka
- * directly.
+ * Creates a consortium's Kafka topics and ACLs. {@code countersign verify} must run without the Kafka libraries, and
+ * the CLI loads every command class at startup. The Kafka calls are therefore in this class and not in a command class.
  */
 final class TopicProvisioner {
     private TopicProvisioner() {}

@@ -63,9 +63,12 @@ final class DemographicsMapper {
     }
 
     /**
-     * Returns the text of a family name or street address. This is normally the first subcomponent. If that is empty,
-     * the subcomponents at positions {@code one} and {@code other} are joined instead. An ampersand with a space on
-     * each side is treated as text, not as a subcomponent separator.
+     * Returns the text of an HL7 v2 family name or street address. The first subcomponent normally holds the whole
+     * text. If the first subcomponent is empty, the text is built from two parts, such as a surname prefix and a
+     * surname. An ampersand with a space on each side is treated as text, not as a separator.
+     *
+     * @param one the subcomponent position of the first part
+     * @param other the subcomponent position of the second part
      */
     private static String componentText(Value component, int one, int other) {
         if (component.text().contains(" & ")) {

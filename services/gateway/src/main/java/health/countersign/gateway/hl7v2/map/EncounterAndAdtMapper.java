@@ -123,8 +123,10 @@ final class EncounterAndAdtMapper {
     }
 
     /**
-     * Maps each segment to a FHIR resource update. A segment is skipped if it has no code in the given field. For DG1
-     * and PR1 segments, a description in the next field can take the place of the code.
+     * Maps each segment to a FHIR resource update, skipping segments that have no code. A DG1 or PR1 segment without a
+     * code is still mapped if it has a description.
+     *
+     * @param field the number of the field that holds the code; the description is in the next field
      */
     private static List<ResourceUpdate> mapSegments(
             MappingContext context,

@@ -6,8 +6,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Splits the text of an HL7 v2 message into segments. A segment ends with CR, LF or both. If no segment name follows a
- * line break, the break is kept as part of a field's value. This happens when a report is pasted into a field.
+ * Splits the text of an HL7 v2 message into segments. A segment ends with CR, LF or both. A field can also contain line
+ * breaks, for example in a pasted report. A line break therefore separates two segments only if a segment name follows
+ * it.
  */
 final class SegmentSplitter {
     private static final Pattern BREAK = Pattern.compile("[\\r\\n]\\s*+");
@@ -40,7 +41,7 @@ final class SegmentSplitter {
     /**
      * Returns whether a new segment starts at the given index. Also returns true at the end of the text.
      *
-     * @param segmentBreak whether the line break before the index is the kind that this message uses between segments
+     * @param segmentBreak whether the preceding line break matches this message's segment terminator, such as CR
      */
     private static boolean startsSegment(String text, int at, char field, boolean segmentBreak) {
         if (at + 3 > text.length()) {
