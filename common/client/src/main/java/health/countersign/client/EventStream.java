@@ -240,8 +240,9 @@ public final class EventStream implements AutoCloseable {
     }
 
     /**
-     * Handles a lost connection by reconnecting to the next service in the list. The listener is notified once per
-     * outage. Opening the stream fails if every service has been tried and none has confirmed the subscription.
+     * Reconnects after a lost connection, using the subscription's next service address. The listener is notified once
+     * per outage. While the stream is first being opened, each address is tried only once. If all of those attempts
+     * fail, opening the stream fails.
      */
     private void handleConnectionLoss(Throwable cause) {
         socket = null;

@@ -16,8 +16,8 @@ import java.util.stream.Collectors;
  * The agreement between the member organizations. It lists the members and their keys, the number of lanes, and who
  * must seal a batch. For each section, it defines who is allowed to write and read, and who must approve a change.
  *
- * <p>The constructor rejects an endorsement policy that some author could never satisfy. It also rejects one that could
- * be satisfied without any approver reading the content.
+ * <p>The constructor checks each section's endorsement policy. Every writer must be able to get a change approved. The
+ * policy must also require at least one approver that can read the section.
  *
  * @param previous the hash of the previous version; empty for version 1
  * @param lanes the number of lanes, from 1 to 256; it never changes
@@ -88,8 +88,8 @@ public record ConsortiumDocument(
     /**
      * Determines which organizations must approve a change, given its section, its card's parties and its author.
      *
-     * @throws UnsatisfiablePolicyException if the parties cannot satisfy the section's policy, or if the change could
-     *     be approved without any approver being able to read it
+     * @throws UnsatisfiablePolicyException if the parties cannot satisfy the section's policy, or if organizations
+     *     without read access to the section could approve the change on their own
      */
     public ResolvedPolicy resolve(Section section, Parties parties, OrganizationId author) {
         SectionAccessRules terms = terms(section).orElseThrow(() -> new UnsatisfiablePolicyException(section.wire()));
@@ -98,7 +98,7 @@ public record ConsortiumDocument(
 
     /**
      * Determines which organizations must seal a batch. Each role in the seal policy is replaced by all members that
-     * have that role. No member is excluded, because a batch, unlike a change, has no author.
+     * have that role. A change's approval policy excludes the change's author, but a batch has no author to exclude.
      */
     public ResolvedPolicy resolvedSealPolicy() {
         return resolveSeal(organizations, sealPolicy);
@@ -173,8 +173,8 @@ public record ConsortiumDocument(
     }
 
     /**
-     * Determines which organizations must approve a change to the section. Fails if the change could be approved
-     * without any approver being able to read it.
+     * Determines which organizations must approve a change to the section. Fails if organizations without read access
+     * to the section could approve the change on their own.
      */
     private static ResolvedPolicy resolve(
             Section section, SectionAccessRules terms, Map<OrganizationId, Set<Role>> roles, OrganizationId author) {

@@ -39,7 +39,8 @@ public final class Epoch {
     }
 
     /**
-     * Returns the consortium's first epoch without information about the blockchain, for callers that do not need it.
+     * Returns the epoch for the first version of the consortium document, with an empty {@link #chain()}. Use this when
+     * the blockchain's id and signing nodes are not needed.
      */
     public static Epoch first(ConsortiumDocument document) {
         return new Epoch(document, Optional.empty(), List.of(), Optional.empty());
@@ -129,8 +130,8 @@ public final class Epoch {
     }
 
     /**
-     * Returns a card's parties as an explicit list. A card without a list of parties is shared by the consortium's
-     * founding members, so these are returned. Members that joined after the founding are not parties of such a card.
+     * Returns a card's parties as an explicit list. If the card does not list its parties, they default to the
+     * consortium's founding members. That default does not include members that joined later.
      */
     public Parties explicitParties(Parties parties) {
         return parties.listed().isPresent() ? parties : founders;
@@ -167,16 +168,16 @@ public final class Epoch {
     }
 
     /**
-     * Returns the recipients of a change: the parties of its card, and the organizations that the patient has allowed
-     * to read it.
+     * Returns the recipients of a change: the card's parties, plus any organizations that can read the card with the
+     * patient's consent.
      */
     public Parties addressees(Header header) {
         return withReaders(header.parties(), header.readers());
     }
 
     /**
-     * Returns the members that have a copy of the data that the given change erases, in ascending order. The change's
-     * author is included. The list is empty if the change erases nothing.
+     * Returns the members that hold a copy of the data to be erased, in ascending order. The author of the erasure is
+     * included. The list is empty if the given change is not an erasure.
      */
     public List<OrganizationId> holders(Header header) {
         return header.erasure().stream()
@@ -209,8 +210,8 @@ public final class Epoch {
     /**
      * Determines which organizations must approve a change, given its section, its card's parties and its author.
      *
-     * @throws UnsatisfiablePolicyException if the parties cannot satisfy the section's policy, or if the change could
-     *     be approved without any approver being able to read it
+     * @throws UnsatisfiablePolicyException if the parties cannot satisfy the section's policy, or if organizations
+     *     without read access to the section could approve the change on their own
      */
     public ResolvedPolicy resolve(Section section, Parties parties, OrganizationId author) {
         return document.resolve(section, explicitParties(parties), author);

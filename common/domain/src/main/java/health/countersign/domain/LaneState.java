@@ -10,8 +10,8 @@ public interface LaneState {
     int lane();
 
     /**
-     * Returns the id of the lane's latest transaction, as 64 lower-case hex digits. The next transaction spends its
-     * output.
+     * Returns the id of the lane's latest transaction, as 64 lower-case hex digits. A lane is a chain in which each
+     * transaction spends the previous transaction's output.
      */
     String head();
 

@@ -20,8 +20,8 @@ public sealed interface ResolvedPolicy {
     Set<OrganizationId> organizations();
 
     /**
-     * Selects a subset of the available organizations that satisfies the policy, or returns empty if there is none. For
-     * an "n of m" policy, it selects just enough organizations to satisfy n of the m elements. Organizations whose ids
+     * Selects organizations from {@code available} that together satisfy the policy. Returns empty if that is
+     * impossible. For an "n of m" policy, the selection satisfies just n of the m sub-policies. Organizations whose ids
      * sort first are preferred.
      */
     Optional<Set<OrganizationId>> choose(Set<OrganizationId> available);

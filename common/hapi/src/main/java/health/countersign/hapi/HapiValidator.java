@@ -60,8 +60,9 @@ final class HapiValidator {
     }
 
     /**
-     * Retries a validation in which a regular expression timed out. HAPI limits each match to half a second of
-     * wall-clock time. A pause of the JVM could therefore make a valid value look invalid.
+     * Runs a validation, and retries if a regular expression timed out. HAPI reports a value as invalid if a regex
+     * match takes more than half a second of wall-clock time. A JVM pause can trigger that timeout even for a valid
+     * value.
      */
     static List<SingleValidationMessage> retryOnRegexTimeout(Supplier<List<SingleValidationMessage>> validation) {
         List<SingleValidationMessage> messages = validation.get();

@@ -23,8 +23,9 @@ final class LaneTransactionFetcher {
     private static final Logger LOG = LoggerFactory.getLogger(LaneTransactionFetcher.class);
 
     /**
-     * The maximum number of fetched transactions that wait in memory for the handler. If the handler is further behind
-     * than this, the lane is read block by block instead.
+     * The maximum number of transactions to hold in memory while catching up. The fetcher normally collects missed
+     * transactions by walking backward through the lane. If it has missed more than this number, it scans the ledger's
+     * blocks forward instead.
      */
     private static final int MAX_LINKS = 64;
 
@@ -67,8 +68,9 @@ final class LaneTransactionFetcher {
     }
 
     /**
-     * Returns a future that succeeds once the handler has caught up with the lane. After startup, a ledger node is
-     * asked for the lane's latest transaction. The handler has caught up when it has received that transaction.
+     * Returns a future that succeeds once the lane's handler has caught up with the ledger. At startup, this fetcher
+     * asks a ledger node for the lane's latest transaction. The future succeeds when the handler has received that
+     * transaction.
      */
     Future<Void> caughtUp() {
         return caughtUp.future();
@@ -208,9 +210,9 @@ final class LaneTransactionFetcher {
     }
 
     /**
-     * Reads the blocks from {@code height} to {@code last}, and passes this lane's transactions to the handler. It
-     * completes {@code done} at the end. A single promise is used because a chain of futures would grow with every
-     * block.
+     * Reads the blocks from {@code height} to {@code last}, and passes this lane's transactions to the handler.
+     * Completes {@code done} after the last block. The recursive calls share this promise, because composing one future
+     * per block would use more and more memory.
      */
     private void walkBlocks(long height, long last, Promise<Void> done) {
         if (height > last || closed) {
@@ -241,8 +243,8 @@ final class LaneTransactionFetcher {
                 .compose(at -> onContext(lane.handler().handle(tx, at)))
                 .onSuccess(handled -> {
                     delivered = Optional.of(tx.id());
-                    // Poll again soon if this transaction was found by polling. Its commit notification was missed, so
-                    // the next notification might be missed too.
+                    // If polling found this transaction, then its commit notification was missed. The next notification
+                    // might be missed too, so poll again soon.
                     ticksBetweenPolls = knownHeight.isPresent() ? TICKS_AFTER_HINT : 1;
                     ticksUntilPoll = ticksBetweenPolls;
                     recentIds.add(tx.id());

@@ -4,8 +4,8 @@ import health.countersign.domain.Organization;
 import health.countersign.domain.PublicKey;
 
 /**
- * Fully validates Ed25519 public keys. This is done once, when a key is enrolled, so that the ledger and all verifiers
- * treat the key alike.
+ * Fully validates Ed25519 public keys. The ledger and other verifiers could disagree about signatures made with a
+ * malformed key. Each key is therefore validated once, when it is added to the consortium.
  */
 public final class PublicKeyValidator {
     private static final SynchronizedLruCache<PublicKey, Boolean> VALID = new SynchronizedLruCache<>(4_096);

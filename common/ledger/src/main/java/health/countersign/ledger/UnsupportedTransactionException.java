@@ -1,8 +1,8 @@
 package health.countersign.ledger;
 
 /**
- * Thrown when this program cannot interpret a transaction. Processing of the lane must stop instead of skipping the
- * transaction.
+ * Thrown when this program cannot interpret a transaction. The transaction may still be valid, so the caller must stop
+ * processing the lane instead of skipping the transaction.
  */
 public final class UnsupportedTransactionException extends IllegalStateException {
     private final boolean early;
@@ -21,16 +21,19 @@ public final class UnsupportedTransactionException extends IllegalStateException
     }
 
     /**
-     * Returns whether a retry can succeed. It can if the transaction starts an epoch that has not been read from lane 0
-     * yet. It cannot if the transaction needs a newer version of this program.
+     * Returns whether the transaction was only read too early, so that a retry can succeed. That is the case if the
+     * transaction activates a version of the consortium document that this program has not read yet. Returns false if
+     * the program must be upgraded to interpret the transaction.
      */
     public boolean isEarly() {
         return early;
     }
 
     /**
-     * Converts this exception to a violation for a verification report. Call it only after all of lane 0 has been read.
-     * New epochs start on lane 0, so an earlier call could report a valid epoch as unknown.
+     * Converts this exception to a violation for a verification report.
+     *
+     * <p>Each new version of the consortium document is committed on lane 0 before the other lanes use it. Read lane 0
+     * to its end before calling this method. Otherwise, a valid version could be reported as unknown.
      */
     public LedgerViolation violation() {
         return early ? LedgerViolation.EPOCH_EARLY : LedgerViolation.UNKNOWN_FORM;

@@ -66,8 +66,9 @@ class ConditionsTest {
             read += parsesAs(changed, condition) ? 1 : 0;
             assertRejected(Arrays.copyOf(der, i));
         }
-        // The loop corrupted each byte in turn. Parsing does not verify signatures, so the 64 corruptions inside each
-        // signature go unnoticed. Every other corruption must fail to parse or yield a different condition.
+        // The variable "read" counts the single-byte corruptions that went unnoticed. Parsing does not verify
+        // signatures, so it misses a corruption in any of a signature's 64 bytes. Every other corruption must fail to
+        // parse or yield a different condition.
         assertThat(read).isEqualTo(64 * Fulfillment.of(base64(der)).signatures().size());
         assertRejected(Arrays.copyOf(der, der.length + 1));
     }

@@ -121,8 +121,8 @@ public final class InMemoryConsortium implements AutoCloseable {
         }
 
         /**
-         * Applies the validator's decision on a proposal, and returns the proposals that this organization resubmits as
-         * a result.
+         * Records a proposal's outcome, such as its rejection or expiry. Returns the proposals that this organization
+         * resubmits as a result.
          */
         public List<ProposalSubmitted> resubmit(Event outcome) {
             Resubmitter resubmitter = new Resubmitter(self, signer, InstantSource.fixed(NOW));

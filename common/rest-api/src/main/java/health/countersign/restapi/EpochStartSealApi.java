@@ -23,9 +23,9 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * The endpoints with which an operator seals the ledger transaction that puts a new version of the consortium document
- * into effect. The operator creates this seal with the organization's recovery key, which is kept offline and never
- * given to a service.
+ * The endpoints for activating a new version of the consortium document with a recovery key. A new version takes effect
+ * through a ledger transaction, which organizations must seal. An organization keeps its recovery key offline and never
+ * gives it to a service. An operator therefore creates the seal and submits it here.
  */
 record EpochStartSealApi(LocalMember self, StoreExecutor store, SignedAmendmentActivator amendments) {
 

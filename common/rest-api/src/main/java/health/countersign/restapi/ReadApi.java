@@ -111,8 +111,8 @@ record ReadApi(
     private record Cards(List<CardId> page, ArrayNode flags) {}
 
     /**
-     * Returns the audit log description of a request that lists or searches cards. Normally the search results show who
-     * was searched for. If there are none, the description includes the query instead.
+     * Returns the audit log text for a request that lists or searches cards. Normally the cards that were found tell an
+     * auditor which patient the caller searched for. If no card was found, the text includes the search query instead.
      */
     private static String auditDescription(Optional<CardSearchParameter> search, List<CardId> found) {
         return search.map(wanted -> found.isEmpty() ? "search " + wanted.query() : "search")
@@ -167,9 +167,9 @@ record ReadApi(
     }
 
     /**
-     * Responds with a card's access audit log. Another replica of this service may still run Countersign's first
-     * release, which writes audit entries to a legacy table. To include them, this method first migrates the card's
-     * entries from that table.
+     * Responds with a card's access audit log. Countersign's first release writes audit entries to a legacy table, and
+     * another replica may still be running that release. This method therefore first moves the card's legacy entries
+     * into the audit log.
      */
     private void reads(RoutingContext context) {
         CardAccessPolicy reader = CardAccessPolicy.of(context, self.id());
@@ -239,8 +239,8 @@ record ReadApi(
     }
 
     /**
-     * Adds the names of the currently unavailable components to a status report. It explains to the caller why the wait
-     * for the change timed out.
+     * Adds the names of the currently unavailable components to a change's status report. The names help the caller
+     * understand why the change was still pending when the request timed out.
      */
     private Future<Report> withOutages(Report report) {
         return waiters.outages().map(outages -> {

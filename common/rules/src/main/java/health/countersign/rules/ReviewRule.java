@@ -38,8 +38,8 @@ public interface ReviewRule {
 
     /**
      * Creates a finding, which reports one defect at a JSON pointer. Findings are sent unencrypted, so the pointer must
-     * not contain patient data. It is therefore cut off before the first segment that does not look like a FHIR element
-     * name.
+     * not contain patient data. If a segment of the pointer does not look like a FHIR element name, that segment and
+     * all later ones are removed.
      */
     private static ReviewFinding finding(String code, String pointer) {
         return new ReviewFinding(code, JsonPointerSanitizer.safePrefix(pointer));

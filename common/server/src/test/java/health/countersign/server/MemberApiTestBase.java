@@ -150,7 +150,12 @@ abstract class MemberApiTestBase {
                 .getString("change");
     }
 
-    /** Asserts that the change in a submission response is committed at this organization, and returns the response. */
+    /**
+     * Asserts that the given organization reports a submitted change as committed.
+     *
+     * @param accepted the response to the submission, which contains the change's id
+     * @return {@code accepted}, unchanged
+     */
     static JsonObject committed(String organization, JsonObject accepted) {
         committed(organization, accepted.getString("change"));
         return accepted;

@@ -7,7 +7,10 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Tests rebuilding an organization's database after Kafka has deleted the validator's decisions on old proposals. */
+/**
+ * Tests rebuilding an organization's database after Kafka has deleted the outcome events of old proposals, such as
+ * their expiry events.
+ */
 class RebuiltViewIT extends MemberApiTestBase {
     private static final List<String> OTHERS = List.of("hospital-b", "clinic", "billing-office", "insurer");
 

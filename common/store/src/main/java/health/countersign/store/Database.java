@@ -33,8 +33,8 @@ public final class Database implements AutoCloseable {
     }
 
     /**
-     * Opens the database, assuming that callers time out after 30 seconds. That is also the default request timeout of
-     * the APIs.
+     * Calls {@link #open(ReadModelDatabaseSettings, Duration)} with a timeout of 30 seconds, which matches the default
+     * request timeout of the APIs.
      */
     public static Database open(ReadModelDatabaseSettings settings) throws IOException, SQLException {
         return open(settings, DEFAULT_TIMEOUT);
@@ -116,8 +116,9 @@ public final class Database implements AutoCloseable {
     }
 
     /**
-     * Makes all earlier writes visible to {@link #readCommitted}. If the database cannot commit them, for example
-     * because the disk is full, the future still succeeds. This keeps patient records readable in an emergency.
+     * Commits all earlier writes, so that {@link #readCommitted} sees them. Patient records must stay readable even
+     * when the database cannot commit, for example because the disk is full. The future therefore succeeds in that case
+     * too, and the caller reads the previously committed data.
      */
     public CompletableFuture<Void> makeVisible() {
         return writer.makeVisible().exceptionally(failure -> {

@@ -39,7 +39,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * Kills a broker while records are being written, and checks that acknowledged records survive and writing continues.
- * Other tests share the brokers, so the topics are chosen such that those tests' services never receive these records.
+ * Other tests share the brokers, so this test writes to topics where its records will not disturb those tests.
  */
 @ExtendWith(ThreeBrokerClusterExtension.class)
 @LongRunning
@@ -171,8 +171,8 @@ class BrokerLossIT {
     }
 
     /**
-     * Reads the topic from the beginning as the Kafka superuser, and returns the number that each committed test record
-     * carries.
+     * Returns the unique numbers of all committed test records in the topic. Reads from the beginning, as the Kafka
+     * superuser.
      */
     private static Set<Integer> read(ThreeBrokerClusterExtension brokers, Topic topic) {
         EventLog operatorLog =

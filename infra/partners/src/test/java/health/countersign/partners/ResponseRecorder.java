@@ -44,8 +44,8 @@ final class ResponseRecorder implements ReverseProxy.ResponseListener {
     }
 
     /**
-     * Validates the recorded responses and returns the errors by request. Validation is CPU-intensive, so it is
-     * deferred until no client is waiting.
+     * Validates the recorded responses and returns a map from request to errors. Validation is CPU-intensive and would
+     * delay the clients under test, so it runs here instead of during recording.
      */
     Map<String, List<String>> errors() {
         BaseProfileValidator validation =

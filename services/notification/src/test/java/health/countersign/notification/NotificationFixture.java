@@ -304,7 +304,8 @@ final class NotificationFixture implements AutoCloseable {
     }
 
     /**
-     * Closes the broker even if other cleanup fails, because a broker whose directory is deleted terminates the JVM.
+     * Closes Vert.x and the broker. A running broker would terminate the JVM when the test's directory is deleted, so
+     * the broker is closed even if closing Vert.x fails.
      */
     @Override
     public void close() {

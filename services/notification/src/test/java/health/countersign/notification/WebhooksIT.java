@@ -47,8 +47,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Tests webhooks on a real Kafka broker. The delivery timeout is so long that it never expires during a test. If an
- * unresponsive endpoint held up other endpoints, their events would therefore never arrive, and the test would fail.
+ * Tests webhooks on a real Kafka broker. An unresponsive endpoint must not block deliveries to other endpoints. A short
+ * delivery timeout would hide such blocking, so the timeout is set to one hour.
  */
 class WebhooksIT {
     /** The number of notifications for one change: submitted, approved twice, decided, sealed, committed. */

@@ -46,8 +46,8 @@ final class LogTruncator {
     }
 
     /**
-     * Deletes one entry of the lane's state, as if the transaction that wrote it had been lost. No validator may be
-     * running.
+     * Deletes one key from the changelog of the lane's state, to simulate a lost Kafka transaction. Stop all validators
+     * before calling this method.
      */
     void loseEntry(String key) {
         try (KafkaProducer<String, byte[]> producer =

@@ -14,8 +14,9 @@ import java.util.Map;
 
 /**
  * A signed list of all members' service addresses and token verification keys, for an organization that joins the
- * consortium. The newcomer could not otherwise verify the founders' addresses and token keys, because they appear in no
- * other signed document. One existing member signs the list, with the same key that it uses to approve changes.
+ * consortium. No other signed document contains the founding members' addresses and token keys, so the new organization
+ * needs this list to verify them. One existing member signs the list, with the same key that it uses to approve
+ * changes.
  */
 public record SignedMemberContacts(OrganizationId by, List<Contact> contacts, Signature signature) {
     public SignedMemberContacts {

@@ -17,8 +17,8 @@ final class SecureFileEraser {
     private SecureFileEraser() {}
 
     /**
-     * Replaces a file atomically, even across a power failure, and overwrites its old content. A symbolic link to the
-     * file is preserved.
+     * Replaces a file, and then overwrites the old content on disk with zeros. The replacement is atomic, even if the
+     * power fails. If the path is a symbolic link, the link's target is replaced.
      */
     static void replace(Path file, byte[] bytes) throws IOException {
         Path real = file.toRealPath();

@@ -16,9 +16,13 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Rewrites the FHIR references in a resource to their canonical form before it is signed. A reference within one card
- * uses the target's id on that card. A reference to another card uses the id that is unique across the consortium, and
- * also gets the target's business identifier.
+ * Rewrites the FHIR references in a resource to their canonical form before signing. The form depends on where the
+ * referenced resource is stored:
+ *
+ * <ul>
+ *   <li>On the same card: the reference holds the resource's card-local id.
+ *   <li>On another card: the reference holds the resource's consortium-wide id and its business identifier.
+ * </ul>
  *
  * @param stored resolves a reference to a resource stored on this server
  * @param bundled resolves a reference to an entry of the same Bundle
@@ -68,8 +72,10 @@ public record ReferenceCanonicalizer(
     }
 
     /**
-     * Returns a reference that stays within this card, or empty if the target is on another card. As an exception, a
-     * subject reference to the same person's Patient on a linked card is redirected to this card's own Patient.
+     * Returns a reference to the target in card-local form, or empty if the target is on another card.
+     *
+     * <p>There is one exception. A resource's subject may point to the Patient on another card of the same person. The
+     * result is then a reference to this card's own Patient.
      */
     private Optional<String> localReference(FoundReference found, Target target) {
         if (target.card().equals(card)) {

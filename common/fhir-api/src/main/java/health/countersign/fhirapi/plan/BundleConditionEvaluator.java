@@ -104,8 +104,8 @@ final class BundleConditionEvaluator {
     }
 
     /**
-     * Records that the search of a conditional write found no match, without running the search. Use it when retrying a
-     * request whose earlier attempt has already decided to create the resource.
+     * Marks a conditional write as having no match, and skips its search. Use this for a retried request if the earlier
+     * attempt already decided to create the resource.
      */
     void markUnmatched(int index, IntFunction<String> names) {
         if (bundle.entries().get(index).condition().isPresent()) {

@@ -21,9 +21,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Classifies an update to a stored entry as a change, a no-op, or a conflict with another organization's change. No-ops
- * occur because source systems resend all their data every night, sometimes even in an older version than they sent
- * before.
+ * Classifies an update to a stored entry as a change, a no-op, or a conflict with another organization's change. Source
+ * systems resend all their data every night, and sometimes send outdated versions. Such updates are no-ops.
  */
 final class UpdateClassifier {
     private static final Pattern ZONE = Pattern.compile("(Z|[+-]\\d\\d:\\d\\d)$");
@@ -36,7 +35,7 @@ final class UpdateClassifier {
     /**
      * Creates a classifier for updates to one stored resource.
      *
-     * @param self this organization, whose source systems may resend earlier versions
+     * @param self this organization. Updates are compared with the versions that it wrote, to detect resent data.
      */
     UpdateClassifier(ResourceRepository resources, StoredResource resource, OrganizationId self) {
         this.card = resource.card();
@@ -59,8 +58,8 @@ final class UpdateClassifier {
     /**
      * Normalizes a resource for comparison.
      *
-     * @param sourced whether to keep {@code meta.source}; older Countersign releases added that element to some
-     *     resources
+     * @param sourced whether to keep {@code meta.source}. Older Countersign releases added that element to some stored
+     *     resources, so it is compared only if the client sent it too.
      */
     private JsonNode content(JsonNode entry, boolean sourced) {
         ObjectNode content = ServerAssignedFieldRemover.onCard(card, entry);
@@ -68,7 +67,8 @@ final class UpdateClassifier {
     }
 
     /**
-     * Returns whether an incoming resource is a real update to the stored entry.
+     * Returns whether an incoming resource must be stored as a new version. Returns false if the client is only
+     * resending unchanged or outdated data.
      *
      * @param entry the incoming resource, in the form in which it would be stored on its card
      * @param seen the version that the client claims to have read; see {@link #seenVersion}
@@ -120,9 +120,10 @@ final class UpdateClassifier {
     }
 
     /**
-     * Returns the version that an update replaces, as the id of the change that wrote that version. Returns empty if
-     * the client named no version. In that case, the update replaces this organization's own latest version, whether
-     * committed or pending.
+     * Returns the version that an update replaces. A version is identified by the id of the change that wrote it.
+     *
+     * <p>Returns empty if the request does not specify a version. The update then replaces the latest version that this
+     * organization wrote, whether committed or pending.
      *
      * @throws health.countersign.platform.http.ProblemException if the client has not seen the current version
      */

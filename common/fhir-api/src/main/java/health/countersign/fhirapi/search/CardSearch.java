@@ -51,9 +51,9 @@ record CardSearch(ResourceRepository resources, String type) {
     }
 
     /**
-     * Returns the resources of one page, sorted by a date parameter. One extra resource is fetched to detect whether
-     * another page follows. This method finds only resources that have a value for the parameter. Those without a value
-     * belong at the end of the search results.
+     * Returns one page of resources, sorted by a date parameter. One extra resource is fetched to detect whether
+     * another page follows. Resources without the date sort last, but this method does not find them. A result that is
+     * not full may therefore be incomplete.
      */
     private List<StoredResource> sorted(Range range, boolean descending, SortOrder order, PageRequest page) {
         int limit = page.count() + 1;

@@ -82,8 +82,8 @@ final class ChainedSearch {
     /**
      * A chained search parameter, compiled to a predicate.
      *
-     * @param cards supplies the set of cards to which the search can be limited; it supplies an empty Optional if no
-     *     index can narrow the search to a few cards
+     * @param cards supplies the cards that can contain a match. An empty Optional means that no index can narrow the
+     *     search to a few cards.
      */
     record ChainPredicate(Predicate<StoredResource> holds, Supplier<Optional<Set<CardId>>> cards) {}
 
@@ -235,9 +235,8 @@ final class ChainedSearch {
     }
 
     /**
-     * Returns whether a chained parameter matched at least one resource related to {@code from}. If the matching
-     * resource is on another card, that card is recorded for the access audit log. The reason is that the search result
-     * also discloses information about that card.
+     * Returns whether a chained parameter matched at least one resource related to {@code from}. A match on another
+     * card discloses information about that card, so the card is recorded for the access audit log.
      */
     private boolean hasLinkedMatch(Stream<StoredResource> linked, StoredResource from) {
         Optional<CardId> card = linked.findFirst().map(StoredResource::card);

@@ -55,11 +55,11 @@ public final class FhirReader {
     }
 
     /**
-     * One page of results, with the data to record about it in the access audit log.
+     * One page of results, with the details for its entry in the access audit log.
      *
      * @param cards the cards about which the Bundle discloses information
-     * @param auditText the description for the access audit log. It includes the search query if an auditor could not
-     *     tell from the list of cards alone what the caller learned.
+     * @param auditText the text of the audit entry. If {@code cards} is not enough to show what the caller learned, the
+     *     text includes the search query.
      * @param warnings warnings that the Bundle may be incomplete
      */
     public record Page(ObjectNode bundle, Set<CardId> cards, String auditText, List<SearchWarning> warnings) {}
@@ -197,9 +197,9 @@ public final class FhirReader {
     }
 
     /**
-     * Returns a suffix for a search's description in the audit log, such as " by Condition". The suffix lists the
-     * resource types that the chained parameters examined. These types are logged because a match discloses their data:
-     * finding a Patient by diagnosis also reveals the diagnosis.
+     * Returns a suffix for a search's audit log text, such as " by Condition". A chained search discloses more than the
+     * resources that it returns: finding a Patient by diagnosis also reveals the diagnosis. The suffix therefore lists
+     * the resource types that the chained parameters examined.
      */
     private static String chainedTypesSuffix(SearchResult searchResult) {
         List<String> types = searchResult.scope().chainResult().steps().stream()

@@ -12,8 +12,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.Set;
 
 /**
- * An idempotency key that the server derives for a FHIR write. It lets a retried request reuse the change that is
- * already in progress. The key is valid until the client has received its response.
+ * An idempotency key that the server computes from a FHIR write request. A retry gets the same key, so the server
+ * reuses the original request's change instead of creating a second one. The key expires once the client has received a
+ * response.
  *
  * @param undecidedOnly if true, the key is valid only while its change is pending
  */
@@ -33,8 +34,8 @@ public record FhirIdempotencyKey(IdempotencyKeyTable.Key key, boolean undecidedO
     }
 
     /**
-     * Builds the key that is stored in the idempotency key table. It contains a space, so it cannot collide with an
-     * Idempotency-Key header that a client sends.
+     * Builds the key that is stored in the idempotency key table. Spaces are not allowed in a client's Idempotency-Key
+     * header. This key contains a space, so it cannot collide with a client's key.
      */
     private static IdempotencyKeyTable.Key key(String organization, String subject, String text) {
         return new IdempotencyKeyTable.Key(

@@ -36,8 +36,8 @@ record TransactionBundleWriter(
     }
 
     /**
-     * Waits for the outcome of a concurrent request's change, so that this Bundle can be planned again. The other
-     * change might create a resource that matches a conditional write in this Bundle.
+     * Waits for the outcome of a change that a concurrent request submitted. That change might create a resource that
+     * matches one of this Bundle's conditional writes. The Bundle's writes must therefore be planned again afterward.
      */
     private Future<Completion> awaitOther(ChangeId change) {
         return writer.follow(change, bundle.sender().deadline())

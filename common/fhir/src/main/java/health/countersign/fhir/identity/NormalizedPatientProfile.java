@@ -109,8 +109,8 @@ public final class NormalizedPatientProfile {
     }
 
     /**
-     * Returns whether the Patient has enough data for matching. A Patient with too little data scores too low to match
-     * even an exact copy of itself.
+     * Returns whether the Patient has enough data for matching. The check compares the Patient with itself. If even
+     * that comparison scores too low for a match, the data is insufficient.
      */
     public boolean isSufficient() {
         return PatientSimilarityScorer.compare(this, this).grade() != MatchGrade.CERTAINLY_NOT;
@@ -138,8 +138,8 @@ public final class NormalizedPatientProfile {
     }
 
     /**
-     * Returns the family names. A name of several words is returned joined into one word, and also as its separate
-     * parts.
+     * Returns the family names. For a multi-word name, the result contains each word and the words joined together. For
+     * example, "garcia lopez" yields "garcia", "lopez" and "garcialopez".
      */
     Set<String> familyNames() {
         return limited(names.stream()

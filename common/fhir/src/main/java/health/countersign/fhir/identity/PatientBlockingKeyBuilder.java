@@ -40,8 +40,8 @@ public final class PatientBlockingKeyBuilder {
     }
 
     /**
-     * Returns the index key for a given name and a family name. The two are sorted, because senders sometimes swap
-     * them.
+     * Returns the index key for a first name and a last name. Senders sometimes swap the two names, so the key lists
+     * them in alphabetical order.
      */
     private static String namePair(String one, String other) {
         return one.compareTo(other) <= 0 ? "name " + one + " " + other : namePair(other, one);

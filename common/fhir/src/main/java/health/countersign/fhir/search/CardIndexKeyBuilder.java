@@ -7,8 +7,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Builds the index keys for searches within one patient's card. They cover a resource's codes, such as {@code code} and
- * {@code category}, and its dates for sorting. Keys sort bytewise.
+ * Builds the index keys for searches within one patient's card. Coded parameters, such as {@code code} and {@code
+ * category}, are indexed for filtering. Date parameters are indexed for sorting. Keys sort bytewise.
  */
 public final class CardIndexKeyBuilder {
     private static final Set<String> CLASSIFIERS = Set.of("code", "category", "type", "class", "vaccine-code");

@@ -49,8 +49,9 @@ public final class CommitProofVerifier {
     }
 
     /**
-     * Checks that the block belongs to the consortium's blockchain and that enough ledger nodes voted for the following
-     * block. Returns the error, or empty if the proof is valid.
+     * Checks that the block was committed on the consortium's blockchain. The next block's header contains this block's
+     * hash, so votes for the next block confirm both blocks. Enough ledger nodes must have cast such a vote. Returns
+     * the error, or empty if the proof is valid.
      */
     public Optional<ProofError> findError(BlockProof proof) {
         BlockHeader header = proof.header();
@@ -100,9 +101,9 @@ public final class CommitProofVerifier {
     }
 
     /**
-     * Returns whether a Merkle path leads from a leaf to the given root. A block has one Merkle tree of transactions
-     * and one of their results. Both trees have the same size and order, so this method works for either. The tree size
-     * is taken from the signed block header.
+     * Returns whether a Merkle path leads from a leaf to the given root. The root belongs to either the block's tree of
+     * transactions or its tree of transaction results. Each tree has one leaf per transaction, in the same order. The
+     * number of leaves is taken from the signed block header.
      */
     private static boolean leadsToRoot(
             Digest leaf, TransactionProof proof, List<Digest> path, BlockProof block, String root) {

@@ -15,12 +15,15 @@ import health.countersign.store.ledger.PartialCardTable.Cause;
 import health.countersign.store.proposal.TouchVersionTable;
 import java.util.stream.Stream;
 
-/** Updates this organization's store when a committed handover (a change of parties) gives a card different parties. */
+/**
+ * Applies a committed handover to this organization's database. A handover is a change that replaces the list of
+ * organizations that share a card.
+ */
 public record CardHandoverApplier(LocalMember self, SqlSession session) {
 
     /**
-     * Returns whether the change lists outdated parties, because a committed change has since given the card different
-     * ones.
+     * Returns whether the list of parties in a change's header is outdated. The list becomes outdated when another
+     * change updates the card's parties and is committed first.
      */
     public static boolean hasOutdatedParties(SqlSession session, Header header) {
         return new CardTable(session)

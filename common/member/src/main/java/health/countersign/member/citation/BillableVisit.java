@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The details of an Encounter that are disclosed to the organization that bills it: only the reference and the start
- * time. That organization would learn both anyway, when it requests proof of the visit for its claim.
+ * The reference and start time of an Encounter, as disclosed to a billing organization. This discloses nothing extra:
+ * the billing organization's claim needs proof of the visit, and that proof contains both values.
  *
  * @param reference the reference that every organization's server can resolve
  * @param start the start time, exactly as recorded in the Encounter

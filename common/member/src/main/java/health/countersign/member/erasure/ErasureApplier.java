@@ -22,9 +22,9 @@ import java.util.stream.Stream;
 public record ErasureApplier(LocalMember self, SqlSession session) {
 
     /**
-     * Returns the non-parties that may hold data of the given sections. These are the card's former parties, and
-     * organizations that read the card with the patient's consent. An organization is included only if it is allowed to
-     * read at least one of the sections.
+     * Returns the organizations, other than the card's current parties, that may hold data from the given sections. An
+     * organization may hold such data if it was once a party or had access by patient consent. It is returned only if
+     * it is allowed to read at least one of the sections.
      */
     List<OrganizationId> otherHolders(CardId card, Parties parties, Set<Section> sections) {
         Epoch epoch = self.epoch();
@@ -45,8 +45,12 @@ public record ErasureApplier(LocalMember self, SqlSession session) {
     }
 
     /**
-     * Deletes the data that a committed erasure covers. This organization keeps its data in two cases: it has left the
-     * consortium, or it is a former party that was not asked to approve the erasure.
+     * Deletes this organization's copy of the data that a committed erasure covers. Deletes nothing if:
+     *
+     * <ul>
+     *   <li>this organization has left the consortium, or
+     *   <li>this organization is a former party of the card and was not asked to approve the erasure.
+     * </ul>
      */
     public void erase(Proposal erasure) {
         Header header = erasure.header();
@@ -66,9 +70,9 @@ public record ErasureApplier(LocalMember self, SqlSession session) {
     }
 
     /**
-     * Returns whether this organization had already left the consortium when the erasure was committed. The check uses
-     * the epoch that the card's lane has reached in the local database, not the consortium's latest epoch. A former
-     * member that replays the ledger therefore still applies the erasures from its time as a member.
+     * Returns whether this organization had already left the consortium when the erasure was committed. A former member
+     * that replays the ledger must still apply the erasures from its time as a member. This method therefore checks
+     * membership as of the ledger position being processed, instead of today's membership.
      */
     private boolean hasLeft(Header header) {
         Epoch epoch = self.epochContext(session, self.lane(header.card())).epoch();

@@ -15,7 +15,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Builds the submissions for Consent copies and for decisions on whether two cards belong to the same patient. */
+/**
+ * Builds the submissions that are needed when a patient may have several cards. A submission either copies a Consent to
+ * another card, or records a user's decision on whether two cards belong to the same patient.
+ */
 final class LinkedCardSubmissionFactory {
     private static final Duration DEADLINE = Duration.ofDays(1);
 

@@ -84,9 +84,9 @@ public record ReviewHandler(
     }
 
     /**
-     * Waits until this organization knows every epoch that the polled proposals refer to. The wait times out a few
-     * seconds after the proposals were appended to Kafka. The timeout is needed because a proposal could refer to an
-     * epoch that never starts.
+     * Waits until this organization has read every version of the consortium document that the polled proposals refer
+     * to. A proposal could refer to a version that never takes effect, so the wait times out a few seconds after the
+     * proposals were appended to Kafka.
      */
     private Future<Void> awaitEpochs(RecordBatch poll) {
         return lastWithUnknownEpoch(poll).isEmpty()
@@ -128,8 +128,8 @@ public record ReviewHandler(
     }
 
     /**
-     * Returns whether an event needs review. Proposals for other organizations' cards are skipped; the ledger reports
-     * their outcome.
+     * Returns whether an event needs review. Proposals that do not involve this organization are skipped. If such a
+     * proposal is committed, this organization learns of it from the ledger.
      */
     private boolean isRelevant(Event event) {
         return !(event instanceof ProposalSubmitted submitted)

@@ -13,8 +13,8 @@ import health.countersign.store.proposal.ReviewResponseTable;
 import health.countersign.store.proposal.StoredProposal.Summary;
 
 /**
- * Whether this organization has enough of a card to review a change. Review rules compare a change with the card's
- * entries. If entries are missing, the rules may overlook a defect or report a false one.
+ * Whether this organization has received enough of a card's content to review a change. Review rules compare a change
+ * with the card's entries. If entries are missing, the rules may overlook a defect or report a false one.
  */
 enum ReviewReadiness {
     /** All content that the organization is entitled to read is available. */
@@ -53,12 +53,15 @@ enum ReviewReadiness {
     }
 
     /**
-     * Returns whether the review of a change must wait for the dependency {@code need}. A review waits only for a
-     * pending dependency whose entries are not stored locally.
+     * Returns whether the review of a change must wait for the dependency {@code need}. The review waits only if the
+     * dependency is pending and its entries are not stored locally. The end of the wait depends on the dependency's
+     * section:
      *
-     * <p>Normally the wait ends once this organization has approved or refused the dependency. A dependency in the
-     * identity section is different, because it can add a Patient or change the card's parties. In that case, the
-     * review waits for the dependency's final outcome.
+     * <ul>
+     *   <li>In the identity section, the dependency can add a Patient or change the card's parties. The review waits
+     *       for the dependency's final outcome.
+     *   <li>In other sections, the review waits until this organization has approved or refused the dependency.
+     * </ul>
      */
     private static boolean isAwaited(LocalMember self, SqlSession session, Summary need) {
         return !need.state().isFinal()

@@ -16,11 +16,13 @@ import java.util.function.LongSupplier;
  *
  * <p>A new change is rejected if it would wait too long. Its wait is estimated from the queue length and the throughput
  * of the last few seconds. If there is too little data for an estimate, the age of the oldest queued change is used
- * instead. A very high age means that other members are down. Such an outage can last for days, so new changes are then
- * admitted again.
+ * instead.
  *
- * <p>Never derive the acceptable wait from the measured latency of changes. A long queue would then raise its own
- * limit, and would never shrink.
+ * <p>Other members can be down for days, and the service must keep accepting changes meanwhile. Very old queued changes
+ * indicate such an outage, so they do not count as load.
+ *
+ * <p>Never derive the acceptable wait from the measured latency of changes. A long queue raises that latency, so even
+ * more changes would be admitted and the queue would never shrink.
  */
 final class AdmissionController {
     /** A new change is always admitted if its section has fewer undecided changes than this. */
@@ -45,13 +47,15 @@ final class AdmissionController {
     private static final long MAX_WAIT = Duration.ofMillis(1_500).toNanos();
     private static final long QUICK = Duration.ofSeconds(1).toNanos();
     /**
-     * The acceptable wait for a queued change, measured in ledger commits. A slow ledger thus raises the acceptable
-     * wait, so that the queue can still hold enough changes to fill several batches.
+     * The acceptable wait for a queued change, as a multiple of the time that the ledger takes to commit one batch. The
+     * wait scales with that time so that the queue can hold several batches' worth of changes even when the ledger is
+     * slow.
      */
     private static final int BATCHES = 3;
     /**
-     * Makes the queue count as twice as long when a low-priority caller submits a change. Such callers can therefore
-     * use only half of the capacity. The rest is reserved for callers that cannot wait.
+     * The factor by which the queue length is multiplied when deciding whether to admit a low-priority change.
+     * Low-priority callers can therefore fill only half of the queue. The other half is reserved for callers that
+     * cannot wait.
      */
     private static final int LOW_PRIORITY_WEIGHT = 2;
 

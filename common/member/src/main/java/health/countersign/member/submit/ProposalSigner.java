@@ -52,10 +52,11 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Turns a submission into a signed proposal. It runs on the database's writer thread, so that each proposal sees all
- * earlier ones.
+ * Turns a submission into a signed proposal. Signing runs on the database's writer thread, so that each proposal can
+ * build on all earlier proposals.
  *
- * @param logClock Kafka's clock. Without it, a slow local clock could produce deadlines that have already passed.
+ * @param logClock the Kafka brokers' clock, used to compute review deadlines. A deadline based only on a lagging local
+ *     clock could already be in the past.
  */
 public record ProposalSigner(
         LocalMember self, ParsedEntryCache resources, InstantSource clock, InstantSource logClock) {
@@ -90,8 +91,9 @@ public record ProposalSigner(
     }
 
     /**
-     * An unsigned change with its content and its content hash ({@code commitment}). If several changes must be
-     * committed together, each header lists the content hashes of all of them.
+     * An unsigned change with its content and its content hash, {@code commitment}. In an atomic group of changes, each
+     * header lists the content hashes of the whole group. All hashes must therefore be computed before any change is
+     * signed.
      */
     private record Draft(Submission submission, Content content, Digest commitment) {}
 

@@ -48,11 +48,11 @@ import java.util.Set;
  */
 public record Resubmitter(LocalMember self, ProposalSigner signer, InstantSource clock) {
     /**
-     * Resubmits a proposal that has just failed, along with any that must be committed together with it. Returns the
-     * new proposals, or an empty list if a dependency is not available.
+     * Resubmits a proposal that has just failed. If the proposal belongs to an atomic group, the whole group is
+     * resubmitted. Returns the new proposals, or an empty list if a dependency is not available.
      *
-     * <p>A proposal that has expired more than once is left to {@link #resubmitLater}, which runs after a backoff. An
-     * immediate retry could fail for the same reason, such as a wrong clock.
+     * <p>A proposal that has expired more than once could expire again for the same reason, such as a wrong clock. This
+     * method skips such a proposal, and {@link #resubmitLater} handles it after a backoff.
      */
     public List<OutboxRecord> resubmit(SqlSession session, ChangeId change) {
         return findFailed(session, change)
@@ -64,8 +64,8 @@ public record Resubmitter(LocalMember self, ProposalSigner signer, InstantSource
     }
 
     /**
-     * Resubmits a failed proposal that could not be resubmitted immediately. For example, other members may first have
-     * had to resubmit its dependencies.
+     * Performs a postponed resubmission of a failed proposal. For example, a resubmission is postponed until other
+     * members have resubmitted the changes that the proposal depends on.
      */
     public List<OutboxRecord> resubmitLater(SqlSession session, ChangeId change) {
         Optional<FailedProposals> failed = findFailed(session, change)
@@ -138,9 +138,9 @@ public record Resubmitter(LocalMember self, ProposalSigner signer, InstantSource
     }
 
     /**
-     * Returns whether a proposal was rejected only because a new epoch or a change of the card's parties was committed
-     * first. If the proposal was refused or conflicted with another change, the result is false even if the epoch or
-     * the parties changed afterward.
+     * Returns whether a proposal was rejected only because it became outdated while it was pending. A proposal can
+     * become outdated when the consortium is amended or the card's parties change. Returns false if the cause of the
+     * rejection was a reviewer's refusal or a conflict with another change.
      */
     private boolean isOvertaken(SqlSession session, StoredProposal stored) {
         Header header = stored.header();
@@ -167,8 +167,8 @@ public record Resubmitter(LocalMember self, ProposalSigner signer, InstantSource
     }
 
     /**
-     * Returns the latest change that introduces keys for the section, even if it is still pending. Of several competing
-     * pending changes, the earliest is chosen.
+     * Returns the change that introduced the section's newest keys. The change may still be pending. If several pending
+     * changes compete to replace the same keys, returns the one that was proposed first.
      */
     private static Optional<ChangeId> keyChange(SqlSession session, Header header) {
         TouchKey keys = TouchKey.structural(header.card(), TouchKey.keys(header.section()));
@@ -195,8 +195,8 @@ public record Resubmitter(LocalMember self, ProposalSigner signer, InstantSource
             return Optional.empty();
         }
         Optional<Map<String, Optional<ChangeId>>> bases = new ResubmissionBaseResolver(session, header).of(opened);
-        // Do not resubmit if another change has modified the same data in the meantime. This includes the card's list
-        // of parties, if the failed proposal was an update of that list.
+        // Do not resubmit if another change has modified the same data in the meantime. For a proposal that updates the
+        // card's parties, check whether the parties have changed too.
         if (bases.isEmpty()
                 || (header.handover().isPresent() && CardHandoverApplier.hasOutdatedParties(session, header))) {
             new AutoResubmissionTable(session).remove(last);
@@ -224,8 +224,8 @@ public record Resubmitter(LocalMember self, ProposalSigner signer, InstantSource
     }
 
     /**
-     * Returns the time until the change's deadline, capped at the longest deadline that is allowed. The cap is needed
-     * in case the local clock was set back.
+     * Returns the time until the change's deadline, but at most {@link Header#MAX_DEADLINE}. The remaining time could
+     * exceed that maximum if the local clock was set back.
      */
     private Duration timeLeft(Header header) {
         Duration left = Duration.between(clock.instant(), header.deadline());
@@ -255,9 +255,9 @@ public record Resubmitter(LocalMember self, ProposalSigner signer, InstantSource
         try {
             return session.inSavepoint(() -> signer.sign(session, group, true));
         } catch (DependencyPendingException pending) {
-            // A dependency is missing. If it is only a FHIR reference that did not resolve in the original proposal
-            // either, sign anyway. If it is a required change that has failed, sign nothing now. The scheduler tries
-            // again later if the resubmission is still needed.
+            // A dependency is missing. If a FHIR reference was already unresolved in the original proposal, sign
+            // anyway. If a required change has failed, sign nothing for now. The scheduler tries again later if the
+            // resubmission is still needed.
             boolean neverExisted = pending.problem().isEmpty()
                     && group.get(0).requires().size()
                             == failed.all().get(0).header().requires().size();

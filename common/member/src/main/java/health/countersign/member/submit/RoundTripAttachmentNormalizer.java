@@ -17,8 +17,9 @@ final class RoundTripAttachmentNormalizer {
     private RoundTripAttachmentNormalizer() {}
 
     /**
-     * Returns edits that leave only one form of each attachment. If the client left {@code data} unchanged, {@code
-     * data} is removed. If the client replaced it, the outdated file reference is removed.
+     * Returns edits for attachments that have both inline {@code data} and a file reference. If the data equals the
+     * file's content, the edit removes the data. Otherwise the client has changed the data, and the edit removes the
+     * outdated file reference.
      */
     static JsonEditor edits(JsonNode resource) {
         JsonEditor edits = new JsonEditor();

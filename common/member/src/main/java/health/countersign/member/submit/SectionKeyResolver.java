@@ -37,9 +37,9 @@ import java.util.Set;
  * Selects or generates the keys that encrypt a change. A section gets a new key when:
  *
  * <ul>
- *   <li>its set of readers changes,
- *   <li>one of its readers rotates its own keys,
- *   <li>its data is erased, or
+ *   <li>the set of organizations that can read the section changes,
+ *   <li>one of those organizations rotates its keys,
+ *   <li>the section's data is erased, or
  *   <li>an organization that was given the key loses access.
  * </ul>
  *
@@ -61,10 +61,10 @@ record SectionKeyResolver(SqlSession session, Epoch epoch, KeyWrapper wrapper, C
     }
 
     /**
-     * Resolves the keys for a change of a section, and generates new ones if necessary.
+     * Returns the keys with which to encrypt a change to a section, and generates new keys if necessary.
      *
-     * @param readers the non-parties that may read the card by the patient's consent
-     * @throws DependencyPendingException if the section has keys that have not arrived yet
+     * @param readers the organizations, other than the parties, that can read the card with the patient's consent
+     * @throws DependencyPendingException if this organization has not received the section's existing keys yet
      */
     ResolvedKeys resolve(Section section, Parties parties, List<OrganizationId> readers) {
         Parties addressees = epoch.withReaders(parties, readers);
@@ -89,8 +89,8 @@ record SectionKeyResolver(SqlSession session, Epoch epoch, KeyWrapper wrapper, C
 
     /**
      * Returns whether it is safe to encrypt a new change with the keys from the pending proposal {@code open}. The
-     * author of that proposal knows the keys, and so could read the new change. The keys are therefore used only if
-     * that author is a party with write access to the section.
+     * proposal's author knows the keys and could decrypt the new change. To keep outsiders from planting keys, that
+     * author must be a party of the card and have write access to the section.
      */
     private boolean mayIntroduceKeys(ChangeId open, Section section, Parties parties) {
         return new ProposalTable(session)
@@ -133,8 +133,8 @@ record SectionKeyResolver(SqlSession session, Epoch epoch, KeyWrapper wrapper, C
     }
 
     /**
-     * Creates the wraps that give a card's new parties the index keys of its sections, except for the identity section.
-     * A party needs a section's index key to compute touch keys when it writes to that section.
+     * Wraps each section's index key for the card's new parties. The index key is the secret with which a writer hashes
+     * entry names for a change's touches. The identity section is skipped.
      */
     List<Wrap> indexKeys(Parties before, Handover handover) {
         List<Wrap> wraps = new ArrayList<>();
@@ -151,8 +151,8 @@ record SectionKeyResolver(SqlSession session, Epoch epoch, KeyWrapper wrapper, C
     }
 
     /**
-     * Returns whether an undecided proposal depends, directly or transitively, on a rejected or expired one. The keys
-     * that it introduces will then never be committed.
+     * Returns whether the pending proposal {@code open} depends, directly or transitively, on a rejected or expired
+     * proposal. If so, {@code open} can never be committed, and its new keys must not be used.
      */
     private boolean dependsOnFailed(ChangeId open) {
         ProposalTable proposals = new ProposalTable(session);

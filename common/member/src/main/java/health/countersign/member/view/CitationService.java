@@ -51,8 +51,8 @@ public record CitationService(LocalMember self, SqlSession session, CitedContent
     }
 
     /**
-     * Finds an entry by its consortium-wide id. Organizations without access to medical data use that id. The entry may
-     * be on a linked card of the same patient.
+     * Finds an entry by its consortium-wide id, on this card or on a linked card of the same patient. Organizations
+     * that cannot read medical data refer to medical entries by this kind of id.
      */
     private Optional<EntryVersion> findByGlobalId(CardId card, FhirReference reference) {
         return reference
@@ -143,8 +143,8 @@ public record CitationService(LocalMember self, SqlSession session, CitedContent
     }
 
     /**
-     * Rejects a requester unless it is allowed to write claims or to read the section. Call this before any lookup, so
-     * that a request cannot reveal which entries exist.
+     * Checks that the requester is allowed either to write insurance claims or to read the section. Call this before
+     * looking up an entry, so that an unauthorized requester cannot learn which entries exist.
      */
     private void requireEntitled(OrganizationId requester, Section section) {
         if (!isEntitled(requester, section)) {

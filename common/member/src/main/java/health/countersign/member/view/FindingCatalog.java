@@ -42,7 +42,8 @@ public final class FindingCatalog {
     }
 
     /**
-     * Returns the description of a code, or an empty string if the code belongs to another organization's custom rule.
+     * Returns the description of a review finding's code. Returns an empty string for an unknown code, such as the code
+     * of another organization's custom rule.
      */
     public String describe(String code) {
         return descriptions.getOrDefault(code, "");

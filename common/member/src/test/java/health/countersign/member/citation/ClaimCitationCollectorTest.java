@@ -20,7 +20,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests how proof of the billed care is added to a claim when the service is not configured to call other members. */
+/**
+ * Tests how a service attaches proof of the billed care to an insurance claim. Calls to other members are not
+ * configured in these tests, so the service can use only its own data.
+ */
 class ClaimCitationCollectorTest extends InMemoryConsortiumTestBase {
     private static final String PROCEDURE = "{\"sequence\":%d,\"procedureReference\":{\"reference\":\"%s\"}}";
 

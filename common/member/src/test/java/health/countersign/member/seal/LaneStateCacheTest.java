@@ -23,8 +23,8 @@ class LaneStateCacheTest extends InMemoryConsortiumTestBase {
     private static final int LANE = 0;
 
     /**
-     * Checks that two replicas that share a database see both their own and each other's transactions, even if a
-     * database read returns an older state.
+     * Checks that two replicas with a shared database each see the lane's latest transaction. The replica that stored
+     * the transaction must see it even when reading from an outdated database snapshot.
      */
     @Test
     void replicaSeesOwnStepsAndReloadsAfterOthers() throws Exception {

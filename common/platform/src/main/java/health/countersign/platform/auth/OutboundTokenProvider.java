@@ -50,7 +50,8 @@ public final class OutboundTokenProvider {
     }
 
     /**
-     * Creates a token provider that switches to a new signing key when a consortium amendment rotates it.
+     * Creates a token provider that follows key rotations. When this organization publishes a new token signing key to
+     * the consortium, the provider switches to that key.
      *
      * @param scope the scope of every token
      */
@@ -65,8 +66,8 @@ public final class OutboundTokenProvider {
     }
 
     /**
-     * Creates a token provider for a program that only calls its own organization's service. It always uses the
-     * configured credentials, and ignores key rotations in consortium amendments.
+     * Creates a token provider for a program that only calls its own organization's service. The provider always uses
+     * the configured credentials, even after the organization has rotated its token signing key.
      */
     public OutboundTokenProvider(
             Vertx vertx, PeerServiceCallSettings settings, OrganizationId self, InstantSource clock, String scope) {
@@ -135,8 +136,8 @@ public final class OutboundTokenProvider {
     /**
      * Returns a token issuer that signs with this organization's current private key.
      *
-     * <p>Rotated keys are stored next to the configured key file, as {@code <key file name>.<suffix>}. This method
-     * picks the file that matches the public key that the organization published in the consortium document. If the
+     * <p>Rotated keys are stored next to the configured key file, as {@code <key file name>.<suffix>}. The organization
+     * publishes its current public key in the consortium document, and this method picks the matching file. If the
      * organization has published no key, the configured key file is used.
      */
     private LocalTokenIssuer issuer(PeerServiceCallSettings.Local local) throws IOException {

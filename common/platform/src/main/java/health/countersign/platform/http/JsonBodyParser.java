@@ -10,8 +10,8 @@ import io.vertx.ext.web.handler.HttpException;
 import java.util.Locale;
 
 /**
- * Strictly parses request bodies in Countersign's own JSON formats. It does not parse FHIR bodies, because they contain
- * decimal numbers; those bodies are passed on as raw bytes.
+ * Strictly parses request bodies in Countersign's own JSON formats. The strict parser rejects decimal numbers, which
+ * FHIR uses, so FHIR bodies are passed on as raw bytes.
  */
 public final class JsonBodyParser {
     /** The body size from which parsing moves to a worker thread. */

@@ -20,8 +20,8 @@ final class BrokerHealthCheck {
     private static final int TIMEOUT_MILLIS = 1_500;
 
     /**
-     * How long the health check keeps failing after a failed write to Kafka. Writes are retried more often than this,
-     * so the check fails for the whole length of an outage.
+     * How long the health check keeps failing after a failed write to Kafka. This period is longer than the interval
+     * between retries, so the check never passes in the middle of an outage.
      */
     private static final long FAILURE_TTL_NANOS = TimeUnit.SECONDS.toNanos(60);
 

@@ -9,8 +9,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Logs and counts Kafka records that cannot be processed, without logging their content. If the reader belongs to a
- * consumer group, the record is also copied to the topic {@link Topic#DEAD_LETTERS}. Readers outside a group only skip
- * the record, so that they do not each write another {@link DeadLetter} for it.
+ * consumer group, the record is also copied to the topic {@link Topic#DEAD_LETTERS}. Readers without a group all
+ * receive the same record. To avoid duplicates, they skip the record without writing a {@link DeadLetter}.
  */
 record RecordErrorHandler(String reader, LogMetrics metrics, Optional<EventLog> deadLetters) {
     private static final Logger LOG = LoggerFactory.getLogger(RecordErrorHandler.class);

@@ -80,9 +80,9 @@ public record TopicPlan(Topic topic, int partitions, Optional<Integer> replicas,
     }
 
     /**
-     * Returns the recommended corrections for an existing topic, as a map from Kafka property name to new value. The
-     * current values may come from an earlier Countersign version or from the brokers' defaults. Services can use the
-     * topic even without these corrections.
+     * Returns the recommended corrections for an existing topic, as a map from Kafka property name to new value. A
+     * topic may need corrections if it was created by an earlier Countersign version or with the brokers' defaults. The
+     * corrections are optional: services can use the topic without them.
      *
      * @param found the topic's effective configuration, as a map from Kafka property name to value
      */

@@ -42,7 +42,7 @@ class EventLogsIT {
         /**
          * Starts the service.
          *
-         * @param ready a future that the handler waits for, so that it stalls on its first batch until the future
+         * @param ready lets a test stall the service: the consumer does not finish its first batch until this future
          *     completes
          */
         Service(String group, Future<Void> ready) {

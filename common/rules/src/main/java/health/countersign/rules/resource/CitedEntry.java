@@ -4,9 +4,9 @@ import health.countersign.domain.ChangeId;
 import java.util.Optional;
 
 /**
- * Selected fields of a committed resource, disclosed to a reviewer who may have no read access to the resource's
- * section. Each field has been verified with a Merkle proof against a committed change of the same card. A field that
- * was not disclosed is empty.
+ * Selected fields of a committed resource, disclosed to a reviewer. The reviewer does not need read access to the
+ * resource's section. A Merkle proof has shown that each field comes from a committed change of the card under review.
+ * A field that was not disclosed is empty.
  *
  * @param change the committed change that created the resource
  * @param code the {@code system|code} of the resource's first coding

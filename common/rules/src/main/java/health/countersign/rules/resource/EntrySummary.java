@@ -29,8 +29,8 @@ public record EntrySummary(String type, String id, String code, String period, S
     }
 
     /**
-     * Extracts the values that go into a change's content hash under version 1 of the content format. The result must
-     * never change for any resource, or stored content would no longer match its signed hash.
+     * Extracts the values that go into a change's content hash under version 1 of the content format. Never change how
+     * these values are extracted: existing changes would no longer match their signed hashes.
      *
      * @throws ResourceSectionTable.UnsupportedTypeException if version 1 does not support the type
      */

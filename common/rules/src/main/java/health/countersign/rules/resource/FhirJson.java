@@ -63,8 +63,8 @@ public final class FhirJson {
     }
 
     /**
-     * Parses a single JSON object, or returns empty if the bytes are malformed. A valid signature on the bytes does not
-     * guarantee that they are well-formed.
+     * Parses a single JSON object, or returns empty if the bytes are malformed. Even a correctly signed change can
+     * contain malformed JSON.
      */
     public static Optional<JsonNode> tryRead(byte[] body) {
         try {

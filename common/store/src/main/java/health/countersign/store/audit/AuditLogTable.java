@@ -22,7 +22,8 @@ public record AuditLogTable(SqlSession session) {
 
     /**
      * The separator in audit log entries of the form {@code citation <change> for <Encounter>}. Such an entry records
-     * that a caller requested fields of a change, as proof that the care in an Encounter took place.
+     * that a caller requested selected fields of the change. The caller uses the fields to prove that the Encounter
+     * took place.
      */
     public static final String FOR = " for ";
 
@@ -140,8 +141,8 @@ public record AuditLogTable(SqlSession session) {
     }
 
     /**
-     * Returns the audit entries after the given sequence number that may contain text chosen by a caller, such as a
-     * search query.
+     * Returns the audit entries that may contain caller-supplied text, such as a search query. Only entries with a
+     * sequence number greater than {@code after} are included.
      */
     List<LoggedAccess> withFreeText(long after, int limit) {
         return session.list(

@@ -54,8 +54,9 @@ public record LegacyAuditLogMigration(SqlSession session) {
     }
 
     /**
-     * Returns the audit entries from an earlier release that are not in the log yet. Two entries can be identical, if a
-     * user read the same data twice in one millisecond. If the log has only one of them, the other is still returned.
+     * Returns the legacy audit entries that are not in the audit log yet. A user can read the same data twice in one
+     * millisecond, so identical entries are counted separately. If an entry occurs twice in {@code legacy} and once in
+     * {@code recorded}, it is returned once.
      */
     private static List<AccessEvent> missing(List<AccessEvent> legacy, List<AccessEvent> recorded) {
         Map<AccessEvent, Integer> counts = new HashMap<>();

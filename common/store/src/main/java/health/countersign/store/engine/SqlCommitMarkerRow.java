@@ -5,8 +5,8 @@ import java.util.UUID;
 
 /**
  * A database row that shows whether an SQL COMMIT succeeded. The writer thread updates the row in every transaction. If
- * the database's response to a COMMIT is lost, the writer reads the row to learn the result. The row is not cleaned up
- * if the process is killed.
+ * the database's response to a COMMIT is lost, the writer reads the row to learn the result. Each writer has its own
+ * row, which stays behind if the process is killed.
  */
 final class SqlCommitMarkerRow {
     private final String name = "writer " + UUID.randomUUID();
@@ -18,8 +18,8 @@ final class SqlCommitMarkerRow {
     }
 
     /**
-     * Returns whether the last transaction was committed. Call this only when that transaction can no longer be in
-     * progress.
+     * Returns whether the writer's most recent SQL transaction was committed. Call this only after the database has
+     * either committed that transaction or rolled it back.
      */
     boolean isCommitted(SqlSession session) {
         return new StoreMetadata(session).get(name).equals(Optional.of(String.valueOf(transactions)));

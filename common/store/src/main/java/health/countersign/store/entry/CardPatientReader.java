@@ -27,9 +27,11 @@ public final class CardPatientReader {
     private static final List<String> DEMOGRAPHICS = List.of("name", "birthDate", "gender", "multipleBirthInteger");
 
     /**
-     * The organization and the change that first wrote a statement about another card. A statement is a link to that
-     * card, or a user's decision on whether both cards belong to the same patient. Only statements that are still on
-     * this card are represented.
+     * The origin of a statement that this card currently makes about another card. A statement is either a link to the
+     * other card, or a user's decision on whether both cards belong to the same patient.
+     *
+     * @param author the organization that first wrote the statement
+     * @param change the change that added the statement
      */
     record Statement(OrganizationId author, ChangeId change) {}
 
@@ -97,9 +99,9 @@ public final class CardPatientReader {
     }
 
     /**
-     * Returns the demographics of each Patient on the card. If a newer version omits a field, the field's last known
-     * value is used. Deleting a field therefore cannot hide a mismatch between linked cards. Omissions are common: HL7
-     * merge messages often remove every field except {@code Patient.link}.
+     * Returns the demographics of each Patient on the card, using the last known value of every field. Updates often
+     * drop fields. For example, an HL7 merge message may leave only {@code Patient.link}. With the earlier values, a
+     * comparison can still detect that two linked cards describe different people.
      */
     List<JsonNode> descriptions() {
         return patients.stream().<JsonNode>map(this::description).toList();
@@ -116,9 +118,9 @@ public final class CardPatientReader {
     }
 
     /**
-     * Finds out who added this card's current references to the other card. Such a reference is a link, or a user's
-     * decision on whether both cards belong to the same patient. Each result names the organization and the change that
-     * added a reference, even if another organization has updated the Patient since.
+     * Finds this card's references to the card {@code other}, and returns the author and the change that added each
+     * one. A reference is either a link, or a user's decision on whether both cards belong to the same patient. The
+     * original author is returned even if another organization has since updated the Patient that holds the reference.
      */
     private List<Statement> statements(Function<JsonNode, Stream<String>> references, CardId other) {
         Predicate<JsonNode> states = tree -> cards(references.apply(tree)).contains(other);
@@ -153,8 +155,8 @@ public final class CardPatientReader {
     }
 
     /**
-     * Returns the Patient id in a FHIR reference, or empty if the id is not globally unique. A reference to a Patient
-     * on another card needs a globally unique id, so that every organization resolves it in the same way.
+     * Returns the Patient id in a FHIR reference, or empty if the id is not globally unique. References between cards
+     * need globally unique ids, so that all organizations find the same Patient.
      */
     private static Optional<String> sharedId(String text) {
         return Optional.of(FhirReference.of(text))

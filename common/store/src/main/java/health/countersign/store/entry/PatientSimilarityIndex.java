@@ -25,8 +25,8 @@ import java.util.Set;
  */
 public record PatientSimilarityIndex(SqlSession session) {
     /**
-     * The maximum number of Patients that may share a lookup key. A more common key, such as the birth date January 1,
-     * does not narrow the search and is skipped.
+     * The maximum number of Patients that a lookup key can match and still be used in a search. A key that matches more
+     * Patients, such as a January 1 birth date, is not selective enough and is skipped.
      */
     static final int MAX_PATIENTS_PER_KEY = 200;
 
@@ -50,8 +50,8 @@ public record PatientSimilarityIndex(SqlSession session) {
     }
 
     /**
-     * Returns the stored Patients that are worth comparing with the given demographics. They are found through shared
-     * lookup keys. The rarest keys are used first, because they are the most selective.
+     * Returns the stored Patients that share a lookup key, such as a birth date, with the given demographics. Patients
+     * that share a rare key come first, because rare keys are the most selective.
      */
     Set<Version> candidates(NormalizedPatientProfile wanted) {
         Set<Version> candidates = new LinkedHashSet<>();
@@ -112,9 +112,10 @@ public record PatientSimilarityIndex(SqlSession session) {
     }
 
     /**
-     * Indexes a batch of the Patients that an earlier release stored. The last batch also removes the index data of
-     * Patients that no longer exist. Such data remains if an old replica replaced or erased a Patient during a rolling
-     * upgrade.
+     * Indexes the next batch of Patients that an earlier release stored without indexing them.
+     *
+     * <p>During a rolling upgrade, an old replica can also replace or erase a Patient without updating the index. This
+     * method removes such stale index rows after the last batch.
      *
      * @return whether there may be more Patients to index
      */

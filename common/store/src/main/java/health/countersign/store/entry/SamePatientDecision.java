@@ -39,8 +39,8 @@ public enum SamePatientDecision {
     }
 
     /**
-     * Returns the references in the given Patient's extensions for this decision (same person or different person).
-     * Each reference points to a Patient on another card.
+     * Returns the references that {@code patient} stores in its extensions for this decision. Each reference points to
+     * another card's Patient that a user marked as the same person, or as a different person.
      */
     Stream<String> references(JsonNode patient) {
         return patient.path("extension")

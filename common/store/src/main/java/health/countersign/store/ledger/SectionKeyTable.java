@@ -52,8 +52,8 @@ public record SectionKeyTable(SqlSession session) {
     }
 
     /**
-     * Stores a section's index key, the secret from which touch keys are derived. An organization receives this key in
-     * the change that makes it a party of the card.
+     * Stores a section's index key, which this organization received when it became a party of the card. The index key
+     * is the secret used to hash entry names for touches.
      */
     public void addIndex(CardId card, Section section, ChangeId handover, Bytes index) {
         session.update(
@@ -66,9 +66,9 @@ public record SectionKeyTable(SqlSession session) {
     }
 
     /**
-     * Returns a section's index key, the secret from which touch keys are derived. Normally it arrives together with
-     * the section's encryption key, and the latest committed one is used. The fallback is the index key that this
-     * organization received when it became a party of the card.
+     * Returns a section's index key, the secret used to hash entry names for touches. The key is taken from the latest
+     * committed change that delivered the section's encryption key to this organization. If there is no such change,
+     * the key is taken from the change that made this organization a party of the card.
      */
     public Optional<Bytes> index(CardId card, Section section) {
         return committedIndex("section_keys", card, section).or(() -> committedIndex("index_keys", card, section));

@@ -67,8 +67,8 @@ public abstract class PatientIndexContract extends AuditLogContract {
     }
 
     /**
-     * Checks that a Patient from an expired proposal is found by the lookup that read requests use. The lookup that
-     * write requests use must ignore the Patient until it is proposed again.
+     * Checks lookups of a Patient whose proposal has expired. Read requests must still find the Patient. Write requests
+     * must not find the Patient until it is proposed again.
      */
     @Test
     void expiredPatientIsFoundOnlyByReaders() throws Exception {

@@ -6,7 +6,8 @@ import java.util.Optional;
  * A command that tells a program under test to crash or to shift its clock.
  *
  * @param point the place in the code at which to crash
- * @param pass the visit to that place on which to crash; 1 means the first visit
+ * @param pass how many times the program must reach {@code point} for the crash to happen; 1 means that it crashes the
+ *     first time
  * @param clockMillis how far the program's clock is ahead of the system clock; negative if it is behind
  */
 public record FaultCommand(Optional<KillPoint> point, int pass, long clockMillis) {

@@ -32,8 +32,9 @@ public final class RecordingEventSubscriber implements AutoCloseable, EventStrea
     /**
      * One recorded item: either an event or a problem with the event stream.
      *
-     * @param type for an event, the step that the change has reached, such as {@code committed}; for a stream problem,
-     *     {@code gap}, {@code broken} or {@code turned-away}
+     * @param type for an event, the step that the change has reached, such as {@code committed}. For a problem, {@code
+     *     gap} means missed events, {@code broken} means a lost connection, and {@code turned-away} means a refused
+     *     subscription.
      */
     public record Observation(String type, String change, String card) {}
 

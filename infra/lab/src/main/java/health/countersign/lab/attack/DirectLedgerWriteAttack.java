@@ -69,8 +69,8 @@ final class DirectLedgerWriteAttack extends Attack {
     }
 
     /**
-     * Writes the first transaction of the attacker's unauthorized lane to the ledger, and waits for the commit. Does
-     * nothing if an earlier demo already wrote that transaction.
+     * Creates the attacker's own lane, which the other members never agreed to. Writes the lane's first transaction to
+     * the ledger and waits for the commit. Does nothing if an earlier demo run already created the lane.
      */
     private static Future<Void> postIfAbsent(AttackToolkit context, Transaction lane) {
         Ledger ledger = context.clients().ledger();

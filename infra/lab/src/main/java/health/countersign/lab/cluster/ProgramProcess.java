@@ -102,9 +102,9 @@ public final class ProgramProcess {
     }
 
     /**
-     * Starts the program again after its process has ended.
+     * Starts the program again after its process has exited or been killed.
      *
-     * @throws IllegalStateException if the program was stopped, because the new process would outlive the shutdown
+     * @throws IllegalStateException if {@link #stop} was already called, because nothing would stop the new process
      */
     public synchronized void restart() {
         if (stopped) {

@@ -90,8 +90,12 @@ public final class DemoRun {
     }
 
     /**
-     * Returns a message for each problem with the import. A problem is an unreadable input, or a change whose status in
-     * the REST API differs from the status that the import reported.
+     * Returns a message for each problem with the import. There are two kinds of problem:
+     *
+     * <ul>
+     *   <li>An input could not be read.
+     *   <li>The importer and the REST API report different statuses for a change.
+     * </ul>
      */
     private List<String> faults(
             ConsortiumConnectionInfo consortium, ConsortiumClients clients, FhirBulkImporter.Result submitted) {

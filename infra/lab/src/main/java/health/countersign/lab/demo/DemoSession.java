@@ -78,10 +78,10 @@ public final class DemoSession implements AutoCloseable {
     }
 
     /**
-     * Adds the event subscriptions needed to follow all new cards, and returns the current consortium document. One
-     * subscription is not enough if organizations share their new cards only with a list of partners, because then no
-     * member sees every card. This method therefore subscribes as each founding medical organization that has such a
-     * list.
+     * Subscribes to the events of all new cards, and returns the current consortium document. An organization can be
+     * configured to share its new cards only with selected partners. In that case, no single member sees every card.
+     * This method therefore opens a subscription on behalf of each founding medical organization that has partners
+     * configured.
      */
     public ConsortiumDocument listenAsAuthors() {
         ScenarioRoleSelector founders =

@@ -31,8 +31,8 @@ final class BacklogSampler {
     }
 
     /**
-     * Returns whether the backlog has stopped growing. It compares the mean backlog in the last third of the run with
-     * the mean in the middle third. The increase must not exceed the number of changes sent in half a second.
+     * Returns whether the backlog has stopped growing. From the middle third of the run to the last third, the mean
+     * backlog may increase only slightly. The allowed increase is the number of changes that are sent in half a second.
      */
     boolean isSteady() {
         return mean(2) - mean(1) <= SLACK_SECONDS * rate;

@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /**
- * The test requests and expected statuses for the FHIR routes in {@link MemberAccessMatrix}. A FHIR client belongs to
- * an organization and sees the data that this organization may read.
+ * The test requests and expected statuses for the FHIR routes in {@link MemberAccessMatrix}. A FHIR client has the same
+ * read access as its organization.
  */
 final class FhirAccessMatrixRows {
     private static final List<String> TYPES = List.of(
@@ -34,10 +34,10 @@ final class FhirAccessMatrixRows {
     private FhirAccessMatrixRows() {}
 
     /**
-     * Returns, for each FHIR route, an action that adds its test requests.
+     * Returns a map from each FHIR route to an action that registers the route's test requests.
      *
-     * @param all adds a request for which every caller gets the expected status
-     * @param own adds a request for which only the organization's own users get the expected status
+     * @param all registers requests to routes that are open to every caller
+     * @param own registers requests to routes that are open only to the organization's own users
      * @param reads tests whether the organization may read a section
      */
     static Map<String, Runnable> rows(EndpointRequests all, EndpointRequests own, Predicate<Section> reads) {

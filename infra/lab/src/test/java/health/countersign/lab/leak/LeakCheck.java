@@ -50,7 +50,8 @@ public final class LeakCheck {
     }
 
     /**
-     * Imports a patient, creates two cards (one with restricted parties), and sends invalid requests to each service.
+     * Imports a patient, creates two cards, and sends invalid requests to each service. One card is shared with all
+     * members, and the other excludes the clinic.
      */
     public void send(ConsortiumClients clients) throws Exception {
         assertThat(DemoBundleImporter.importBundle(clients, bundle.json())).isEmpty();

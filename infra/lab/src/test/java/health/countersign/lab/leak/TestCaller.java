@@ -19,10 +19,7 @@ import java.util.Set;
 public record TestCaller(Kind kind, OrganizationId organization, Optional<String> token) {
     private static final String SUBJECT = "visitor";
 
-    /**
-     * The kind of token that a caller presents. There is no kind for patients: each of these tokens represents an
-     * organization.
-     */
+    /** The kind of token that a caller presents. Only organizations' tokens are covered, not patients' tokens. */
     public enum Kind {
         /** A member's token with all scopes. */
         MEMBER,

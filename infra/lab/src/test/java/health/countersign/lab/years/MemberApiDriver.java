@@ -56,8 +56,8 @@ record MemberApiDriver(String id, Path directory, int port) {
     }
 
     /**
-     * Fetches the log of who read a card at another organization. The request goes to this organization's service, with
-     * the patient's token.
+     * Fetches a card's access audit log from the organization {@code other}. The request uses the patient's token and
+     * goes through this organization's service.
      */
     ServiceResponse readsAt(String other, Card card) {
         return send(

@@ -23,8 +23,8 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests a consortium in which one organization still runs the last release, which is built from this repository's
- * history.
+ * Tests a consortium in which one organization still runs the previous release. The test builds that release from an
+ * earlier Git commit.
  */
 @LongRunning
 class NotUpgradedIT {

@@ -10,9 +10,9 @@ import java.time.Instant;
 import picocli.CommandLine.Command;
 
 /**
- * {@code countersign reads unclaimed}: lists citations that were requested but never used in an insurance claim. A
- * citation discloses selected fields of an entry, to prove that care was given. Another organization is allowed to
- * request one only to support a claim.
+ * {@code countersign reads unclaimed}: lists requests for proof of care that were not followed by an insurance claim.
+ * Such a proof, called a citation, discloses selected fields of a medical entry. Other organizations are allowed to
+ * request citations only to support their claims.
  */
 @Command(
         name = "unclaimed",

@@ -52,8 +52,8 @@ public final class Console {
         return terminal ? new BarProgress(task, total) : new LineProgress(task, total, this::note, System::nanoTime);
     }
 
-    // Suppresses the warning about the null check, because System.console() can return null on JDK 17 to 21. The method
-    // body handles later JDKs separately.
+    // The SystemConsoleNull warning is suppressed because the null check is needed: System.console() can return null on
+    // JDK 17 to 21.
     @SuppressWarnings("SystemConsoleNull")
     private static boolean onTerminal() {
         java.io.Console console = System.console();

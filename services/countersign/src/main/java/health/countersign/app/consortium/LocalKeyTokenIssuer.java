@@ -63,8 +63,10 @@ public final class LocalKeyTokenIssuer {
     }
 
     /**
-     * Issues a ten-minute access token for calling the service of one organization, {@code service}. No other service
-     * accepts the token. The caller belongs to {@code organization}, which can be a different organization.
+     * Issues a ten-minute access token that only one organization's service accepts.
+     *
+     * @param service the organization whose service accepts the token
+     * @param organization the caller's organization, which can differ from {@code service}
      */
     public String tokenAt(OrganizationId service, OrganizationId organization, String subject, Set<String> scopes) {
         return issuer.issue(Set.of(audiences().service(service)), organization, subject, scopes);

@@ -17,10 +17,7 @@ import java.util.Optional;
 
 /** Verifies each block of a pack once, and verifies the proofs that a transaction is in one of these blocks. */
 final class PackBlockVerifier {
-    /**
-     * The ledger's Tendermint chain id and validator nodes, with one element for each version of the consortium, oldest
-     * first.
-     */
+    /** The Tendermint chain id and validator set from each version of the consortium document, oldest version first. */
     private final List<BlockchainTrustAnchor> chains;
 
     private final Map<BlockchainTrustAnchor, CommitProofVerifier> verifiers = new HashMap<>();
@@ -28,15 +25,16 @@ final class PackBlockVerifier {
     private long lastHeight = -1;
 
     /**
-     * A ledger block whose signatures were checked against each known Tendermint validator set.
+     * A ledger block with the results of checking its signatures. The Tendermint validator set can change over time, so
+     * the block is checked against every known set.
      *
-     * @param flaws for each validator set, the verification error, or empty if that set signed the block
+     * @param flaws maps each validator set to its verification error; the value is empty if that set signed the block
      */
     private record VerifiedBlock(BlockProof proof, Map<BlockchainTrustAnchor, Optional<ProofError>> flaws) {
         /**
          * Returns why the block failed verification, or empty if it is valid. The block must be signed by one of the
-         * {@code allowed} Tendermint validator sets. At most one of them can match, because the block header identifies
-         * the set that signed it.
+         * {@code allowed} Tendermint validator sets. The block header identifies the signing set, so only the result
+         * for that set is used.
          */
         Optional<ProofError> flaw(List<BlockchainTrustAnchor> allowed) {
             Optional<ProofError> wrongValidators = Optional.of(ProofError.VALIDATORS);
@@ -100,10 +98,12 @@ final class PackBlockVerifier {
     /**
      * Verifies the proof that a transaction is included in a ledger block.
      *
-     * @param line the proof as a line of the pack, or empty if it is missing
-     * @param version the consortium version in effect at the transaction. Each version lists the ledger nodes that sign
-     *     blocks. The nodes of the previous and next versions are also accepted, because Tendermint does not switch
-     *     nodes at the exact moment when a lane switches versions.
+     * <p>Each version of the consortium document lists the ledger nodes that sign blocks. Tendermint may start using a
+     * new list before or after the new version takes effect on a lane. The block may therefore also be signed by the
+     * nodes of the previous or the next version.
+     *
+     * @param line the pack's line that contains the proof, or empty if the proof is missing
+     * @param version the version of the consortium document that applies to the transaction
      */
     Proof verify(Optional<byte[]> line, Transaction tx, int version) {
         if (line.isEmpty()) {

@@ -10,8 +10,8 @@ import java.util.function.Function;
  * The result of parsing a received payload.
  *
  * @param messages the messages to store, in order; empty if there is nothing worth storing
- * @param acknowledgment builds the acknowledgment once all messages are on disk. Its result should depend only on the
- *     stored entries that it is given, so that a resent payload gets the same acknowledgment.
+ * @param acknowledgment builds the acknowledgment once all messages are on disk. It should be a pure function of the
+ *     stored journal entries, so that a resent payload gets the same acknowledgment.
  */
 public record ParseResult(List<IncomingMessage> messages, Function<List<JournalEntry>, Buffer> acknowledgment) {
     public ParseResult {

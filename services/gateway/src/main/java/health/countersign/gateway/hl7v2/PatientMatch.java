@@ -28,11 +28,11 @@ record PatientMatch(Optional<ObjectNode> patient, Optional<String> conflict) {
             lists the stored name as a further repetition of PID-5, and then resend this message.""";
 
     /**
-     * Selects the stored Patient that the message is about. It tries the message's first patient identifier. If no
-     * Patient has that identifier, it tries the others.
+     * Selects the stored Patient that the message is about. The message's first patient identifier is tried first. If
+     * no Patient has that identifier, the remaining identifiers are tried.
      *
      * @param candidates the stored Patients that have at least one of the message's identifiers
-     * @param ownId the resource id that this gateway would give a new Patient with the first identifier
+     * @param ownId the resource id that this gateway would assign if it created the Patient from this message
      */
     static PatientMatch select(PatientUpdate update, List<ObjectNode> candidates, String ownId) {
         String first = token(update.lookupIdentifiers().get(0));
@@ -62,9 +62,9 @@ record PatientMatch(Optional<ObjectNode> patient, Optional<String> conflict) {
     }
 
     /**
-     * Chooses among the stored Patients that have the first patient identifier in the HL7 v2 message. A Patient is
-     * ruled out if its demographics contradict the message. If any Patient is ruled out, another one is chosen only if
-     * its name matches the name in the message.
+     * Selects a stored Patient by the first patient identifier in the HL7 v2 message. Several Patients can share that
+     * identifier. Patients whose demographics contradict the message are excluded. Any such contradiction makes the
+     * identifier unreliable, so the selected Patient must then also match the message by name.
      */
     private static PatientMatch byFirstIdentifier(PatientUpdate update, List<ObjectNode> addressed) {
         ObjectNode sent = update.patient().create();
@@ -91,9 +91,9 @@ record PatientMatch(Optional<ObjectNode> patient, Optional<String> conflict) {
     }
 
     /**
-     * Selects a stored Patient by the HL7 v2 message's other identifiers, after the first identifier matched nobody.
-     * Patients that were registered separately are skipped. For example, if the first identifier is a hospital's record
-     * number 123, a Patient with that hospital's record number 456 is skipped.
+     * Selects a stored Patient by the HL7 v2 message's remaining identifiers, after the first identifier matched
+     * nobody. A Patient is skipped if it has a different value in the first identifier's system. For example, if the
+     * message has a hospital's record number 123, a Patient with that hospital's record number 456 is skipped.
      */
     private static PatientMatch byOtherIdentifier(PatientUpdate update, List<ObjectNode> candidates) {
         ObjectNode sent = update.patient().create();
@@ -115,9 +115,8 @@ record PatientMatch(Optional<ObjectNode> patient, Optional<String> conflict) {
     }
 
     /**
-     * Selects a stored Patient by demographics. This is used when the message has only placeholder identifiers, such as
-     * 000000000. Earlier releases registered patients under such identifiers, and messages must still reach those
-     * patients.
+     * Selects a stored Patient by demographics, for a message that has only placeholder identifiers such as 000000000.
+     * Earlier releases stored Patients with such identifiers, and new messages must still be matched to those Patients.
      */
     private static PatientMatch byDemographics(PatientUpdate update, List<ObjectNode> addressed) {
         ObjectNode sent = update.patient().create();

@@ -45,8 +45,8 @@ record MessageReportBuilder(Journal journal, MemberServiceConnection service) {
     }
 
     /**
-     * Returns the status reports of the messages, together with the status of the changes that they caused. A change is
-     * omitted if the request for its status fails.
+     * Returns a report with the status of each message and of each resulting change. If a change's status cannot be
+     * fetched, the report omits that change.
      */
     Future<ObjectNode> withChanges(List<JournalEntry> messages, boolean all) {
         List<String> changes = messages.stream()

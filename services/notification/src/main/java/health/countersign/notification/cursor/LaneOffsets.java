@@ -6,9 +6,9 @@ import health.countersign.notification.event.PositionedNotification;
 import health.countersign.platform.log.Topic;
 
 /**
- * Tracks how far a subscriber has read in one lane. A lane's events are spread over five Kafka topics. For each topic,
- * this class stores the position of the first undelivered notification. That is enough to tell exactly what was
- * delivered, because each topic is delivered in order, no matter how the topics are interleaved.
+ * Tracks how far a subscriber has read in one lane. A lane's events are spread over five Kafka topics. Notifications
+ * from different topics can interleave, but each topic is delivered in order. It is therefore enough to store, for each
+ * topic, the position of the first undelivered notification.
  */
 public final class LaneOffsets {
     private final long[] offsets;
@@ -18,8 +18,8 @@ public final class LaneOffsets {
     /**
      * Creates a subscriber's position in one lane.
      *
-     * @param lookback for each Kafka topic, the earlier offset from which to reread in order to find all changes that
-     *     are still pending
+     * @param lookback for each Kafka topic, the offset at which to start rereading on resume. Rereading from there
+     *     restores the state of the changes that are still pending.
      */
     LaneOffsets(long[] offsets, int[] indexes, long[] lookback) {
         this.offsets = offsets.clone();
@@ -71,8 +71,8 @@ public final class LaneOffsets {
     }
 
     /**
-     * Advances the subscriber's position in each Kafka topic to the given offset. All earlier records count as
-     * processed, including those that produced no notification.
+     * Advances the subscriber's position to {@code next}, which holds one offset per Kafka topic. All records before
+     * those offsets are treated as processed, even if they produced no notification.
      */
     public void advanceTo(long[] next, long[] newLookback) {
         for (int topic = 0; topic < offsets.length; topic++) {

@@ -16,8 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads new versions of the consortium document from their Kafka topic into {@link ConsortiumVersionTracker}. It
- * retries until the Kafka ACLs allow it to read that topic. Confined to one Vert.x context.
+ * Reads new versions of the consortium document from their Kafka topic into {@link ConsortiumVersionTracker}. If Kafka
+ * denies access to the topic, the reader retries until access is granted. Confined to one Vert.x context.
  */
 final class AmendmentReader {
     private static final Set<TopicLane> PARTITION = Set.of(new TopicLane(Topic.CONSORTIUM, 0));

@@ -76,8 +76,9 @@ public final class ConsortiumVersionTracker {
     }
 
     /**
-     * Returns the consortium's current epoch. An epoch becomes current when an organization publishes a signed
-     * statement that the epoch has started on lane 0. The same instance is returned until the epoch changes.
+     * Returns the current epoch, which holds the version of the consortium document that is in force. Lanes switch to a
+     * new epoch separately, starting with lane 0. The epoch becomes current once any organization publishes a signed
+     * report that lane 0 has switched. The same instance is returned until the epoch changes.
      */
     public Epoch inForce() {
         return agreed.get(0).epoch();
@@ -92,16 +93,17 @@ public final class ConsortiumVersionTracker {
     }
 
     /**
-     * Returns when the epoch was first reported to have started on lane 0. Organizations publish such reports as signed
-     * statements, and the result is the Kafka append time of the first one. Empty for the consortium's initial epoch.
+     * Returns the time at which the epoch became {@linkplain #inForce current}, or empty for the consortium's initial
+     * epoch. Organizations publish a signed report when an epoch starts. The result is the Kafka append time of the
+     * earliest such report for lane 0.
      */
     public Optional<Instant> since(Epoch epoch) {
         return fingerprint(epoch).map(entered::get);
     }
 
     /**
-     * Returns the numbers of the lanes on which the epoch has started, in ascending order. A lane counts once an
-     * organization has reported the start in a signed statement.
+     * Returns the numbers of the lanes that have switched to the given epoch, in ascending order. A lane is included
+     * once any organization has published a signed report of the switch.
      */
     public List<Integer> lanesIn(Epoch epoch) {
         Optional<Digest> amendment = fingerprint(epoch);

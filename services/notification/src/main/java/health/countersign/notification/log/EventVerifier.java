@@ -46,8 +46,9 @@ record EventVerifier(Consortium consortium, ConsortiumVersionTracker versions, S
      */
     record VerificationResult(List<VerifiedEvent> accepted, List<VerifiedEvent> unverified) {
         /**
-         * Returns the accepted events, and logs a warning for each event that failed verification. Call it only after
-         * all versions of the consortium document have been read.
+         * Returns the accepted events, and logs a warning for each event that failed verification. An event can fail
+         * merely because its version of the consortium document is still unknown, so read all versions before calling
+         * this method.
          */
         List<VerifiedEvent> finish() {
             unverified.forEach(logged -> LOG.atWarn()
@@ -92,8 +93,9 @@ record EventVerifier(Consortium consortium, ConsortiumVersionTracker versions, S
         }
         result.unverified().add(candidate);
         if (candidate.event() instanceof BatchDrafted) {
-            // Pass the event on even though its batch is invalid, but without the batch's changes. A seal waits for the
-            // event of the batch that it signs, so dropping this event would delay the batch's seals.
+            // The batch is invalid, but pass its event on anyway, without the changes. This service holds back each
+            // seal event until it has seen the matching batch event. Dropping the batch event would delay those seal
+            // events.
             result.accepted().add(candidate);
         }
     }
@@ -146,8 +148,9 @@ record EventVerifier(Consortium consortium, ConsortiumVersionTracker versions, S
     }
 
     /**
-     * Returns whether the event is a seal made with an organization's offline recovery key. A recovery key signs only
-     * transactions that start an epoch, and subscribers are not notified of those transactions.
+     * Returns whether the event is a seal made with an organization's offline recovery key. Such seals only activate a
+     * new version of the consortium document. Subscribers are not notified of activations, so these seals can be
+     * skipped.
      */
     private boolean isRecoverySeal(Event event) {
         return event instanceof BatchSealed sealed && isValidSeal(sealed.seal(), Organization.Keys::recovery);
@@ -163,11 +166,11 @@ record EventVerifier(Consortium consortium, ConsortiumVersionTracker versions, S
     }
 
     /**
-     * Verifies a proposed, unsigned batch against one consortium version. Returns empty in these cases:
+     * Verifies a proposed, unsigned batch against one version of the consortium document. Returns empty if:
      *
      * <ul>
-     *   <li>The batch belongs to another version.
-     *   <li>The lane position inside the batch differs from the one in the Kafka event that carries it. Organizations
+     *   <li>the batch was built for another version, or
+     *   <li>the batch and its enclosing Kafka event disagree about the batch's position in the lane. Organizations
      *       refuse to sign such a batch.
      * </ul>
      */

@@ -9,9 +9,10 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * Adds emitted notifications to the in-memory buffer, from which subscriptions read.
+ * Adds new notifications to the in-memory buffer that subscriptions read from.
  *
- * @param begin the start position; earlier events are read only to rebuild state and are not published
+ * @param begin the position at which buffering starts. Earlier events are read only to rebuild state, and their
+ *     notifications are dropped.
  */
 record NotificationBufferWriter(NotificationBuffer buffer, MemberActivityTracker activity, SubscriptionPosition begin)
         implements LaneSequencerFeeder.Listener {

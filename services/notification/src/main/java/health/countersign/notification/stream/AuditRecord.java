@@ -19,8 +19,8 @@ public record AuditRecord(
     private static final String NUMBER = "number";
 
     /**
-     * Returns the fields of this entry that go into the audit log's hash chain. An organization's own service hashes
-     * the same fields in its audit log.
+     * Returns the fields of this entry that go into the audit log's hash chain. The notification service and the member
+     * services hash the same fields in their audit logs.
      */
     List<Object> row() {
         return Arrays.asList(at, organization, subject, card.orElse(null), what, reason.orElse(null));

@@ -72,7 +72,7 @@ public final class WebhookCoordinator {
 
     /**
      * Starts loading the subscriptions in the background and registers the health check and metrics. If webhooks are
-     * not configured, it only logs that.
+     * not configured, this method logs a message and does nothing else.
      */
     public void start(VerticleDependencies platform) {
         if (shared.settings().organization().isEmpty()) {

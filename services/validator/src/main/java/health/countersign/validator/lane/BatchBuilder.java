@@ -36,9 +36,9 @@ import java.util.stream.Stream;
  */
 final class BatchBuilder {
     /**
-     * The number of bytes to reserve in a batch's JSON for one sequence number. The batch lists a sequence number for
-     * each change, which gives the change's position in its card's history. The same number of bytes is reserved once
-     * more for the list's field name.
+     * The number of bytes to reserve in a batch's JSON for one sequence number. A sequence number is a change's
+     * position in its card's history, and the batch has an array with one number per change. This constant also serves
+     * as the size estimate for that array's field name.
      */
     private static final int NUMBER_BYTES = 96;
 
@@ -89,8 +89,8 @@ final class BatchBuilder {
     }
 
     /**
-     * Returns the approved changes that are stuck. A change is stuck if it waits for something that no pending change
-     * will provide. The key is the stuck change. The value describes what it waits for.
+     * Returns the approved changes that are stuck on a missing prerequisite, such as a dependency that was never
+     * proposed. The result maps each stuck change to a description of that prerequisite.
      */
     Map<ChangeId, String> stuck() {
         Map<ChangeId, String> stuck = new LinkedHashMap<>();
@@ -153,8 +153,8 @@ final class BatchBuilder {
         }
 
         /**
-         * Adds a change to the batch, together with the changes that must be committed atomically with it. Then adds
-         * the changes that were waiting for the added ones, as long as the batch has room.
+         * Adds a change and the rest of its atomic group to the batch. This can unblock changes that depend on the
+         * group. The unblocked changes are added too, as long as the batch has room.
          */
         void consider(PendingChange first) {
             Deque<PendingChange> ready = new ArrayDeque<>(List.of(first));
@@ -207,9 +207,9 @@ final class BatchBuilder {
         }
 
         /**
-         * Returns whether the change conflicts with another change that must be committed together with it. Two changes
-         * conflict if they have an equal touch, that is, they modify the same version of the same item. They can never
-         * both be committed.
+         * Returns whether the change conflicts with another change in its own atomic group. Two changes conflict if
+         * they have a touch in common, which means that they modify the same version of the same item. A group with
+         * such a conflict can never be committed.
          */
         private boolean conflictsWithGroup(PendingChange change) {
             return groups.openMembers(change).stream()

@@ -17,8 +17,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * A proposed change that is not yet committed, rejected or expired. It waits for review responses or, once it has its
- * quorum, for a batch.
+ * A proposed change that is not yet committed, rejected or expired. The change first waits for a quorum of approvals,
+ * and then waits to be included in a batch.
  *
  * @param answers the first valid response of each organization, in log order
  * @param endorsed the log position of the response that completed the quorum
@@ -66,8 +66,8 @@ public record PendingChange(Proposal proposal, List<ReceivedReviewResponse> answ
     }
 
     /**
-     * Returns the change as it appears in a batch, but with only the approvals of the given organizations. It is used
-     * when the batch has no room for all review responses.
+     * Returns a smaller form of the change that includes only the given organizations' approvals. Use this form when a
+     * batch has no room for all of the change's review responses.
      */
     EndorsedChange inBatch(Collection<OrganizationId> approving) {
         List<Approval> approvals = responsesOfType(Approval.class).stream()

@@ -101,10 +101,13 @@ final class LocalStateFreshnessCheck {
     }
 
     /**
-     * Returns whether the lane state on disk can be reused, based on the marker file that records the last contact with
-     * Kafka. The file must contain the id of the current changelog topic. The time since the last contact must also be
-     * less than half of the topic's tombstone retention. The other half leaves time to catch up before Kafka drops
-     * unread tombstones.
+     * Returns whether the lane state on disk can be reused, according to the marker file. Both conditions must hold:
+     *
+     * <ul>
+     *   <li>The file contains the id of the current changelog topic.
+     *   <li>The time since the last recorded contact with Kafka is less than half of the topic's {@code
+     *       delete.retention.ms}. This margin lets the validator read all new tombstones before Kafka drops them.
+     * </ul>
      */
     private boolean isMarkerValid(Admin admin, TopicDescription topic, Optional<String> marker) {
         return marker.map(text -> text.split(" ", 2))
@@ -139,8 +142,9 @@ final class LocalStateFreshnessCheck {
     }
 
     /**
-     * Rewinds the consumer group to the start of its topics. When the changelog has been lost, this rebuilds the lane
-     * state from the events that Kafka still has. Has no effect while other validators are running.
+     * Rewinds the validators' consumer group to the start of its topics. Call this after the Kafka Streams changelog
+     * has been lost, so that the lane state is rebuilt from the remaining events. Has no effect while other validators
+     * are running, because Kafka refuses to rewind an active group.
      */
     private void resetOffsets(Admin admin) {
         String group = settings.application();
@@ -181,8 +185,8 @@ final class LocalStateFreshnessCheck {
     }
 
     /**
-     * Stops updating the file that records the last contact with Kafka, because another process may now take over the
-     * state directory. Even a call that is already in progress will no longer write the file.
+     * Stops all writes to the marker file, so that another process can take over the state directory. Even a {@link
+     * #renew} call that is already running will no longer write the file.
      */
     synchronized void release() {
         released = true;

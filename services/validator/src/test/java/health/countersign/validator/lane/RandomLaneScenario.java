@@ -36,8 +36,8 @@ import java.util.Optional;
 import java.util.Random;
 
 /**
- * Simulates a lane with random events. Organizations propose and review changes and sign or object to batches, a ledger
- * commits them, and the topics are read in turn.
+ * Simulates a lane with random events. Organizations propose and review changes, and then seal or refuse the resulting
+ * batches. A simulated ledger commits the batches. The events reach the validator through simulated Kafka topics.
  */
 final class RandomLaneScenario {
 
@@ -234,8 +234,8 @@ final class RandomLaneScenario {
     }
 
     /**
-     * Commits a competing batch at the same lane position as the given one, with some of its changes, bypassing the
-     * validator.
+     * Bypasses the validator and commits a competing batch in place of {@code drafted}. The competing batch contains
+     * some of the same changes.
      */
     private void overtake(BatchDrafted drafted) {
         Batch batch = lane.members.batch(drafted);
@@ -264,7 +264,10 @@ final class RandomLaneScenario {
         }
     }
 
-    /** Commits the batch if it directly follows the lane's latest transaction, and reports the commit once or twice. */
+    /**
+     * Commits the batch if it directly follows the lane's latest transaction. The commit event is sometimes published
+     * twice, to simulate a duplicate delivery.
+     */
     private void commit(Batch batch, health.countersign.domain.BatchDraftId position) {
         String head = committed.isEmpty() ? lane.members.consortium().lanes().get(0) : id(committed.size());
         if (!batch.parent().equals(head)) {

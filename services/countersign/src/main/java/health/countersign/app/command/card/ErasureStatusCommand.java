@@ -94,8 +94,8 @@ final class ErasureStatusCommand extends ServiceCommand {
      * Verifies each organization's signed confirmation that it erased the data. The result maps each organization id to
      * the state of its confirmation.
      *
-     * <p>A confirmation in {@code report} may be signed with a new key from a recent rotation. The public keys are
-     * therefore fetched after the report, so that they include such a key.
+     * <p>An organization may have rotated its key just before signing. The public keys are therefore fetched after
+     * {@code report}, so that they are at least as recent as the signatures.
      */
     private Map<String, ReceiptState> verifyReceipts(ChangeId id, ErasureReportFormatter report) {
         Epoch latest = new ConsortiumApiClient(caller).history().latest();

@@ -73,8 +73,9 @@ record FhirFileSubmitter(Console console, CallerOptions caller, boolean onlyCall
     }
 
     /**
-     * Returns a function that chooses which organization submits each section's entries. The choice must be the same on
-     * every run, or reimported entries would not be matched with their earlier versions.
+     * Returns a function that chooses which organization submits each section's entries. A reimported entry is matched
+     * with its earlier version only if the same organization submits both. The choice must therefore be the same on
+     * every run.
      */
     private Function<Section, OrganizationId> authors() {
         OrganizationId self = caller.organization();

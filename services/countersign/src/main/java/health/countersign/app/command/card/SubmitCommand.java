@@ -30,7 +30,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code countersign submit}: submits one change, or all entries of FHIR files, and waits until they are decided. */
+/**
+ * {@code countersign submit}: submits FHIR files, either as a single change or as a bulk import, and waits for the
+ * outcome.
+ */
 @Command(
         name = "submit",
         description = {

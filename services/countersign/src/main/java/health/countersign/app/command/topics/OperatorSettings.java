@@ -11,9 +11,9 @@ import java.util.Optional;
  *
  * @param kafka the connection settings, with the operator's own certificate if the brokers require one
  * @param consortium the signed consortium agreement, which defines the number of lanes
- * @param amendments a backup of the agreement's amendments, in case Kafka has lost them. It is a file with a member
- *     service's response to {@code GET /v1/consortium/amendments}.
- * @param application the application id that all validators share
+ * @param amendments a file with a saved response to {@code GET /v1/consortium/amendments}. The file serves as a backup
+ *     if Kafka has lost the agreement's amendments.
+ * @param application the Kafka Streams application id that all validators share
  */
 public record OperatorSettings(
         KafkaSettings kafka,

@@ -12,8 +12,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests what the CLI prints after a card is handed over to other organizations. The tests use the name of a state as a
- * change id. For example, the change with the id {@code committed} is reported as committed.
+ * Tests what the CLI prints after a card is handed over to other organizations. In the test data, each change's id
+ * doubles as its simulated outcome. For example, a change with the id {@code committed} is treated as committed.
  */
 class HandoverOutcomePrinterTest {
     private static final String PARTIES = "the parties of the card are now clinic, hospice";

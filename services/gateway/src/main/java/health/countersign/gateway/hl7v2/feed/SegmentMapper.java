@@ -82,8 +82,8 @@ final class SegmentMapper {
     }
 
     /**
-     * Returns the OBR and OBX segments of a report or a standalone observation. OBX-4 holds the result's id, so that a
-     * correction can be matched to it.
+     * Returns the OBR and OBX segments of a report or a standalone observation. OBX-4 holds each result's id, so that
+     * the receiver can match a later correction to the original result.
      */
     static String report(JsonNode report, List<ObjectNode> results) {
         String status = report.path("status")

@@ -88,9 +88,11 @@ final class DataTypeMapper {
     }
 
     /**
-     * Returns whether an item of a FHIR array was mapped from a particular HL7 v2 field. Several fields can fill one
-     * array, such as home and work phones. The parameters {@code type} and {@code argument} come from the field's row
-     * in the mapping table {@code fields.txt}.
+     * Returns whether an item of a FHIR array was mapped from a particular HL7 v2 field. Several fields can map to one
+     * array. For example, the home and work phone fields both map to {@code telecom}.
+     *
+     * @param type the field's type in the mapping table {@code fields.txt}
+     * @param argument the type's argument in that table, such as {@code work}
      */
     static boolean fills(String type, String argument, JsonNode item) {
         return switch (type) {

@@ -42,9 +42,8 @@ public record Hl7Batch(List<Buffer> messages, boolean wrapped) {
     }
 
     /**
-     * Returns whether a piece of the input consists of exactly one BHS, BTS, FHS or FTS segment. These are the headers
-     * and trailers of HL7 batches and files. If other segments follow, the result is false, and the piece is treated as
-     * an invalid message.
+     * Returns whether the text is a single HL7 header or trailer segment: BHS, BTS, FHS or FTS. Returns false if more
+     * segments follow. The caller then treats the text as an invalid message.
      */
     private static boolean isEnvelope(String piece) {
         String text = trim(piece);

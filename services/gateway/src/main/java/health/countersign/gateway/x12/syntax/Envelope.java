@@ -6,9 +6,10 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Writes an interchange with one functional group.
+ * Writes an X12 interchange with one functional group.
  *
- * @param isa the interchange header; its authorization and security elements are not copied
+ * @param isa the template for the interchange header. Its authorization and security elements are not copied to the
+ *     output.
  * @param gs the functional group header
  */
 public record Envelope(Delimiters delimiters, Segment isa, Segment gs) {
