@@ -13,8 +13,8 @@ import java.util.stream.Stream;
  * A new version of the consortium document, which defines the member organizations and their policies. An amendment
  * also carries related settings, and the signatures that members made with their offline recovery keys.
  *
- * @param chain the id of the blockchain, and the nodes that sign its blocks from this amendment on; empty if the ledger
- *     cannot prove that a transaction was committed
+ * @param chain the blockchain's id and the nodes that sign its blocks once the amendment applies. These are used to
+ *     verify commit proofs. Empty if the ledger offers no such proofs
  * @param features the names of all {@link ProtocolFeature}s that are enabled once the amendment applies, in ascending
  *     order
  * @param contacts the service addresses and token verification keys of members that are new or have new keys, sorted by

@@ -7,10 +7,9 @@ import java.util.Map;
  * A request for the keys of a card's section, which one organization sends to the section's other readers. It can also
  * ask for the encrypted content of changes.
  *
- * @param contents the committed changes of the section whose ciphertext the requester lacks, at most {@value
- *     #MAX_CONTENTS}
- * @param attempt how many times this request was sent before. The count selects the reader that responds first, so each
- *     retry is served by a different reader
+ * @param contents the ids of the committed changes whose encrypted content is requested, at most {@value #MAX_CONTENTS}
+ * @param attempt how many times this request was sent before. The recipients use this count to take turns, so that a
+ *     different one responds first to each retry
  */
 public record KeyRequest(
         ConsortiumVersion consortium,
@@ -21,8 +20,8 @@ public record KeyRequest(
         int attempt,
         Signature signature) {
     /**
-     * The maximum number of changes whose content one request can ask for. An organization that lacks more sends
-     * further requests.
+     * The maximum number of changes in {@code contents}. To fetch the content of more changes, an organization sends
+     * several requests.
      */
     public static final int MAX_CONTENTS = 500;
 

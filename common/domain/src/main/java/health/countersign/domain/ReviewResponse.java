@@ -13,8 +13,8 @@ import java.util.function.Function;
  */
 public sealed interface ReviewResponse {
     /**
-     * The maximum number of findings (defects that review rules reported) in one approval or refusal. The limit ensures
-     * that responses fit in a batch.
+     * The maximum number of defects that a reviewer can list in one approval or refusal. The limit keeps these
+     * responses small enough to fit in a batch.
      */
     int MAX_FINDINGS = 32;
 
@@ -193,9 +193,8 @@ public sealed interface ReviewResponse {
         }
 
         /**
-         * Encodes a late refusal as a JSON array for a batch. A refusal is late if the refused change is already in an
-         * earlier batch. It cannot be stored next to that change, so this array includes the change id, which {@link
-         * #tuple()} omits.
+         * Encodes a late refusal as a JSON array. A late refusal is stored in a later batch than the change that it
+         * refuses. Unlike {@link #tuple()}, this array must therefore include the change id.
          */
         List<Object> lateTuple() {
             return List.of(

@@ -20,8 +20,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Builds the server's CapabilityStatement from the tables of resource types and search parameters that the server also
- * uses to handle requests.
+ * Builds the server's CapabilityStatement. The resource types and search parameters come from the same tables that the
+ * request handlers use.
  */
 record CapabilityStatementBuilder(LocalMember self, ResourceValidationLevel validation) {
     private static final List<String> READ_INTERACTIONS = List.of("read", "vread", "history-instance", "search-type");

@@ -37,8 +37,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tests references across cards: a newborn's entries refer to its mother, who has another card. The references must
- * resolve to her at every organization.
+ * Tests references from one card to another. Entries on a newborn's card refer to resources on the mother's card. Every
+ * organization's server must resolve these references correctly.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 public class SignedReferencesTest {
@@ -75,8 +75,8 @@ public class SignedReferencesTest {
     }
 
     /**
-     * Returns an entry for the newborn's card, with its references rewritten as the given organization's server does
-     * before signing.
+     * Builds an entry for the newborn's card from JSON. A server rewrites an entry's references to their canonical form
+     * before signing the entry. This method applies that rewrite for the given organization.
      */
     private Content.Entry signed(String organization, String json) {
         byte[] body = json.getBytes(UTF_8);

@@ -19,15 +19,15 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Tracks amendments (new versions of the consortium document) by consuming their Kafka topic. For each amendment, it
- * records the members that signed it. It also records the members that reported that the amendment took effect on a
- * lane. Data without valid signatures is discarded. Thread-safe.
+ * Tracks amendments to the consortium document by consuming their Kafka topic. For each amendment, the tracker records
+ * which members signed it, and which members saw it take effect on each lane. Events without valid signatures are
+ * discarded. Thread-safe.
  */
 public final class AmendmentTracker {
     /**
-     * Limits how many amendments to the consortium document are kept in memory while they wait for more signatures. The
-     * limit applies separately to each combination of signers. A member that floods the Kafka topic with amendments
-     * therefore pushes out only its own oldest ones.
+     * The maximum number of partly signed amendments to keep in memory for each set of signers. Above the limit, the
+     * oldest is evicted. A member that floods the Kafka topic can therefore evict only the amendments that it alone has
+     * signed.
      */
     private static final int MAX_OPEN = 16;
 
@@ -78,8 +78,8 @@ public final class AmendmentTracker {
     }
 
     /**
-     * Returns the current members that signed the amendment with their existing recovery key. Signatures made with a
-     * key that the amendment itself introduces are ignored, because anyone can create a key.
+     * Returns the members that signed the amendment with their current recovery key. An amendment can also list new
+     * keys, but anyone could have created those, so signatures made with them are ignored.
      */
     private Set<OrganizationId> backers(Amendment amendment) {
         return AmendmentSignatureCounter.agreeing(precedingEpoch(amendment).orElseThrow(), amendment, verifier);
@@ -149,8 +149,9 @@ public final class AmendmentTracker {
     }
 
     /**
-     * Returns the current epoch of lane 0, as reported by the members. Each member publishes a signed report when it
-     * sees a new epoch on the ledger. If the reports disagree, the epoch with the most reports is chosen.
+     * Returns the consortium version that is in force, according to the members. A new version always takes effect on
+     * lane 0 first, and each member publishes a signed report when it sees that happen. If the reports disagree, the
+     * version with the most reports is chosen.
      */
     public synchronized Epoch witnessedEpoch() {
         Epoch epoch = first;

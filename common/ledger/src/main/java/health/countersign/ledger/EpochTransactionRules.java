@@ -8,9 +8,10 @@ import health.countersign.domain.SignatureVerifier;
 /** Builds and validates the transactions of one epoch. */
 public record EpochTransactionRules(Epoch epoch, BatchValidator validator, LaneTransactionBuilder transactions) {
     /**
-     * Creates the batch validator and the transaction builder for an epoch.
+     * Creates the batch validator and the transaction builder for one version of the consortium document.
      *
-     * @throws IllegalArgumentException if the epoch's seal policy cannot be expressed as a ledger spending condition
+     * @throws IllegalArgumentException if the document's policy for who must seal a batch cannot be converted to a
+     *     BigchainDB spending condition
      */
     public static EpochTransactionRules of(Epoch epoch, SignatureVerifier verifier) {
         return new EpochTransactionRules(

@@ -33,9 +33,9 @@ public final class Transaction {
             tree = StrictJson.read(json, TransactionReader.LIMITS);
         } catch (MalformedJsonException malformed) {
             if (malformed.reason() == MalformedJsonException.Reason.NOT_AN_INT64) {
-                // Reject the transaction, because a number that is not a 64-bit integer would permanently halt a real
-                // BigchainDB network. The error is INVALID_HASH, because we hash canonical JSON, which cannot represent
-                // such a number.
+                // All numbers must be 64-bit integers, because any other number would permanently halt a real
+                // BigchainDB network. Our canonical JSON cannot represent other numbers either, so the transaction
+                // cannot be hashed. Hence the error INVALID_HASH.
                 throw new InvalidTransactionException(BigchainDbError.INVALID_HASH, malformed.getMessage());
             }
             throw malformed;

@@ -7,8 +7,8 @@ import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
 
 /**
- * Validates a CREATE or TRANSFER transaction against BigchainDB's JSON schema 2.0. The regular expressions are copied
- * from that schema unchanged, so most of them are unanchored.
+ * Validates a CREATE or TRANSFER transaction against BigchainDB's JSON schema 2.0. The regular expressions are exact
+ * copies from that schema, even where the originals lack the anchors {@code ^} and {@code $}.
  */
 final class TransactionSchemaCheck {
     private static final Set<String> FIELDS =

@@ -125,8 +125,8 @@ public final class TestEpoch {
     }
 
     /**
-     * Returns the deterministic test key that an organization receives when it joins or rotates its keys in the given
-     * consortium version.
+     * Returns a deterministic test key for an organization. {@code version} is the version of the consortium document
+     * that introduces the key, when the organization joins or rotates its keys.
      */
     SigningKey keyOfVersion(OrganizationId organization, String use, long version) {
         return fixture.key(organization, version == 1 ? use : use + "/" + version);
@@ -140,8 +140,8 @@ public final class TestEpoch {
     }
 
     /**
-     * Returns the amendment after the given members have signed it with their new recovery keys, as listed in the
-     * amendment itself.
+     * Returns the amendment with the given members' signatures added. Each member signs with the new recovery key that
+     * the amendment assigns to it.
      */
     public Amendment accepted(Amendment amendment, OrganizationId... members) {
         return amendment.plusSignatures(Stream.of(members)
@@ -189,8 +189,8 @@ public final class TestEpoch {
     }
 
     /**
-     * Returns copies of the headers that form a group, so that they must be committed together. Each copy gets a random
-     * content hash and depends on the preceding one.
+     * Returns copies of the headers, marked as one group that must be committed atomically. Each copy gets a random
+     * content hash, and lists the previous copy as a dependency.
      */
     public static List<Header> asGroup(Header... headers) {
         List<Digest> group =
@@ -249,8 +249,8 @@ public final class TestEpoch {
     }
 
     /**
-     * Returns the change with the approvals of all parties except its author, signed with their keys of this epoch. The
-     * header may come from this epoch or an earlier one.
+     * Builds a change from the header, approved by every party except the author. The parties sign with their current
+     * keys, even if the header specifies an earlier consortium version.
      */
     public EndorsedChange endorsed(Header header) {
         Proposal proposal = proposal(header);

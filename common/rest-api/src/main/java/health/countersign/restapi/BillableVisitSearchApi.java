@@ -25,9 +25,9 @@ import io.vertx.ext.web.RoutingContext;
 import java.util.Optional;
 
 /**
- * Handles {@code GET /v1/cards/{card}/visits}, which finds the visit that a bill refers to. This organization might not
- * be allowed to read medical data. In that case, it forwards its own users' requests to an organization that is allowed
- * to. Every request is recorded in the access audit log, regardless of its result.
+ * Handles {@code GET /v1/cards/{card}/visits}, which finds the visit that a bill refers to. The search needs read
+ * access to medical data. If this organization lacks that access, it forwards its users' requests to an organization
+ * that has access. Every request is recorded in the access audit log, regardless of its result.
  */
 record BillableVisitSearchApi(
         LocalMember self, StoreExecutor store, ClaimCitationCollector citations, AccessAuditor auditor) {

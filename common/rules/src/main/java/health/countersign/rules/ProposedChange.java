@@ -17,10 +17,10 @@ import java.util.stream.Stream;
  * A decrypted change as input to the review rules. Its content has been checked against its signed header.
  *
  * @param touches the change's touches. Each key names a resource, such as {@code Observation/123}, or a business event,
- *     such as {@code paid|Claim/9}. The value is the id of the previous change that touched it, as known to the author,
- *     or empty if there was none. The caller has checked that the keys match the header's touches exactly.
- * @param citations fields of other resources that the author disclosed to the reviewers, with proof that they were
- *     committed; only fields whose proof was verified against the ledger are included
+ *     such as {@code paid|Claim/9}. The value identifies the version on which the author based the update, and is empty
+ *     for a new item. The caller has checked that the keys match the header's touches exactly.
+ * @param citations excerpts of committed resources, which the author attached as evidence for the reviewers. Only
+ *     excerpts that were verified against the ledger are included
  */
 public record ProposedChange(
         CardId card,
@@ -38,8 +38,8 @@ public record ProposedChange(
     }
 
     /**
-     * Returns the fields that the change's author disclosed from the referenced resource, with proof that they were
-     * committed. Returns empty if the change includes no such proof for that resource.
+     * Returns the excerpt of the referenced resource that the author attached to this change, if there is one. An
+     * excerpt discloses selected fields to the reviewers, with proof that those fields were committed.
      */
     public Optional<CitedEntry> findCitation(FhirReference reference) {
         return citations.stream()
@@ -79,9 +79,13 @@ public record ProposedChange(
     }
 
     /**
-     * Returns the resource type that a reference points to. The type is taken from the reference itself if possible.
-     * Otherwise the target is looked up in two places, in this order: the committed resources that the change cites as
-     * evidence, and the resources that the change writes.
+     * Returns the type of a referenced resource. These sources are tried in order:
+     *
+     * <ol>
+     *   <li>the reference itself
+     *   <li>the excerpts of committed resources that the author attached as evidence
+     *   <li>the resources that the change writes
+     * </ol>
      */
     public Optional<String> typeOf(FhirReference reference) {
         return reference

@@ -6,9 +6,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * One organization's view of a card while it reviews a change. It holds the current resources of the sections that the
- * organization can read. This includes resources from earlier changes that are not committed yet. If a resource has
- * several uncommitted versions, the view shows the one that the reviewed change builds on, or else the latest.
+ * The resources of a card that an organization sees while it reviews a change. The view covers only the sections that
+ * the organization can read. It includes resources from earlier changes that are not committed yet.
+ *
+ * <p>A resource can have several uncommitted versions. If the reviewed change is based on one of them, the view shows
+ * that version. Otherwise it shows the latest version.
  */
 public interface ReviewerCardView {
     /** Returns whether this organization can read the section. If not, this view has none of its entries. */

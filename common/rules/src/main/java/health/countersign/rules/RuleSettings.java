@@ -18,8 +18,8 @@ import java.util.TreeMap;
  *
  * @param cents the rounding tolerance for monetary totals, in the currency's main unit (such as dollars)
  * @param encounterSlack how long before or after its encounter a resource can begin without being reported
- * @param within like {@code encounterSlack}, but set per FHIR type. A resource that exceeds this limit is reported as
- *     far outside its encounter. Overrides the defaults in {@code ResourceSectionTable}.
+ * @param within for each FHIR type, how long before or after its encounter a resource can begin without being reported
+ *     as far outside the encounter. These limits override the defaults in {@code ResourceSectionTable}.
  * @param severities a map from rule code to severity; overrides the rule set's defaults
  */
 public record RuleSettings(

@@ -44,8 +44,8 @@ class LostViewIT extends MemberApiTestBase {
     }
 
     /**
-     * Empties the author's outbox table, so that it cannot resend its changes. In production, the same happens over
-     * time: changes leave the outbox a while after they are committed.
+     * Empties the outbox table of hospital A, so that the hospital cannot resend its changes. This simulates the
+     * passing of time: in production, changes are deleted from the outbox a while after they are committed.
      */
     private static void clearOutbox() throws Exception {
         SQLiteDataSource source = new SQLiteDataSource();

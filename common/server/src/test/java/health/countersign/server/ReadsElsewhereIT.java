@@ -20,8 +20,8 @@ class ReadsElsewhereIT extends MemberApiTestBase {
     private String token;
 
     /**
-     * Restarts the patient's hospital, so that it can call the other services. In these tests, a service knows only the
-     * addresses of services that started before it.
+     * Restarts the service of the patient's hospital. In these tests, a service learns only the addresses of services
+     * that are already running. After the restart, this service can call all the other services.
      */
     @BeforeAll
     void startHerHospitalLast() throws Exception {

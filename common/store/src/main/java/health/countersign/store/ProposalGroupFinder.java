@@ -35,8 +35,8 @@ public record ProposalGroupFinder(SqlSession session) {
     }
 
     /**
-     * Returns the last proposal of the given proposal's group (changes that commit together). The author tracks and
-     * resubmits a group by its last proposal.
+     * Returns the last proposal in the given proposal's group. A group's proposals are committed together. The author
+     * uses the last one to identify the group when tracking or resubmitting it.
      */
     public StoredProposal last(StoredProposal proposal) {
         List<StoredProposal> all = of(proposal);

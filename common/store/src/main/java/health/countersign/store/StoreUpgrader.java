@@ -21,8 +21,8 @@ record StoreUpgrader(DatabaseDialect engine) {
      * created.
      */
     String run(MissingAuditLogCheck.StoreState storeState, boolean allowNewAuditLog) throws IOException, SQLException {
-        // Move old audit log entries out of the read model's tables first. The schema migration that follows may tell
-        // the operator to delete the read model, which would destroy those entries.
+        // Earlier releases stored the audit log in the read model's tables. The schema migration below may tell the
+        // operator to delete the read model, so move the audit log entries out first.
         Optional<String> next = Optional.of("")
                 .filter(first ->
                         withSession(engine.reader(), session -> new LegacyAuditLogMigration(session).isPending()));

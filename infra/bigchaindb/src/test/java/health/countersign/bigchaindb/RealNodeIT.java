@@ -128,8 +128,9 @@ class RealNodeIT extends LedgerNodeContract {
     }
 
     /**
-     * Waits for the empty block that Tendermint creates after each transaction. Otherwise that block would be created
-     * after the restart, and the injected crash would hit it instead of the test's transaction.
+     * Waits for the empty block that Tendermint creates after each transaction. The test is about to restart the node
+     * and crash it during its next commit. That commit must be for the test's transaction, not for a leftover empty
+     * block.
      */
     private static void awaitEmptyBlock(NodeHttpClient tendermint) {
         await().until(() -> EMPTY.matcher(tendermint.get("/block").body()).find());

@@ -22,8 +22,8 @@ import java.util.stream.Stream;
 
 /**
  * Waits until every subscriber and every service replica knows the outcome of each change. This includes changes that a
- * service resubmitted automatically after a conflict. On timeout it gives up, and the invariant checks report what is
- * missing.
+ * service resubmitted automatically after a conflict. A timeout just ends the wait. The invariant checks that run
+ * afterward report any missing outcomes.
  */
 final class QuiescenceWaiter {
     private static final Set<String> ENDED = Set.of("committed", "rejected", "expired");
@@ -31,8 +31,8 @@ final class QuiescenceWaiter {
     private static final long SUBSCRIBER_POLL_MILLIS = 250;
 
     /**
-     * The interval between polls of a card's history. The interval is long, because history requests are expensive. A
-     * single request costs the service more than processing all changes that are in flight.
+     * The interval between polls of a card's history. The interval is long, because one history request puts more load
+     * on the service than all of the test's pending changes together.
      */
     private static final long HISTORY_POLL_MILLIS = 1_000;
 
@@ -104,8 +104,8 @@ final class QuiescenceWaiter {
     }
 
     /**
-     * Waits until a service replica knows the outcomes of all changes. The cards are polled one at a time. This adds
-     * little delay, because the service processes all cards in parallel.
+     * Waits until a service replica knows the outcomes of all changes. Polling one card at a time is fast enough,
+     * because the service keeps processing the other cards in the meantime.
      */
     private Future<Boolean> awaitReplica(RestClient replica, Deque<Card> cards) {
         if (cards.isEmpty()) {

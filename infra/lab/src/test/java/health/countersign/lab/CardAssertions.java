@@ -16,8 +16,8 @@ record CardAssertions(CliFixture cli, List<String> ids) {
     static final OrganizationId READER = new OrganizationId("hospital-a");
 
     /**
-     * Asserts that the cards hold exactly the entries that the scenario lists, and that responses reproduce the
-     * submitted values digit for digit.
+     * Asserts that the cards hold exactly the entries that the scenario expects. Also asserts that the API returns the
+     * submitted values unchanged, including every digit of a number.
      */
     void assertMatch(ImportScenario scenario) {
         List<String> expected = scenario.all("card").stream().sorted().toList();

@@ -6,8 +6,8 @@ import health.countersign.rules.rule.SharedRuleCatalog;
 
 /**
  * The rules by which a billing office reviews changes. The rules check that an insurer's claim responses match the
- * office's claims. They also check the office's own claims and payments before submission, with the same checks that
- * the other members apply later. No rule reads the medical section.
+ * office's claims. Before the office submits a claim or payment, the rules also run the checks that the other members
+ * will apply to it. No rule reads the medical section.
  */
 public final class BillingRules {
     private BillingRules() {}

@@ -148,8 +148,8 @@ class MedicalRulesTest {
     }
 
     /**
-     * Returns the codes of the review's warnings (remarks), and asserts that the review did not refuse the change. By
-     * default, timing is never a reason to refuse.
+     * Asserts that the review did not refuse the change, and returns the codes of its warnings. By default, implausible
+     * dates cause only warnings.
      */
     private static List<String> codes(ReviewVerdict verdict) {
         assertThat(verdict.refusals()).isEmpty();

@@ -19,9 +19,9 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Issues and redeems one-time tickets for browsers, which cannot send a token when they open a stream. A ticket is the
- * caller's identity, encrypted with a key that all replicas share and that survives restarts, so any replica accepts
- * it. Confined to one Vert.x context.
+ * Issues and redeems one-time tickets. Browsers need them because they cannot send a bearer token when opening a
+ * stream. A ticket contains the caller's encrypted identity. All replicas share the same persistent encryption key, so
+ * any replica accepts the ticket, even after a restart. Confined to one Vert.x context.
  */
 final class StreamTicketService {
     static final Duration LIFETIME = Duration.ofSeconds(30);

@@ -186,8 +186,8 @@ class EventsIT {
 
     /**
      * Checks that the service and its OpenAPI document agree on which query values are valid. The service must reject
-     * every value that the document forbids. It may also reject a valid value, for example one that names something
-     * unknown, but not with the problem code {@code malformed}.
+     * every value that the document forbids. It must never report an allowed value as {@code malformed}. Other errors
+     * are acceptable for an allowed value, for example if it names something that does not exist.
      */
     @Test
     void queryValidationMatchesOpenApiDocument() throws Exception {

@@ -58,8 +58,8 @@ class OutageAndOverloadIT {
         listener.socket().resume();
 
         assertThat(listener.closed().get(120, TimeUnit.SECONDS)).isEqualTo((short) 1013);
-        // Some subscribe requests were never processed, because the server stops reading from a client that has stopped
-        // reading. So expect a "closing" message only for each confirmed subscription.
+        // While this client was paused, the server applied backpressure and left some subscribe requests unread. So
+        // expect a "closing" message only for each confirmed subscription.
         assertThat(listener.messages("closing"))
                 .isNotEmpty()
                 .hasSameSizeAs(listener.messages("subscribed"))

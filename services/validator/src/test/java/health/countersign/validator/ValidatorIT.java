@@ -97,8 +97,9 @@ class ValidatorIT {
     }
 
     /**
-     * A validator is down while another one keeps working. Kafka then removes the changelog's tombstones. When the
-     * first validator restarts, it cannot tell which entries were deleted, so it must discard its local state.
+     * While one validator is down, another deletes state store entries, and Kafka later removes their tombstones from
+     * the changelog. The stopped validator can no longer learn of these deletions, so it must discard its local state
+     * when it restarts.
      */
     @Test
     void discardsLocalStateAfterTombstonesExpire() {

@@ -10,9 +10,9 @@ import health.countersign.ledger.UnsignedTransaction;
 import java.util.Optional;
 
 /**
- * Checks a ledger transaction before an administrator seals it with the organization's offline recovery key. The
- * transaction must do nothing but start a new epoch by applying a valid amendment to the consortium document. The check
- * is needed because the ledger itself accepts recovery keys for any transaction on any lane.
+ * Checks a ledger transaction before an administrator signs it with the organization's offline recovery key. The ledger
+ * accepts recovery keys for any transaction on any lane, so signing without a check would be dangerous. This class
+ * accepts a transaction only if its sole effect is to apply a valid amendment to the consortium document.
  */
 public final class EpochTransactionValidator {
     private EpochTransactionValidator() {}

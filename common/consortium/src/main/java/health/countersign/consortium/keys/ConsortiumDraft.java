@@ -22,9 +22,14 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
- * A new consortium that is still waiting for its founders' signatures. Each founder signs in two rounds. In round 1, it
- * signs the consortium document and the first (genesis) transaction of each lane. In round 2, it signs the list of
- * these transactions' ids (the annex). Two rounds are needed because the ids depend on all signatures from round 1.
+ * A new consortium that is still waiting for its founders' signatures. The founders sign in two rounds:
+ *
+ * <ol>
+ *   <li>They sign the consortium document and the first transaction of each lane.
+ *   <li>They sign the annex, which lists the ids of those transactions.
+ * </ol>
+ *
+ * <p>A transaction's id is a hash that covers its signatures, so the ids are known only after round 1.
  */
 public final class ConsortiumDraft {
     private static final String CHAIN = "ledger";
@@ -97,16 +102,17 @@ public final class ConsortiumDraft {
     }
 
     /**
-     * Returns a copy of this draft with the founder's signatures for the current signing round. If they complete the
-     * first round, the founder's second-round signature is added too.
+     * Returns a copy of this draft with the founder's signatures added. Founders sign in two rounds, and a call
+     * normally covers only the current round. The last founder to sign in round 1 also signs for round 2 in the same
+     * call.
      */
     public ConsortiumDraft signedBy(OrganizationId founder, OrganizationKeys keys) {
         return signedBy(Map.of(founder, keys));
     }
 
     /**
-     * Returns a copy of this draft that is signed by several founders. This is faster than signing one by one, because
-     * the data to sign is serialized only once. That data grows with the number of founders.
+     * Returns a copy of this draft with the signatures of several founders added. In a large consortium, the data to
+     * sign is large too. This method serializes it only once, and so is faster than one call per founder.
      */
     ConsortiumDraft signedBy(Map<OrganizationId, OrganizationKeys> founders) {
         ConsortiumDraft signed = copy();
@@ -126,10 +132,10 @@ public final class ConsortiumDraft {
     }
 
     /**
-     * Returns this draft with the signatures from another copy of it added.
+     * Merges the signatures from two copies of the same draft.
      *
-     * @throws IllegalArgumentException if one founder has different first-round signatures in the two copies. The id of
-     *     each lane's first transaction is computed from those signatures, so the copies would produce different ids
+     * @throws IllegalArgumentException if a founder's first-round signatures differ between the copies. Transaction ids
+     *     are computed from these signatures, so such copies would disagree on the id of a lane's first transaction
      */
     public ConsortiumDraft merge(ConsortiumDraft other) {
         ConsortiumDraft merged = copy();

@@ -8,13 +8,13 @@ import health.countersign.domain.Wrap;
 /**
  * The secret keys that an organization needs to read one section of one card.
  *
- * @param index the key that derives opaque touch keys from names such as {@code Observation/123}
+ * @param index the key for hashing names such as {@code Observation/123}, so that touches do not reveal them
  * @param section the key from which the content encryption keys are derived
  */
 public record SectionKeys(Bytes index, Bytes section) {
     /**
-     * Derives the opaque identifier (touch key) under which a change header lists a modified item. The {@code name} of
-     * the item denotes a FHIR resource, or a one-time business event such as paying a claim.
+     * Hashes a name with the secret index key, so that a touch in a change's header does not reveal the name. The name
+     * identifies a FHIR resource, or a one-time business event such as paying a claim.
      */
     public TouchKey touch(String name) {
         return TouchKey.of(index.array(), name);

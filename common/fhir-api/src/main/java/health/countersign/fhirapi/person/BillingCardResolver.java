@@ -30,8 +30,8 @@ final class BillingCardResolver {
     private static final Set<Section> BILLING_SECTIONS = Set.of(Section.BILLING, Section.INSURANCE);
     private static final String CLAIM = "Claim";
     /**
-     * The names of the fields that can reference a Claim by identifier. These fields are searched both at the top level
-     * of a resource and in a payment's {@code detail} elements.
+     * The names of the FHIR fields that can reference a Claim by identifier. Such a field can be at the top level of a
+     * resource or inside {@code PaymentReconciliation.detail}.
      */
     private static final List<String> CLAIM_FIELDS = List.of("claim", "request");
 

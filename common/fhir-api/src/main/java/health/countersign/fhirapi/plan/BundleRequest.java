@@ -52,9 +52,9 @@ public record BundleRequest(Sender sender, Kind kind, String fingerprint, List<E
             boolean lenient,
             ErasedDataCheckMode registration) {
         /**
-         * Returns the builder for this request's response entries. For a file import, their {@code location} URLs use
-         * resource ids that are valid on every member's server. The importing client needs these ids for its later
-         * requests to other organizations.
+         * Returns the builder for the entries of the response Bundle. After a file import, the client refers to the
+         * imported resources in requests to other organizations. For an import, the {@code location} URLs therefore use
+         * ids that are valid on every member's server.
          */
         public BundleResponseEntryBuilder responses() {
             return new BundleResponseEntryBuilder(baseUrl, lenient);
@@ -95,8 +95,9 @@ public record BundleRequest(Sender sender, Kind kind, String fingerprint, List<E
         }
 
         /**
-         * Returns this entry, with a generated id if it has neither an id nor a globally unique {@code fullUrl}. The
-         * generated id is derived from the entry's position in the Bundle, so a repeated request gets the same id.
+         * Returns a copy of this entry with a generated id. An entry that already has an id or a globally unique {@code
+         * fullUrl} is returned unchanged. The generated id is derived from the entry's position in the Bundle, so a
+         * repeated request gets the same id.
          */
         private Entry withDefaultId(String seed) {
             return sentId.isEmpty() && !SourceResourceIdentity.isGlobalUrl(fullUrl)

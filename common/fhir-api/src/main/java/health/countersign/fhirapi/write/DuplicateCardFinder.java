@@ -96,8 +96,8 @@ final class DuplicateCardFinder {
 
     /**
      * Returns whether a pending change on the card already links to the given Patient. Linking two cards takes two
-     * changes, one on each card. One of them can still be pending after the other is committed, and must not be
-     * proposed again.
+     * changes, one on each card. They can be committed at different times, and this check prevents proposing the slower
+     * change twice.
      */
     private boolean hasPendingLink(CardId card, StoredResource patient) {
         String name = PATIENT + "/" + ResourceIndex.globalId(patient.card(), PATIENT, patient.id());
@@ -127,9 +127,9 @@ final class DuplicateCardFinder {
     }
 
     /**
-     * Builds an additional Patient resource that links the card of {@code source} to the card of {@code target}. The
-     * link is not added to {@code source} itself, because the next import of that Patient would overwrite it. The new
-     * resource also links to {@code source}, so that reviewers can see that both describe the same person.
+     * Builds a new Patient resource whose only purpose is to link two cards. A link stored in {@code source} itself
+     * would be overwritten by the next import of that Patient. The new resource links to {@code target}. It also links
+     * to {@code source}, to show reviewers that it describes the card's existing patient.
      */
     private Link link(StoredResource source, StoredResource target) {
         String id = UUID.nameUUIDFromBytes(

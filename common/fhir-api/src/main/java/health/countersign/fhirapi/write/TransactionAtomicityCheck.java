@@ -16,10 +16,10 @@ final class TransactionAtomicityCheck {
     private TransactionAtomicityCheck() {}
 
     /**
-     * Returns the problem that prevents an atomic commit, if there is one.
+     * Checks whether a FHIR transaction Bundle can be committed atomically. Returns the error if it cannot.
      *
-     * @param changes the entry indexes of each change that the transaction needs
-     * @param groupsAllowed whether the consortium allows groups of changes
+     * @param changes the changes into which the Bundle was split, each as a list of Bundle entry indexes
+     * @param groupsAllowed whether the consortium allows several changes to be committed as one atomic group
      */
     static Optional<Problem> of(
             List<List<Integer>> changes, Map<Integer, RequestedResourceWrite> writes, boolean groupsAllowed) {

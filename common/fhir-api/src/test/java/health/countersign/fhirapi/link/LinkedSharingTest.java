@@ -44,8 +44,8 @@ class LinkedSharingTest extends LinkedCardsFixture {
     }
 
     /**
-     * Runs each medical organization's task that copies Consents between linked cards, until nothing is left to copy.
-     * Returns the number of changes.
+     * Makes both hospitals and the clinic copy Consents between the linked cards, until nothing is left to copy.
+     * Returns the number of changes that they wrote.
      */
     private int copyConsents(CardId... cards) {
         int changes = 0;

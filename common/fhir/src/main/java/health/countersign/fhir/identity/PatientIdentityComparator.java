@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Decides whether two FHIR Patients are the same person. Every interface and every reviewer uses these rules. When in
- * doubt, it never returns {@link IdentityGrade#SAME}, because mixing up two patients is worse than a duplicate card.
+ * Decides whether two FHIR Patients are the same person. Every API and every reviewer uses these rules. When in
+ * doubt, it does not return {@link IdentityGrade#SAME}, because mixing up two patients is worse than a duplicate card.
  *
  * <pre>{@code
  * IdentityDecision decision = PatientIdentityComparator.compare(stored, incoming);

@@ -29,8 +29,9 @@ public final class PatientUpdatePolicy {
 
     /**
      * Returns whether an incoming Patient is allowed to replace the stored Patient with the same resource id. The
-     * evidence that they are the same person must outweigh the evidence against it. An incoming Patient that has only
-     * {@code link} elements is accepted, because some systems report a merged record that way.
+     * evidence that they are the same person must outweigh the evidence against it. As an exception, a Patient with
+     * only {@code link} elements is always accepted. Some systems send such a Patient to report that they merged two
+     * records.
      */
     public static boolean isNextVersion(JsonNode earlier, JsonNode later) {
         if (PatientIdentityComparator.isBlank(later)) {
@@ -100,17 +101,17 @@ public final class PatientUpdatePolicy {
     }
 
     /**
-     * Returns whether an update is allowed to give a real identity to a previously unidentified patient. The sex must
-     * stay the same, because staff can determine it without knowing who the patient is. The birth date can change,
-     * because it was only an estimate.
+     * Returns whether an update is allowed to give a real identity to a previously unidentified patient. Staff can only
+     * estimate such a patient's birth date, so the update may change that date. The sex was observed directly, so it
+     * must stay the same.
      */
     private static boolean isIdentification(JsonNode earlier, IdentityDecision decision) {
         return PatientIdentityComparator.isUnidentified(earlier) && !decision.has(SEX_DIFFERS);
     }
 
     /**
-     * Returns whether both Patients have the same birth date, even if it is a placeholder such as 1900-01-01. When a
-     * Patient has no other data, an unchanged placeholder suggests that the update describes the same person.
+     * Returns whether an update leaves the Patient's birth date unchanged. Placeholder dates such as 1900-01-01 count
+     * too, because they may be the only evidence that both versions describe the same person.
      */
     private static boolean keepsBirthDate(JsonNode earlier, JsonNode later) {
         return earlier.has("birthDate") && earlier.get("birthDate").equals(later.get("birthDate"));

@@ -65,8 +65,8 @@ public final class GlobalIndexKeyBuilder {
     }
 
     /**
-     * Returns an index key for each reference that might point to another card. Such references are recognized by their
-     * target id, which has 32 hex digits.
+     * Returns an index key for each reference that might point to another card. References between cards use ids of 32
+     * hex digits, so every reference with such an id is included.
      */
     public static Stream<String> crossCard(IndexedSearchValues values) {
         return CROSS_CARD
@@ -137,9 +137,9 @@ public final class GlobalIndexKeyBuilder {
     }
 
     /**
-     * Encodes the day of a timestamp as a positive decimal number for use in an index key. Two results sort in date
-     * order as strings only if both days are before 1970 or neither is. The reason is that days before 1970 have one
-     * digit fewer.
+     * Encodes the day of a timestamp as a positive decimal number for use in an index key. Days before 1970 have seven
+     * digits, and later days have eight. String order therefore matches date order only within each of these two
+     * periods.
      */
     private static String day(long millis) {
         long days = Math.floorDiv(millis, TimeUnit.DAYS.toMillis(1));

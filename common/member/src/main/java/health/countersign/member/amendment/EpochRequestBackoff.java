@@ -18,9 +18,9 @@ final class EpochRequestBackoff {
     private final Map<Integer, LastRequest> lanes = new HashMap<>();
 
     /**
-     * Returns whether a request is due and, if so, records it.
+     * Returns whether it is time to send the next request for the lane. If so, the request is recorded as sent.
      *
-     * @param tick the current time, in units of the initial delay
+     * @param tick the current time in ticks; one tick is as long as the first backoff delay
      */
     boolean isDue(int lane, long version, long tick) {
         LastRequest last = lanes.get(lane);

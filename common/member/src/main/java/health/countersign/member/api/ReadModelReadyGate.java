@@ -6,8 +6,8 @@ import io.vertx.core.Handler;
 import io.vertx.ext.web.RoutingContext;
 
 /**
- * Lets requests through only when the read model (the local database of cards) can serve queries. While that database
- * is still loading from Kafka and the ledger, queries would report existing data as absent.
+ * Lets requests through only when the local database of cards is ready. While that database is still loading from Kafka
+ * and the ledger, a query could wrongly report that data does not exist.
  */
 public record ReadModelReadyGate(ReadModelReadiness readiness) implements Handler<RoutingContext> {
     private static final String BEHIND = ReadModelReadyGate.class.getName();

@@ -27,8 +27,8 @@ public record RedactedAccessLogPage(List<RedactedAccessRecord> reads, long earli
     /**
      * Selects a page of an organization's access audit log, going backward from the newest entry.
      *
-     * @param earlier the paging cursor from the previous response, which is the number of older entries that remain;
-     *     empty for the newest page
+     * @param earlier the number of entries that are older than the previous page, as reported with that page; empty to
+     *     request the newest page
      */
     public record Page(Optional<Long> earlier, int limit) {}
 
@@ -46,7 +46,8 @@ public record RedactedAccessLogPage(List<RedactedAccessRecord> reads, long earli
     }
 
     /**
-     * Parses the response of another organization's service. Unexpected fields, including any names, are dropped.
+     * Parses the response of another organization's service. Unexpected fields are dropped, so the result has no user
+     * names even if that service sent some.
      *
      * @throws IllegalArgumentException if the response does not have the expected structure
      */

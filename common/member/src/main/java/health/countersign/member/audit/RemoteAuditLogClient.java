@@ -23,7 +23,8 @@ public final class RemoteAuditLogClient {
     private final Optional<CrossOrganizationHttpClient> client;
 
     /**
-     * Creates the client. Without outbound settings, every query fails.
+     * Creates the client. If {@code outbound} is empty, calls to other organizations are not configured and every query
+     * fails.
      *
      * @param scope the token scope that the other services require
      */
@@ -32,8 +33,8 @@ public final class RemoteAuditLogClient {
     }
 
     /**
-     * Fetches a page of an organization's audit log for a card. Fails with the reason if its service is unavailable,
-     * has not been upgraded, or declines the request.
+     * Fetches a page of a card's audit log from another organization's service. Fails if that service is unavailable,
+     * is too old to support the request, or denies it. The failure message gives the reason.
      */
     public Future<RedactedAccessLogPage> fetch(OrganizationId service, CardId card, RedactedAccessLogPage.Page page) {
         String earlier = page.earlier().map(count -> "&earlier=" + count).orElse("");

@@ -32,7 +32,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The identity of this organization: its id, its signing keys, and the consortium versions against which it validates.
+ * The organization that runs this service. Holds its id, its signing keys, and the known versions of the consortium
+ * document.
  */
 public final class LocalMember {
     private static final int SIGNATURE_CACHE_SIZE = 50_000;
@@ -46,8 +47,8 @@ public final class LocalMember {
     /**
      * Creates the identity of a member, or of an organization that is about to join the consortium.
      *
-     * @throws IllegalArgumentException if the organization is a founding member, and {@code keys} contains neither the
-     *     keys with which it founded the consortium nor any rotated keys
+     * @throws IllegalArgumentException if a founding member's keys do not match its public keys in the consortium
+     *     document. This check is skipped once the member has rotated its keys
      */
     public LocalMember(OrganizationId id, KeyRing keys, Consortium consortium, SignatureVerifier verifier) {
         this.id = id;
@@ -90,15 +91,16 @@ public final class LocalMember {
     }
 
     /**
-     * Returns the object that builds and validates transactions in the lane's current epoch, as seen by the session.
+     * Returns the rules for building and validating the lane's transactions. The rules depend on the lane's current
+     * consortium version, which is read from the database.
      */
     public EpochTransactionRules epochContext(SqlSession session, int lane) {
         return epochContextAt(session, new EpochTable(session).version(lane));
     }
 
     /**
-     * Returns the rules for building and validating ledger transactions under the given consortium version.
-     * Precondition: the database shows that at least one lane has entered that version.
+     * Returns the rules for building and validating ledger transactions under the given consortium version. That
+     * version must already have taken effect on at least one lane, according to the local database.
      */
     public EpochTransactionRules epochContextAt(SqlSession session, long version) {
         if (version > epoch().version()) {
@@ -212,8 +214,8 @@ public final class LocalMember {
     }
 
     /**
-     * Returns a card's parties as recorded on the ledger. Returns empty if this organization has never had read access
-     * to the card.
+     * Returns the organizations that share a card, according to the ledger. The result is present only if this
+     * organization can read the card, or could in the past.
      */
     public Optional<Parties> visibleParties(SqlSession session, CardId card) {
         return new CardTable(session)
@@ -230,8 +232,12 @@ public final class LocalMember {
     }
 
     /**
-     * Returns whether this organization may share a card's data with {@code other}. This organization must be able to
-     * see the card, and {@code other} must be a party or this organization itself.
+     * Returns whether this organization may share a card's data with {@code other}. Both of these conditions must hold:
+     *
+     * <ul>
+     *   <li>This organization can see the card.
+     *   <li>{@code other} is one of the card's parties, or is this organization.
+     * </ul>
      */
     public boolean shares(SqlSession session, CardId card, OrganizationId other) {
         return visibleParties(session, card)

@@ -17,9 +17,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Checks that a proposal in Kafka is exactly what its author sent. The change id covers only the signed header, so an
- * attacker could publish a copy with the same id and alter the other parts. Reviewers must ignore such a copy.
- * Approvals and refusals name a proposal by its id, so a response to the copy would also apply to the genuine proposal.
+ * Checks that a proposal in Kafka is exactly what its author sent. The change id is a hash of the header only, so an
+ * attacker could publish a copy with the same id but altered content or wraps. A refusal of that copy would carry the
+ * shared id, and so count against the genuine proposal. Reviewers must therefore ignore altered copies.
  */
 record ProposalIntegrityCheck(LocalMember self) {
     private record WrapSlot(OrganizationId reader, Wrap.Purpose purpose) {}
@@ -48,13 +48,13 @@ record ProposalIntegrityCheck(LocalMember self) {
     }
 
     /**
-     * Checks the wraps for sections that the change does not write. Their only purpose is to pass keys to a card's new
-     * parties, so each wrap is valid only if:
+     * Checks the wraps for sections that the change does not write. A change needs such wraps only to pass keys to a
+     * card's new parties. Each wrap is therefore valid only if:
      *
      * <ul>
      *   <li>the change replaces the card's parties,
      *   <li>the wrap is addressed to an organization in the new list of parties, and
-     *   <li>the wrap contains an index key, from which a section's touch keys are derived.
+     *   <li>the wrap contains the section's index key, which is used to hash the resource names in touches.
      * </ul>
      */
     private boolean handoverWrapsValid(List<Wrap> wraps, Header header, Epoch epoch) {
@@ -66,12 +66,12 @@ record ProposalIntegrityCheck(LocalMember self) {
     }
 
     /**
-     * Checks the wraps for the section that the change writes. A change can introduce two new keys: the section's
-     * encryption key, and the index key from which touch keys are derived. Every reader must get the same two keys,
-     * signed by the author.
+     * Checks the wraps for the section that the change writes. A change can introduce two new keys: one for encrypting
+     * the section, and one for hashing the resource names in touches. Every reader must get the same two keys, signed
+     * by the author.
      *
-     * <p>This organization cannot decrypt other readers' wraps to compare the keys themselves, so it compares their key
-     * ids.
+     * <p>This organization cannot decrypt other readers' wraps to see the keys, so it compares the key ids that the
+     * wraps declare.
      */
     private boolean sectionWrapsValid(List<Wrap> wraps, Header header, Epoch epoch) {
         if (!(epoch.version() > 1 ? header.createsKeys() : header.startsSection())) {

@@ -14,7 +14,8 @@ import health.countersign.store.proposal.StoredProposal;
 import java.util.Optional;
 
 /**
- * Distinguishes proposals that failed without a verdict, for example by expiring, from proposals that a member refused.
+ * Detects failed proposals that can be submitted again, such as expired ones. A proposal that a reviewer refused does
+ * not qualify.
  */
 public final class ResubmittableProposalDetector {
     private ResubmittableProposalDetector() {}
@@ -59,8 +60,8 @@ public final class ResubmittableProposalDetector {
     }
 
     /**
-     * Returns whether the reason for a rejection is that a new epoch or a change of the card's parties reached the
-     * ledger first.
+     * Returns whether a proposal was rejected because the consortium document or the card's parties changed while it
+     * was pending.
      */
     public static boolean reportsLedgerChange(Rejection rejection) {
         return rejection instanceof Rejection.ConsortiumChanged

@@ -136,10 +136,10 @@ public final class Reviewer {
     }
 
     /**
-     * Refuses a proposal, or postpones its review if this organization may just be lagging behind the ledger. The
-     * review is postponed if the proposal depends on an update of the card's parties that this organization has not yet
-     * seen committed. If that update adds this organization, it does not have the card's earlier proposals yet and
-     * could refuse a valid proposal by mistake.
+     * Refuses a proposal, or postpones the review if the refusal could be a mistake. An organization that is just being
+     * added to a card lacks the card's earlier proposals, so a valid proposal can look invalid to it. If the proposal
+     * depends on an update of the card's parties, the review therefore waits until this organization sees that update
+     * on the ledger.
      */
     private Optional<ReviewResponse> refuse(
             SqlSession session, Proposal proposal, HeaderReview review, List<ReviewFinding> findings) {
@@ -161,8 +161,9 @@ public final class Reviewer {
     }
 
     /**
-     * Returns the rules of the epoch in which to validate a proposal. This is normally the current epoch of its lane.
-     * If the proposal names a later epoch that this organization already knows, that epoch is used.
+     * Returns the rules for validating a proposal. They normally come from the lane's current version of the consortium
+     * document. If the proposal specifies a newer version and this organization knows that version, they come from the
+     * newer version.
      */
     private EpochTransactionRules epochContext(SqlSession session, Header header) {
         EpochTransactionRules lane = self.epochContext(session, self.lane(header.card()));
@@ -183,10 +184,9 @@ public final class Reviewer {
         if (new CommittedChangeTable(session).isCommitted(proposal.id())) {
             proposals.add(proposal, ProposalState.COMMITTED, content, Optional.of(appended), ciphertext);
             new CommittedContentApplier(self, session).materialize(proposal);
-            // The change was committed before this organization could review it, so its header is known to be valid. If
-            // this organization checks only headers, it can still approve. If it also reviews the content, it does not
-            // respond: the card has already been updated, so the review rules would check the change against the wrong
-            // state.
+            // The change was committed before this organization could review it. The commit proves that the header is
+            // valid, so a reviewer that checks only headers can still approve. A content review needs the card as it
+            // was before the change, so a reviewer that checks content sends no response.
             return !reader && !erased && retention.isRecent(self.lane(header.card()), header)
                     ? respond(session, proposal, ReviewScope.HEADER, new ReviewVerdict(List.of(), List.of()))
                     : Optional.empty();
@@ -220,8 +220,8 @@ public final class Reviewer {
     }
 
     /**
-     * Reviews an undecided proposal that was waiting for the keys of its section, unless this organization has already
-     * responded to it.
+     * Resumes a review that was waiting for decryption keys. Does nothing if this organization has already approved or
+     * refused the proposal.
      */
     public Optional<ReviewResponse> resume(SqlSession session, StoredProposal waiting) {
         return new ReviewResponseTable(session).own(waiting.change()).isPresent()
@@ -244,8 +244,8 @@ public final class Reviewer {
         }
         ContentDecryptionResult.Opened opened = (ContentDecryptionResult.Opened) result;
         if (!self.isAmong(proposal.header().parties())) {
-            // Do not respond. This organization is not a party and reads the card only with the patient's consent. It
-            // imports the content after the change is committed.
+            // This organization can read the card with the patient's consent, but is not a party. It therefore neither
+            // approves nor refuses the change, and imports the content only after the commit.
             return Optional.empty();
         }
         proposals.setContentState(proposal.id(), ContentState.OPEN);
@@ -260,8 +260,8 @@ public final class Reviewer {
         }
         ReviewVerdict findings = applyRules(session, proposal, opened);
         if (readiness != ReviewReadiness.READY && !findings.approves()) {
-            // Do not refuse: the review rules may have failed only because part of the card is missing. The proposal is
-            // reviewed again each time it is resent.
+            // This organization lacks part of the card's data, which may be the only reason why the review failed. So
+            // do not refuse the proposal. It is reviewed again each time it is resent.
             return Optional.empty();
         }
         ReviewVerdict verdict = readiness == ReviewReadiness.READY ? findings : withIncompleteHistory(findings);
@@ -282,8 +282,8 @@ public final class Reviewer {
     }
 
     /**
-     * Completes a review by taking the change's attachment files into account. Returns empty while any file is still
-     * missing, because an approval attests that this organization has verified its own copy of each file.
+     * Checks the change's attachment files and returns the final review result. An organization may approve a change
+     * only after verifying its own copy of each file. The result is therefore empty while any file is still missing.
      */
     private Optional<ReviewVerdict> withFiles(SqlSession session, Proposal proposal, ReviewVerdict approval) {
         return switch (new AttachmentTable(session).worstState(proposal.id())) {
@@ -310,8 +310,8 @@ public final class Reviewer {
     }
 
     /**
-     * Queues every pending proposal that this organization has not responded to for a later review. Call this at
-     * startup, because the queue is held only in memory.
+     * Rebuilds the in-memory queue of postponed reviews. Call this at startup. A pending proposal is queued unless this
+     * organization has already approved or refused it.
      */
     public void deferUnanswered(SqlSession session) {
         ProposalTable proposals = new ProposalTable(session);
@@ -395,8 +395,9 @@ public final class Reviewer {
     }
 
     /**
-     * Signs and stores the response, if this organization is a reviewer and has its keys. Erasures are never approved
-     * automatically.
+     * Signs and stores this organization's approval or refusal. Returns empty if the organization is not a reviewer or
+     * lacks its signing keys. Also returns empty instead of approving an erasure, because erasures need manual
+     * approval.
      */
     private Optional<ReviewResponse> respond(
             SqlSession session, Proposal proposal, ReviewScope basis, ReviewVerdict verdict) {
@@ -416,8 +417,8 @@ public final class Reviewer {
     }
 
     /**
-     * Returns whether this organization reviews the change. Every party except the author responds; the section's
-     * approval policy determines whose responses count.
+     * Returns whether this organization reviews the change. All of the card's parties do, except the change's author.
+     * The section's approval policy decides separately which of the reviews affect the outcome.
      */
     private boolean isReviewer(Header header) {
         return self.epoch().mayRespond(header, self.id());

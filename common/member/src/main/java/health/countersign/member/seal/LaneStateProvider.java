@@ -15,8 +15,8 @@ import java.util.function.BiFunction;
 import java.util.stream.IntStream;
 
 /**
- * Provides the state of each lane as this organization has applied it. The state is used to validate both unsigned
- * batches and transactions from the ledger.
+ * Provides the state of each lane, based on the ledger transactions that this organization has processed so far.
+ * Proposed batches and newly committed transactions are validated against this state.
  */
 public final class LaneStateProvider {
     private final StoreExecutor store;
@@ -28,9 +28,9 @@ public final class LaneStateProvider {
     }
 
     /**
-     * Runs a function on the lane state that this process knows. Another replica may know a later state.
+     * Runs a function on this process's cached state of a lane. The cache can lag behind the writes of another replica.
      *
-     * @param action receives a session that shows a recent state of the lane
+     * @param action receives a database session and the cached state
      */
     public <T> Future<T> withState(int lane, BiFunction<SqlSession, LaneState, T> action) {
         LaneStateCache applied = lanes.get(lane);
@@ -46,23 +46,24 @@ public final class LaneStateProvider {
     }
 
     /**
-     * Records that a draft (an unsigned ledger transaction) is valid for its lane's current state. Call this within
-     * {@link #withState} or {@link #withLatestState}.
+     * Records that an unsigned ledger transaction is valid for its lane's current state. Call this within {@link
+     * #withState} or {@link #withLatestState}.
      */
     void markValid(UnsignedTransaction draft) {
         lanes.get(draft.batch().lane()).markValid(draft);
     }
 
     /**
-     * Returns the batch of a committed transaction if the batch need not be validated again. That is the case if this
-     * organization validated it before sealing, and the lane's state has not changed since. Otherwise returns empty.
+     * Returns a committed transaction's batch from the cache, so that the caller can skip validating it. A batch is
+     * cached when this organization validates it before sealing. Returns empty if the batch is not cached, or if the
+     * lane's state has changed since that validation.
      */
     public Optional<Batch> validatedBatch(int lane, Transaction tx) {
         return lanes.get(lane).validatedBatch(tx);
     }
 
     /**
-     * Records that a lane has durably advanced from one transaction to the next.
+     * Updates a lane's cached state after the lane's next transaction has been durably stored.
      *
      * @param validChanges the valid changes of the new transaction
      */

@@ -35,8 +35,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Builds the JSON status report of a proposal: its approvals with what each reviewer checked, its refusals with their
- * reasons, the reviewers that have not responded, and the outcome.
+ * Builds the JSON status report of a proposal. The report contains:
+ *
+ * <ul>
+ *   <li>the approvals, and what each approver checked
+ *   <li>the refusals, with their reasons
+ *   <li>the reviewers that have not responded
+ *   <li>the outcome
+ * </ul>
  */
 public record ProposalStatusRenderer(LocalMember self, FindingCatalog catalog) {
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;

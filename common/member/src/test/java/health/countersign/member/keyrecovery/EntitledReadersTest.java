@@ -290,9 +290,9 @@ class EntitledReadersTest extends InMemoryConsortiumTestBase {
     }
 
     /**
-     * Builds a malicious proposal in which a former party tries to replace a section's encryption key with one that it
-     * knows. The proposal looks legitimate: it has wraps for the correct readers. It also reuses the section's real
-     * index key, which the former party still has and from which touch keys are derived.
+     * Builds a malicious proposal from a former party of the card. The proposal replaces a section's encryption key
+     * with a key that the attacker knows. To look legitimate, it has wraps for the correct readers. It also keeps the
+     * section's real key for hashing touches, which the attacker still has.
      */
     private ProposalSubmitted plantKeys(MemberNode former, SqlSession session, Parties parties) {
         Epoch epoch = former.self().epoch();

@@ -131,8 +131,8 @@ class StaleProposalExpiryPolicyTest extends InMemoryConsortiumTestBase {
     }
 
     /**
-     * Returns the change that, according to the clinic's database, last wrote the entry in the proposal {@code old}. A
-     * new update of that entry would build on this change.
+     * Looks up the entry that the proposal {@code old} writes. Returns the latest change to that entry in the clinic's
+     * database. The next update of the entry would be based on that change.
      */
     private Optional<ChangeId> latest() {
         TouchKey key = old.proposal().header().touches().stream()

@@ -23,16 +23,16 @@ import org.apache.kafka.common.resource.ResourceType;
  * The complete list of Kafka ACLs that Countersign needs. Anything not listed is denied. Brokers and the operator are
  * exempt and have full access.
  *
- * <p>ACLs apply to whole topics, so they cannot stop a member from writing a record in another member's name. The
- * signature in each record prevents that.
+ * <p>ACLs apply to whole topics, so they cannot stop a member from writing a record in another member's name. Consumers
+ * detect such forgeries by checking the record's signature.
  *
  * @param application the validators' {@code streams.application}, which is the prefix of their groups, transactional
  *     ids and internal topics
  */
 public record AccessPlan(List<KafkaAclGrant> grants, String application) {
     /**
-     * The name prefix of the Kafka topics, groups and transactional ids that this plan manages. The validators' Kafka
-     * Streams application uses a separate prefix for its resources.
+     * The name prefix of Countersign's Kafka topics, consumer groups and transactional ids. The exception is the
+     * validators' Kafka Streams application, which uses its application id as the prefix.
      */
     static final String PREFIX = "countersign";
 
@@ -50,7 +50,10 @@ public record AccessPlan(List<KafkaAclGrant> grants, String application) {
                 application);
     }
 
-    /** Returns the principals of an organization that runs its own service, a validator and a notification service. */
+    /**
+     * Returns an organization's three Kafka principals: one each for its member service, its validator and its
+     * notification service.
+     */
     public static Stream<Principal> ofOrganization(String organization) {
         return Stream.of(Component.MEMBER, Component.VALIDATOR, Component.NOTIFICATION)
                 .map(component -> new Principal(organization, component));

@@ -23,7 +23,10 @@ public final class Authenticator {
     /** The tolerated clock skew: how far an issuer's clock may be ahead of ours. */
     private static final Duration LEEWAY = Duration.ofMinutes(1);
 
-    /** How long a verified token is cached. Its key is then looked up again, because the issuer may have removed it. */
+    /**
+     * How long a verified token is cached. After this time the token is verified again, because the issuer may have
+     * revoked the signing key.
+     */
     private static final Duration MAX_CACHE_AGE = Duration.ofMinutes(10);
 
     private static final int CACHE_SIZE = 1_000;
@@ -68,9 +71,14 @@ public final class Authenticator {
     }
 
     /**
-     * Creates the cache for a token issuer's public keys. A key that is removed from a key file is revoked at once. A
-     * key that disappears from the issuer's URL is assumed to have been rotated. It stays valid for the maximum token
-     * lifetime.
+     * Creates the cache for a token issuer's public keys. The effect of removing a key depends on where the keys come
+     * from:
+     *
+     * <ul>
+     *   <li>From a file: the removed key is revoked at once.
+     *   <li>From a URL: the removal counts as a routine rotation, so the key stays valid for the maximum token
+     *       lifetime.
+     * </ul>
      */
     private static JwksCache createKeyCache(Vertx vertx, Issuer issuer, InstantSource clock) {
         Duration grace = issuer.jwks().isPresent() ? Duration.ZERO : issuer.maxLifetime();
@@ -78,8 +86,8 @@ public final class Authenticator {
     }
 
     /**
-     * Creates an authenticator and loads the keys of all issuers. Fails if a key file cannot be read. Does not wait for
-     * keys behind a URL, because one unavailable issuer must not lock out the callers of the others.
+     * Creates an authenticator and loads the keys of all issuers. Fails if a key file cannot be read. Keys from a URL
+     * are fetched in the background, so that one unavailable issuer cannot block all authentication.
      */
     public static Future<Authenticator> open(Vertx vertx, AuthSettings settings, InstantSource clock) {
         Authenticator authenticator = new Authenticator(vertx, settings, clock);
@@ -94,8 +102,8 @@ public final class Authenticator {
     }
 
     /**
-     * Makes authentication follow changes to the consortium's membership (amendments). It then accepts the token keys
-     * that members publish in amendments, and rejects organizations that have left.
+     * Connects this authenticator to the registry of current consortium members. From then on, the authenticator trusts
+     * the token keys that members publish, and rejects organizations that have left.
      */
     public void followAmendments(MemberEndpointRegistry members) {
         endpoints = Optional.of(members);
@@ -142,13 +150,14 @@ public final class Authenticator {
     }
 
     /**
-     * Authenticates a token that another organization's service signed itself, using the keys that the organization
-     * published in the consortium document. Returns empty if:
+     * Authenticates a token that was issued by another organization's service. The token is verified with that
+     * organization's published keys. Returns empty in these cases:
      *
      * <ul>
-     *   <li>the issuing organization has published no keys,
-     *   <li>the token comes from our own organization, or
-     *   <li>the issuer is configured in our settings and is not restricted to that one organization.
+     *   <li>That organization has published no keys.
+     *   <li>The token turns out to come from our own organization.
+     *   <li>Our settings list the token's issuer, and allow it to issue tokens for more than that one organization, or
+     *       for a different one.
      * </ul>
      */
     private Optional<Caller> authenticateService(UnverifiedJwt token) {

@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Tracks the members' service URLs and token signing keys, and which organizations have left. The data comes from the
- * amendments (updates to the consortium document) that are in force. Thread-safe.
+ * committed amendments to the consortium document. Thread-safe.
  */
 public final class MemberEndpointRegistry {
     private static final Set<String> SCHEMES = Set.of("http", "https");
@@ -64,7 +64,7 @@ public final class MemberEndpointRegistry {
 
     /**
      * Returns the public keys that verify the organization's access tokens, as a map from key id to key. Returns empty
-     * if no amendment (update of the consortium document) has published any.
+     * if the organization has published no keys in an amendment to the consortium document.
      */
     synchronized Optional<Map<String, VerificationKey>> tokenKeys(OrganizationId organization) {
         refresh();
@@ -82,9 +82,8 @@ public final class MemberEndpointRegistry {
     }
 
     /**
-     * Stores the service URL and token signing keys that a member published in an amendment (an update of the
-     * consortium document). The URL and the keys are validated separately, so that an invalid URL cannot block the
-     * replacement of stolen keys.
+     * Stores a member's service URL and token verification keys from an amendment to the consortium document. Each is
+     * validated separately, so that an invalid URL cannot block the replacement of stolen keys.
      */
     private void applyContact(Amendment amendment, Contact contact) {
         Optional<URI> address = address(contact.service());

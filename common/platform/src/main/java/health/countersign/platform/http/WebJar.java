@@ -6,13 +6,14 @@ import java.util.Properties;
 import org.apache.commons.io.function.Uncheck;
 
 /**
- * Reads the files of a JavaScript library that is packaged as a WebJar. As a Maven dependency, such a library is listed
- * in the software bill of materials.
+ * Reads the files of a JavaScript library that is packaged as a WebJar. WebJars are Maven dependencies, so they
+ * automatically appear in the software bill of materials.
  */
 public final class WebJar {
     /**
      * The code that is prepended to a CommonJS script to run it in a browser. It defines {@code module} and {@code
-     * global}. It also hides Node's {@code process}, so that the script loads no other module.
+     * global}. It also sets {@code process} to undefined, because a script that detects Node.js would try to load other
+     * modules.
      */
     private static final String COMMON_JS_PROLOGUE =
             "const module = { exports: {} }, global = {}, process = undefined;\n";

@@ -12,8 +12,8 @@ import org.slf4j.LoggerFactory;
  */
 public final class BrokerAuthorizationMonitor {
     /**
-     * How long the health check keeps failing after Kafka last denied access. A denied client retries within a second.
-     * If this period passes without a new denial, access has been restored.
+     * How long the health check keeps failing after Kafka last denied access. Clients retry within a second, so a
+     * lasting problem causes a steady stream of denials. If the denials stop for this long, access has been restored.
      */
     private static final Duration DENIAL_TTL = Duration.ofSeconds(10);
 

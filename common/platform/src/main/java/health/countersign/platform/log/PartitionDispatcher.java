@@ -20,9 +20,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Polls Kafka and dispatches the records to one worker per lane. A lane is paused only while its queue is full, not
- * whenever its handler runs. Pausing is costly, because a resumed partition must wait for the current fetch to
- * complete. Confined to one Vert.x context.
+ * Polls Kafka and dispatches the records to one worker per lane. Pausing a partition is costly, because after resuming
+ * it must wait for the current fetch to complete. Each worker therefore has a queue, and its partition is paused only
+ * while that queue is full. Confined to one Vert.x context.
  */
 final class PartitionDispatcher {
     /** The poll timeout, which is also the longest that a commit, pause or resume has to wait. */
@@ -88,10 +88,9 @@ final class PartitionDispatcher {
     }
 
     /**
-     * Returns whether all records of a partition before the given offset have been handled. Checking the last handled
-     * record is not enough, because a partition can end with Kafka transaction markers, which have offsets but are
-     * never delivered. If no records of the partition are in progress, the consumer's position is therefore checked
-     * too.
+     * Returns whether all records of a partition before the given offset have been handled. Kafka transaction markers
+     * take up offsets but are never delivered, so the offset of the last handled record may never reach {@code end}.
+     * For an idle partition, this method therefore also checks the consumer's position.
      */
     Future<Boolean> reached(TopicPartition partition, long end) {
         boolean done = end

@@ -38,7 +38,8 @@ final class SettingsSource {
     /**
      * Creates a source.
      *
-     * @param folder the directory of the settings file, against which its relative paths are resolved
+     * @param folder the directory that contains the settings file; relative paths in the file are resolved against this
+     *     directory
      */
     SettingsSource(JsonNode file, Path folder, Map<String, String> environment) {
         this.file = file;

@@ -28,10 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Tests how amendments (changes to the consortium's members and keys) affect calls from other organizations' services
- * to one member's service.
- */
+/** Tests calls between the members' services after the consortium's membership or keys have changed. */
 class MemberEndpointRegistryTest {
     private static final OrganizationId LAB = new OrganizationId("lab");
     private static final OrganizationId OFFICE = new OrganizationId("office");

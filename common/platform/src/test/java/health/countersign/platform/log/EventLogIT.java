@@ -177,8 +177,8 @@ class EventLogIT {
 
     @Test
     void olderCompressingProducerStillAppendsInOrder() {
-        // Send highly compressible data, so that the producer builds batches that exceed the size limit once the broker
-        // decompresses them.
+        // Send highly compressible data. The producer's batches then fit the size limit while compressed, but exceed it
+        // once the broker decompresses them.
         Map<String, Object> earlier = fixture.settings.producer();
         earlier.put("compression.type", "lz4");
         List<java.util.concurrent.Future<RecordMetadata>> sent = new ArrayList<>();

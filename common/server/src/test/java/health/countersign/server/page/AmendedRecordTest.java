@@ -39,8 +39,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests how the patient record web page verifies the ledger after the consortium's members and keys have changed. The
- * page's modules read the service's responses from a file.
+ * Tests how the patient record web page verifies the ledger after the consortium's members and keys have changed. No
+ * server runs: the page's JavaScript reads prepared responses from a file.
  */
 class AmendedRecordTest {
     private static final TestEpoch THIRD = SECOND.next(SECOND.amend()
@@ -97,9 +97,8 @@ class AmendedRecordTest {
     }
 
     /**
-     * Builds a lane with six changes, of which the fifth replaces the card's parties. The first change creates the
-     * card, and the second writes to its medical section. These two have no per-card sequence numbers, because that
-     * feature is enabled only after them.
+     * Builds a lane with six changes to one card. Change 1 creates the card, change 2 writes to its medical section,
+     * and change 5 replaces its parties. Per-card sequence numbers are enabled from change 3 on.
      */
     private TestLaneBuilder handedOver(boolean history) {
         TestLaneBuilder lane =

@@ -27,8 +27,8 @@ final class PendingWrites {
     }
 
     /**
-     * Forces a database commit for the pending writes, instead of only appending them to the journal file. Call this
-     * after a write that must be kept out of the journal file.
+     * Makes the pending writes bypass the journal file, so that they are committed directly to the database. Call this
+     * after a write whose data must never appear in the journal file.
      */
     void requireCommit() {
         commitRequired = true;

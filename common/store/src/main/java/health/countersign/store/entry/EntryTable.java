@@ -23,8 +23,8 @@ public record EntryTable(SqlSession session) {
     private static final String CURRENT = "SELECT " + COLUMNS + " FROM current_entries c JOIN entries e"
             + " ON e.ord = c.ord AND e.place = c.place JOIN proposals p ON p.ord = e.ord WHERE c.card = ?";
     /**
-     * The SQL query for the entries of a card's undecided changes. It finds those changes through the table {@code
-     * pending_touches}, because scanning all entries of a card could be too slow.
+     * The SQL query for the entries of a card's pending changes. Scanning all entries of a card could be too slow, so
+     * the query first looks up the pending changes in the table {@code pending_touches}.
      */
     private static final String PROPOSED = SELECT + " WHERE e.ord IN (SELECT ord FROM pending_touches WHERE card = ?)"
             + " AND p.state IN (?, 'pending', 'endorsed') ORDER BY p.ord, e.place";

@@ -53,8 +53,8 @@ public record OrphanFileTable(SqlSession session) {
     }
 
     /**
-     * Returns the unreferenced files that are due for deletion. If an entry now references a listed file, that file is
-     * removed from this table and is not returned.
+     * Returns the files that are due for deletion. A file may have gained a reference since it was added to this table.
+     * Such a file is removed from the table and is not returned.
      */
     public List<Digest> due(Instant now) {
         session.update(

@@ -19,8 +19,8 @@ public record PendingEntryFinder(SqlSession session) {
             + " WHERE p.state IN ('submitted', 'pending', 'endorsed') AND p.section = ? AND p.ord IN ";
 
     /**
-     * An SQL condition that selects the entries of rejected or expired proposals that nothing has superseded. An entry
-     * is superseded if it has a newer version, or if its proposal was withdrawn or resubmitted.
+     * An SQL condition that selects the entries of rejected or expired proposals. It skips an entry if a newer version
+     * exists, or if the proposal was withdrawn or resubmitted.
      */
     static final String NOT_SUPERSEDED = " p.outcome IS NOT NULL AND p.replaced_by IS NULL AND NOT EXISTS"
             + " (SELECT 1 FROM answers a WHERE a.change_id = p.change_id AND a.organization = p.author)"
@@ -31,7 +31,8 @@ public record PendingEntryFinder(SqlSession session) {
             COLUMNS + " FROM proposals p JOIN entries e ON e.ord = p.ord WHERE" + NOT_SUPERSEDED + " AND p.section = ?";
 
     /**
-     * One entry of an uncommitted change. The entry is empty if this organization has not stored it or cannot read it.
+     * One entry of an uncommitted change. The field {@code entry} is empty if this organization has not stored the
+     * change's content or cannot read that content.
      */
     public record PendingEntry(ChangeId change, CardId card, Optional<StoredResource> entry) {
         private static PendingEntry row(ResultSet row) throws SQLException {
@@ -78,7 +79,8 @@ public record PendingEntryFinder(SqlSession session) {
     }
 
     /**
-     * Returns the entries in a section of a card whose change expired or was rejected, and that have no newer version.
+     * Returns the entries of expired or rejected changes in one section of a card. An entry is omitted if a newer
+     * version of it exists.
      */
     public List<PendingEntry> ended(CardId card, Section section) {
         return session.list(

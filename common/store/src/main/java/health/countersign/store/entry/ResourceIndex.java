@@ -22,12 +22,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Indexes the committed entries for FHIR clients and assigns each its FHIR id. An entry keeps its original id if that
- * id is a UUID or was assigned by this organization. Other ids are replaced, because several organizations may each
- * have written an {@code Observation/1}, for example.
+ * Indexes the committed entries for FHIR clients and assigns each entry a FHIR id. Original ids can collide: several
+ * organizations may each write an {@code Observation/1}. An entry therefore keeps its original id only if that id is a
+ * UUID or was assigned by this organization. If two such entries still collide, the earlier one on the ledger keeps the
+ * id.
  *
- * <p>If two entries claim the same id, the first on the ledger keeps it. An entry that cannot keep its id gets a new
- * one, derived from its card, type and original id. The derived id stays the same when the read model is rebuilt.
+ * <p>Every other entry gets a new id, derived from its card, type and original id. The derived id stays the same when
+ * the read model is rebuilt.
  */
 public record ResourceIndex(SqlSession session, OrganizationId self) {
     private static final int ID_LENGTH = 32;
@@ -157,8 +158,8 @@ public record ResourceIndex(SqlSession session, OrganizationId self) {
     }
 
     /**
-     * Returns an entry's global id, which is the same at every organization. Each FHIR server accepts it in addition to
-     * its local FHIR id. Entries on other cards use it in their references.
+     * Returns an entry's global id, which is the same at every organization. References between cards use this id. A
+     * FHIR server finds the entry by either the global id or the server's own id for the entry.
      *
      * @param id the entry's id on its card
      */
@@ -200,7 +201,7 @@ public record ResourceIndex(SqlSession session, OrganizationId self) {
 
     /**
      * Upgrades the next batch of index rows that an earlier release wrote. It fills in each row's search parameter
-     * values, search keys and consortium-wide id. Afterwards, the Patients are added to the {@link
+     * values, search keys and consortium-wide id. The upgrade then adds the stored Patients to the {@link
      * PatientSimilarityIndex}.
      *
      * @return whether more rows may remain to be upgraded

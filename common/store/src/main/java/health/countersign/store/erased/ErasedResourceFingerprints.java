@@ -17,8 +17,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The strings by which an erased resource is recognized when it is sent again. Their hashes are stored forever. If the
- * way they are built changes, data that was erased earlier is no longer recognized.
+ * Fingerprint strings that detect when a client resends an erased resource. Never change their format: their hashes are
+ * stored forever, and would no longer match.
  *
  * @param stored the fingerprints to store when the resource is erased
  * @param probes the fingerprints to look up when a resource arrives
@@ -58,11 +58,10 @@ record ErasedResourceFingerprints(List<String> stored, List<String> probes) {
      * erased one in two ways:
      *
      * <ul>
-     *   <li>They share an identifier. This does not count if both name and birth date differ, because different people
-     *       can share a placeholder or a family's identifier.
-     *   <li>They have the same name and birth date, and at least one has no identifier. This counts only if both
-     *       resource ids are UUIDs. A sender may generate new UUIDs for each import, so different UUIDs do not imply
-     *       different people.
+     *   <li>They share an identifier. An identifier can be a placeholder or belong to a whole family, so this match is
+     *       ignored if both name and birth date differ.
+     *   <li>They have the same name and birth date, at least one has no identifier, and both resource ids are UUIDs.
+     *       The UUIDs may differ, because a sender can generate new ones for each import.
      * </ul>
      */
     static ErasedResourceFingerprints ofPerson(NormalizedPatientDemographics patient) {
@@ -90,8 +89,8 @@ record ErasedResourceFingerprints(List<String> stored, List<String> probes) {
      * the erased one in three ways:
      *
      * <ul>
-     *   <li>By id. Unless the id is a UUID, the code and date must match too, because separate exports reuse simple
-     *       ids.
+     *   <li>By id. Unrelated resources can share a simple id such as {@code 1}. If the id is not a UUID, the clinical
+     *       code and date must therefore match too.
      *   <li>By business identifier, together with code and date.
      *   <li>By content, provided that at least one of the two entries has a UUID as its id.
      * </ul>
@@ -146,10 +145,10 @@ record ErasedResourceFingerprints(List<String> stored, List<String> probes) {
     }
 
     /**
-     * Adds a fingerprint that matches only if a condition holds for the erased resource, the incoming resource, or
-     * both.
+     * Adds a conditional fingerprint. An incoming resource matches an erased resource by this fingerprint only if
+     * {@code condition} was true for at least one of the two.
      *
-     * @param condition whether the condition holds for the resource that is being fingerprinted
+     * @param condition the value of the condition for the current resource
      */
     private void addIfEither(String fingerprint, boolean condition) {
         stored.add(fingerprint);

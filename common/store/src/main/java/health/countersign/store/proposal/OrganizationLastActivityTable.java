@@ -10,8 +10,8 @@ import java.util.Optional;
 /** Finds when each organization was last active in the event log. */
 public record OrganizationLastActivityTable(SqlSession session) {
     /**
-     * The number of recent proposals to search. The limit keeps the query fast for an organization that has never been
-     * active.
+     * The maximum number of recent proposals to search for an organization's latest activity. Without a limit, the
+     * query would scan the whole table if the organization has never been active.
      */
     private static final int MAX_SCANNED = 200_000;
 

@@ -20,9 +20,8 @@ import org.slf4j.LoggerFactory;
 final class BlockCommitter implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(BlockCommitter.class);
     /**
-     * A verifier that accepts every signature. It is used for transactions whose signatures were already verified when
-     * they were queued. Verifying them again would give the same result: the required signers are defined by the
-     * outputs being spent, which never change.
+     * A verifier that accepts every signature. It is used when a queued transaction is validated a second time. The
+     * first validation already verified the signatures, and a transaction's required signers never change.
      */
     private static final SignatureVerifier VERIFIED_BEFORE = (key, message, signature) -> true;
 
@@ -81,8 +80,8 @@ final class BlockCommitter implements AutoCloseable {
             throw e;
         }
         mempool.release(work);
-        // Publish the block to subscribers first, and only then respond to the clients that posted its transactions.
-        // Otherwise a client could receive its response, subscribe, and still get an event for this old block.
+        // Publish the block before responding to the clients that posted its transactions. A client that subscribes
+        // after getting its response must receive only later blocks.
         if (!transactions.isEmpty()) {
             onCommitted.accept(new Block(height, transactions));
         }

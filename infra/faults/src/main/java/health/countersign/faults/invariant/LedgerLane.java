@@ -112,7 +112,7 @@ record LedgerLane(List<Change> changes, List<Violation> violations) {
 
     /**
      * Computes a change's id. The id is the SHA-256 hash of a fixed prefix followed by the change's header in canonical
-     * JSON. The prefix is defined under {@code change} in docs/reference/protocol.md, Statements.
+     * JSON. The section "Statements" of docs/reference/protocol.md defines the prefix.
      */
     private static String changeId(JsonNode header) {
         return Hashing.sha256()

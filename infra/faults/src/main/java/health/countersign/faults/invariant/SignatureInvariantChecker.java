@@ -15,10 +15,10 @@ import javax.tools.ToolProvider;
 import org.apache.commons.io.IOUtils;
 
 /**
- * Checks invariant I1: everything on the ledger has the required signatures. It runs the standalone verifier {@code
- * infra/verify/Verify.java} in a separate process, on the pack that the test exported. If the test exported none, this
- * class builds a pack from the saved ledger transactions, without the contents of the changes. See
- * docs/reference/pack-format.md.
+ * Checks invariant I1: everything on the ledger has the required signatures. The standalone verifier {@code
+ * infra/verify/Verify.java} does the check in a separate process. Its input is the pack that the test exported. If
+ * there is no exported pack, this class builds one from the saved ledger transactions, without the contents of the
+ * changes. See docs/reference/pack-format.md.
  */
 public final class SignatureInvariantChecker {
     /**
@@ -102,8 +102,8 @@ public final class SignatureInvariantChecker {
     }
 
     /**
-     * Compiles the verifier in this JVM, where repeated compilation is cheap. A new JVM in source-file mode takes
-     * seconds to compile it.
+     * Compiles {@code Verify.java} in this JVM. That is faster than running {@code java Verify.java}, which spends
+     * seconds on compilation each time.
      */
     private static Path compile(Path directory) throws IOException {
         Files.createDirectories(directory);

@@ -22,8 +22,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Sends changes of every kind to many cards, several at a time. All state is confined to one Vert.x context. The
- * changes depend only on the seed and on earlier acknowledgments.
+ * Sends changes of every kind to many cards, several at a time. All state is confined to one Vert.x context. Given the
+ * same random seed and the same responses from the services, the workload generates the same changes.
  */
 public final class ChangeWorkload {
     private static final int CONCURRENCY = 12;

@@ -25,7 +25,8 @@ import java.util.stream.Stream;
 
 /**
  * Checks that existing cards still accept changes during and after an injected data loss. No other workload runs at the
- * same time, so every new entry and every correction of a current version must be committed. The methods block.
+ * same time, so conflicts are impossible. Every entry that this workload adds or corrects must therefore be committed.
+ * All methods are blocking.
  */
 public final class PostLossWorkload implements BlockingChangeSender {
     private static final String NEW = "new";

@@ -8,8 +8,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Checks that the target method of each kill point (a place where a test can crash the process) exists. If such a
- * method were renamed, the crash would silently never happen.
+ * Checks that every kill point refers to an existing method. A kill point names a method at which a test crashes the
+ * process. If that method were renamed, the test would silently run without the crash.
  */
 class KillPointTest {
     @ParameterizedTest

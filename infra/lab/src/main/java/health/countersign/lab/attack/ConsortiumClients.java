@@ -19,8 +19,8 @@ import io.vertx.core.Vertx;
 import java.util.UUID;
 
 /**
- * Clients for the public endpoints of a running consortium: HTTP, the event stream, the event log and the ledger. They
- * have no access to the programs' internals.
+ * Clients for the public endpoints of a running consortium: the HTTP APIs, the notification stream, Kafka and the
+ * ledger. The clients have no access to the services' internal state.
  */
 public record ConsortiumClients(
         Vertx vertx,

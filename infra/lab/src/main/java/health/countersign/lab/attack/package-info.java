@@ -1,6 +1,6 @@
 /**
- * Simulated attacks on a running consortium, one class each. The attackers are outsiders, or members that use their own
- * keys. They use only public endpoints: HTTP, the Kafka topics and the ledger's API. Each attack states the expected
- * defense and checks that it occurs.
+ * Simulated attacks on a running consortium, with one class per attack. An attacker is either an outsider or a
+ * malicious member with valid keys. Attackers use only public endpoints: HTTP, the Kafka topics and the ledger's API.
+ * Each class describes how the system should stop the attack, and checks that it does.
  */
 package health.countersign.lab.attack;

@@ -37,9 +37,9 @@ record DemoReport(
     }
 
     /**
-     * The throughput and latency of the patients' changes.
+     * The throughput and latency of importing the demo's patient data.
      *
-     * @param latencies the latencies of the Bundles in which the changes were sent
+     * @param latencies the response times, one per submitted Bundle
      */
     record Load(int changes, double seconds, LatencyHistogram latencies) {
         static Load of(FhirBulkImporter.Result submitted, double seconds) {
@@ -59,9 +59,13 @@ record DemoReport(
     }
 
     /**
-     * Returns whether the demo passed. It passes if no FHIR entry was lost unexpectedly and every attack was blocked.
-     * In addition, ledger verification must find no new violations other than those that the attacks are expected to
-     * cause.
+     * Returns whether the demo passed. It passes if:
+     *
+     * <ul>
+     *   <li>no imported FHIR entry was lost unexpectedly,
+     *   <li>every attack was blocked, and
+     *   <li>every new violation on the ledger is an expected result of an attack.
+     * </ul>
      */
     boolean isSuccessful() {
         return problems().isEmpty();

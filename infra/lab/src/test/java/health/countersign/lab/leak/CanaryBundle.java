@@ -29,8 +29,8 @@ import java.util.zip.GZIPInputStream;
  */
 public final class CanaryBundle {
     /**
-     * The names of the fields that keep their original values. The resources would not be valid FHIR otherwise, and
-     * these fields hold no personal data.
+     * The names of the fields that are not replaced with marker values. These fields hold no personal data, and
+     * replacing them would make the resources invalid FHIR.
      */
     private static final Set<String> STRUCTURAL_FIELDS =
             Set.of("resourceType", "system", "url", "profile", "status", "currency", "contentType");
@@ -72,8 +72,8 @@ public final class CanaryBundle {
     }
 
     /**
-     * Returns the canaries (unique marker values) that occur only in entries of this section. Ids, codes and timestamps
-     * are excluded, because several sections share them.
+     * Returns the marker values that occur only in the given section's entries. Markers in ids, codes and timestamps
+     * are excluded, because they can occur in several sections.
      */
     public List<String> texts(Section section) {
         return List.copyOf(texts.getOrDefault(section, List.of()));
@@ -89,8 +89,8 @@ public final class CanaryBundle {
     }
 
     /**
-     * Returns the paths of the fields, such as {@code name.given}, that hold no canary (unique marker value) and could
-     * therefore leak undetected.
+     * Returns the paths of the fields that hold no unique marker value, for example {@code name.given}. The tests
+     * search only for markers, so they would miss a leak of these fields.
      */
     public List<String> uncovered(JsonObject resource) {
         List<String> paths = new ArrayList<>();
@@ -120,8 +120,8 @@ public final class CanaryBundle {
                     || canaries.contains(plain)
                     || WORD.matcher(plain).find();
         }
-        // Decimals are measurements, so they must be unique marker values. Integers and booleans are exempt, because
-        // they hold only structural data, such as counts and sequence numbers.
+        // A decimal is a patient's measurement, so it must be a marker value that the leak scan can find. Integers and
+        // booleans need no marker, because they hold only structural data such as counts and sequence numbers.
         return !(value instanceof Double) || canaries.contains(value.toString());
     }
 

@@ -17,8 +17,8 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Creates cards with a canary (a unique marker value) in every field of each submitted change, including the change's
- * reason.
+ * Creates cards for leak tests. Every field of each submitted change holds a unique marker value, called a canary. This
+ * includes the free-text reason for the change.
  */
 public final class CanaryCardFactory {
     private static final long TIMEOUT_SECONDS = 240;
@@ -34,9 +34,9 @@ public final class CanaryCardFactory {
     }
 
     /**
-     * Creates a card for the given parties, and adds an Observation and a Consent. The test does not treat it as a leak
-     * if a party sees the ids of these two resources. Even a party that cannot read an entry may request proof that it
-     * exists.
+     * Creates a card for the given parties, and adds an Observation and a Consent. Every party may request proof that a
+     * resource exists, even without read access to it. The leak test therefore allows all parties to see the ids of
+     * these two resources.
      */
     public String open(Parties parties) throws Exception {
         String patient = canaries.create(Section.IDENTITY, parties);
@@ -84,8 +84,8 @@ public final class CanaryCardFactory {
     }
 
     /**
-     * Submits an invalid change that reviewers refuse. The change has canaries in unusual places, such as in JSON field
-     * names and in the name of the business event that it declares.
+     * Submits an invalid change that reviewers refuse. To detect leaks, the change has marker values in unusual places,
+     * such as JSON field names and its {@code facts} list.
      */
     public void proposeInvalid(String card) throws Exception {
         JsonObject external =

@@ -79,8 +79,8 @@ public final class CanaryScanner {
     }
 
     /**
-     * Returns the text to search for if {@code raw} is part of a longer Base64-encoded value. Characters at either end
-     * are dropped if they also depend on the neighboring bytes.
+     * Returns the Base64 text that {@code raw} produces when it is encoded as part of a longer value. The first and
+     * last characters can depend on the unknown bytes around {@code raw}, and are then omitted.
      *
      * @param before the offset, from 0 to 2, at which {@code raw} starts within one of Base64's three-byte groups
      */

@@ -37,8 +37,8 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests large attachments with services in separate processes, each with less memory than the total size of the
- * concurrent transfers.
+ * Tests concurrent transfers of large attachments. Each service runs in its own process, with too little memory to hold
+ * all of the transfers at once.
  */
 @LongRunning
 class LargeDocumentIT {

@@ -40,8 +40,8 @@ public record ConsortiumInitializer(ConsortiumDirectoryLayout files, Ed25519 ed2
     }
 
     /**
-     * Records which Tendermint chain the consortium's ledger runs on, and returns the resulting consortium. If no chain
-     * is recorded yet, the given one is added with every member's signature.
+     * Records which Tendermint chain the consortium's ledger runs on, and returns the resulting consortium. The first
+     * call signs the chain's details on behalf of every member. Later calls only check that the chain is the same.
      *
      * @throws CommandFailure if a different chain is already recorded
      */
@@ -106,9 +106,8 @@ public record ConsortiumInitializer(ConsortiumDirectoryLayout files, Ed25519 ed2
     }
 
     /**
-     * Fails if any organization's key directory is missing. Without this check, new keys would be generated for that
-     * organization when its settings are written. The other organizations would then be given the wrong public keys for
-     * it.
+     * Fails if any organization's key directory is missing. Without this check, a later setup step would silently
+     * generate new keys for that organization, and would give the wrong public keys to the other organizations.
      */
     private void requireAllKeys(Consortium consortium) {
         List<String> missing = consortium.document().organizations().stream()

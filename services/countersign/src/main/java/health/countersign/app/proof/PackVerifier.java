@@ -81,8 +81,9 @@ public record PackVerifier(PackReader pack, SignatureVerifier signatures, Option
     }
 
     /**
-     * Reads lane 0 in advance to discover all epochs. The keys and policies of these epochs are needed to verify the
-     * other lanes and the ledger blocks.
+     * Collects all versions of the consortium document. Every version takes effect on lane 0 first, so reading that
+     * lane is enough. The keys and policies in these versions are needed to verify the other lanes and the ledger
+     * blocks.
      */
     private void findEpochs(Consortium consortium, LedgerVerifier verifier) throws IOException {
         try (PackLineReader lines = pack.lane(0);
@@ -90,8 +91,8 @@ public record PackVerifier(PackReader pack, SignatureVerifier signatures, Option
             new PackLaneVerifier(0, consortium.lanes().get(0), verifier, Set.of(), true)
                     .verify(lines, Optional.empty(), proofs, () -> {});
         } catch (MalformedPackException truncated) {
-            // The file of lane 0 is malformed. Stop searching it for epochs, and verify the other lanes with the epochs
-            // found so far. The malformed file is reported later, if lane 0 is one of the lanes to verify.
+            // The file is malformed, so continue with the consortium versions found so far. The error is reported
+            // later, if the caller asked to verify this lane.
         }
     }
 

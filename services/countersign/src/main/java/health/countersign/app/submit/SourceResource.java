@@ -64,9 +64,9 @@ final class SourceResource {
     }
 
     /**
-     * Returns the versions of the resource to send, oldest first. The latest version is always included. An earlier
-     * version is included only if it has {@code meta.lastUpdated}. The server needs that field to recognize a version
-     * as outdated.
+     * Returns the versions of the resource to send, oldest first. The latest version is always included. The server
+     * uses {@code meta.lastUpdated} to tell old versions from new ones, so earlier versions without that field are
+     * skipped.
      */
     List<SourceEntry> versionsToSend() {
         Stream<SourceEntry> earlier = versions.subList(0, versions.size() - 1).stream()

@@ -15,8 +15,8 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
 
 /**
- * Checks that help texts are paragraphs of complete sentences. Only picocli may wrap them, because a text with its own
- * line breaks is wrapped twice.
+ * Checks that help texts are paragraphs of complete sentences, without manual line breaks. Picocli wraps the texts
+ * itself, so manual breaks would produce ragged lines.
  */
 @TestInstance(Lifecycle.PER_CLASS)
 public class HelpTextTest {

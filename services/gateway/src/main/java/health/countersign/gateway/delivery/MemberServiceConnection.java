@@ -20,8 +20,8 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * HTTP client for the service of the gateway's organization. It authenticates with the gateway's own token. Call it on
- * the event loop.
+ * The HTTP client with which the gateway calls its organization's Countersign service. Requests carry the gateway's own
+ * access token. Use this class only on the event loop.
  */
 public final class MemberServiceConnection {
     private static final Duration TIMEOUT = Duration.ofSeconds(40);

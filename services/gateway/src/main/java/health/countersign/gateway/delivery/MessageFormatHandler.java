@@ -32,12 +32,14 @@ public interface MessageFormatHandler {
 
     /**
      * Converts a message to FHIR requests and executes them. It runs on the event loop. Several messages can be in
-     * progress at once, but never two about the same patient. A delivery is repeated after a crash, a failure or a
-     * result that asks for a retry. Resource ids must therefore be derived from the message.
+     * progress at once, but never two about the same patient.
+     *
+     * <p>The same message can be delivered again after a crash, a failure or a requested retry. To avoid duplicates,
+     * implementations must derive resource ids from the message.
      *
      * @param content the bytes of one {@link IncomingMessage}
      * @return the result of the attempt. If the future fails with {@link UnavailableException}, the message is retried
-     *     later. Any other failure marks it as refused.
+     *     later. Any other failure marks the message as refused.
      */
     Future<DeliveryResult> deliver(JournalEntry message, Buffer content, FhirServer fhir);
 }

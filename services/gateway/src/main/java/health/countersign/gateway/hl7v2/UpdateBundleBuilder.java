@@ -62,7 +62,8 @@ final class UpdateBundleBuilder {
      * <ol>
      *   <li>The id derived from {@link ResourceUpdate#key}, as for any other resource.
      *   <li>The id for a repeat of the test, derived from the test and its effective time.
-     *   <li>The id for the first result of the test.
+     *   <li>The id for the first result of the test. It differs from the first id in this list only if the message
+     *       contains the test more than once.
      * </ol>
      */
     static List<String> ids(String patient, ResourceUpdate entry) {
@@ -140,9 +141,9 @@ final class UpdateBundleBuilder {
     }
 
     /**
-     * Returns whether an update of a lab result is older than the stored version. This can happen because messages
-     * arrive out of order. An update that moves the status backward, such as from final to preliminary, counts as
-     * older. The exception is an update with a more recent {@code issued} time.
+     * Returns whether an update of a lab result arrived out of order and is older than the stored version. An update
+     * counts as older if it moves the status backward, such as from final to preliminary, unless it has a later {@code
+     * issued} time. If the status is unchanged, the {@code issued} times decide.
      */
     private static boolean isOutdated(ResourceUpdate entry, ObjectNode next, ObjectNode before) {
         if (!Set.of("Observation", "DiagnosticReport").contains(entry.type())

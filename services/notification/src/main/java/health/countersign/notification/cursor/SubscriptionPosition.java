@@ -22,8 +22,8 @@ public final class SubscriptionPosition {
     }
 
     /**
-     * Returns a position before the first record of every Kafka topic. It is used for a cursor that was issued before
-     * the topics were recreated. A subscriber that resumes from it is first told that it has missed events.
+     * Returns a position before the first record of every Kafka topic. After the topics are recreated, this position
+     * replaces a subscriber's obsolete cursor. A subscriber that resumes here is first told that it has missed events.
      */
     public static SubscriptionPosition beforeTheLog(int lanes, long sequence) {
         long[] before = new long[LifecycleTopics.TOPICS.size()];
@@ -36,8 +36,9 @@ public final class SubscriptionPosition {
     }
 
     /**
-     * Returns the position of a subscriber that has received everything before the given offsets. The list has one
-     * array per lane, with one offset per topic.
+     * Creates a position from Kafka offsets.
+     *
+     * @param next the offsets of the next records to deliver, indexed first by lane and then by topic
      */
     public static SubscriptionPosition at(List<long[]> next) {
         return new SubscriptionPosition(
@@ -67,8 +68,8 @@ public final class SubscriptionPosition {
     }
 
     /**
-     * Records that no event delivered so far was appended to Kafka after the given time. Does nothing if a later time
-     * is already recorded.
+     * Advances {@link #latest()}, the Kafka append time of the newest delivered event, to the given time. An earlier
+     * time is ignored.
      */
     public SubscriptionPosition upTo(Instant time) {
         latest = time.isAfter(latest) ? time : latest;
@@ -76,8 +77,8 @@ public final class SubscriptionPosition {
     }
 
     /**
-     * Marks this position as decoded from a subscriber's cursor. Such a position can be out of date, because any
-     * replica could have issued the cursor long ago.
+     * Marks that this position was decoded from a cursor that a subscriber sent. The cursor may be old and may come
+     * from another replica, so its offsets can be out of date.
      */
     SubscriptionPosition markFromCursor() {
         fromCursor = true;

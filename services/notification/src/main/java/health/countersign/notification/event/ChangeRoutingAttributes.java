@@ -44,8 +44,8 @@ public record ChangeRoutingAttributes(
         try {
             return epoch.resolve(header).organizations().stream().sorted().toList();
         } catch (UnsatisfiablePolicyException unsatisfiable) {
-            // The approval policy cannot be satisfied, so there are no reviewers. The author is still notified of the
-            // rejection.
+            // No set of reviewers can satisfy the approval policy, so the change will be rejected. List no reviewers.
+            // The author is still notified.
             return List.of();
         }
     }

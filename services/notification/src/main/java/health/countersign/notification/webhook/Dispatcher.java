@@ -55,9 +55,9 @@ final class Dispatcher {
     }
 
     /**
-     * Returns whether an update to the table row with this key requires reloading the row's webhook subscription.
-     * Updates to delivery progress are ignored, because this replica wrote them itself. The exception is progress that
-     * belongs to a deleted subscription.
+     * Returns whether a webhook subscription must be reloaded after the row with this key was updated. This replica
+     * writes the delivery progress rows itself, so they normally need no reload. They do trigger a reload if their
+     * subscription has been deleted.
      */
     private boolean needsReload(String key) {
         String prefix = SubscriptionRowStore.prefix(key);

@@ -62,8 +62,8 @@ public interface NotificationSource {
     Future<String> cursorAt(OrganizationId organization, Instant time);
 
     /**
-     * Opens a stream of notifications at a cursor that another method of this interface returned. The listener is not
-     * called before this method returns.
+     * Opens a stream of notifications that starts at the given cursor. The cursor must come from this source. The
+     * listener is called only after this method has returned.
      *
      * @throws health.countersign.platform.http.ProblemException if this replica does not recognize the cursor, or if
      *     the filter names a section or organization that this replica does not know yet

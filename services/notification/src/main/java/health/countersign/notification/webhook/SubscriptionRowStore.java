@@ -136,8 +136,8 @@ final class SubscriptionRowStore {
     }
 
     /**
-     * Returns the creator and filter of the subscription. Fails if the row that defines the subscription is missing or
-     * cannot be decrypted. The same applies to the accessors below.
+     * Returns the creator and filter of the subscription. This method and the getters below fail if they need the
+     * subscription's definition row and cannot find or decrypt it.
      */
     WebhookSubscriptionOwner subscriber() {
         return WebhookSubscriptionOwner.of(read(DEFINITION).orElseThrow().getJsonObject("subscriber"));

@@ -70,9 +70,8 @@ final class ProposalProcessor {
      * Accepts a proposal for review if its author signed it and it belongs in this lane. A proposal that can never be
      * committed is rejected immediately.
      *
-     * @param latest the later of the Kafka record's two timestamps, the broker's and the sender's. A proposal is
-     *     rejected if its deadline is too far after this time. With the broker's timestamp alone, a broker clock that
-     *     is behind could cause such a rejection.
+     * @param latest the time used to check whether the proposal's deadline is too far in the future. It is the later of
+     *     the broker's and the sender's timestamps, so that a slow broker clock cannot fail a valid proposal.
      */
     void onProposal(ProposalSubmitted submitted, Instant latest, LaneOutput output) {
         Proposal proposal = submitted.proposal();
@@ -96,8 +95,9 @@ final class ProposalProcessor {
     }
 
     /**
-     * Returns whether a message would be valid in the epoch that is about to begin. If so, the sender has merely
-     * switched epochs sooner than this validator. The message can then be ignored, because the sender will resend it.
+     * Returns whether a message would be valid under the next version of the consortium document. A sender can switch
+     * to that version sooner than this validator does. Ignoring such an early message is safe, because the sender will
+     * resend it.
      */
     private boolean isValidInNextEpoch(Predicate<BatchValidator> isValid) {
         return components
@@ -190,8 +190,8 @@ final class ProposalProcessor {
     void onResponse(ReviewResponse response, EventTimeAndPosition logTime, LaneOutput output) {
         advanceTime(logTime, output);
         if (!validator.hasValidSignature(response)) {
-            // The reviewer may have signed with its key from an earlier epoch or from the next one. That is harmless,
-            // because the reviewer will resend the response. Report any other invalid signature as a violation.
+            // Around a key rotation, a reviewer may sign with an old key or with a key that is not in force yet. Ignore
+            // such a response, because the reviewer will resend it. Report any other invalid signature as a violation.
             if (!epochs.anyMatch(other -> other.hasValidSignature(response))
                     && !isValidInNextEpoch(next -> next.hasValidSignature(response))) {
                 output.violation("answer-signature");
@@ -258,8 +258,9 @@ final class ProposalProcessor {
     }
 
     /**
-     * Handles a review response that arrives after the change was committed, rejected or expired. If an organization
-     * has not responded before and now refuses a committed change, the next batch records that refusal on the ledger.
+     * Handles a review response that arrives after the change was committed, rejected or expired. A refusal cannot undo
+     * a commit. The refusal is still recorded on the ledger with the next batch, provided that it is the organization's
+     * first response to the committed change.
      */
     private void onLateResponse(
             FinalOutcome outcome, ReviewResponse response, EventTimeAndPosition logTime, LaneOutput output) {
@@ -278,15 +279,15 @@ final class ProposalProcessor {
         policy(change.header())
                 .ifPresentOrElse(
                         policy -> decide(change, policy, output),
-                        // Reject the change, because its approval policy cannot be satisfied. Such a change can be
-                        // pending only if an earlier release accepted it.
+                        // No set of reviewers can satisfy the change's approval policy, so reject the change. This
+                        // release rejects such changes on arrival, but an earlier release may have left one pending.
                         () -> changeFinalizer.reject(
                                 change.id(), new Rejection.Unsealable(BatchValidityRule.QUORUM, List.of()), output));
     }
 
     /**
-     * Approves or rejects the change if its review responses are sufficient. It does not check the deadline, because
-     * the lane's clock may be out of date. The deadline is checked when the next review response or clock tick arrives.
+     * Approves or rejects the change once enough reviewers have responded. This method never expires a change, because
+     * the lane's clock may be out of date here. {@link #advanceTime} updates that clock and expires overdue changes.
      */
     private void decide(PendingChange change, ResolvedPolicy policy, LaneOutput output) {
         Header header = change.header();

@@ -31,8 +31,9 @@ public final class LaneTopology {
 
     private static final String PROCESSOR = "book";
     /**
-     * How long the changelog topic retains Kafka tombstones. A restarted validator reuses its local state only if it
-     * was down for less than half of this time. The value allows for a weekend of downtime.
+     * How long the changelog topic retains tombstones. A restarted validator needs them to bring its local state up to
+     * date. To be safe, it discards that state after a downtime of half this time or longer. With this value, the state
+     * survives a weekend of downtime.
      */
     private static final Duration TOMBSTONE_RETENTION = Duration.ofDays(7);
 
@@ -43,7 +44,7 @@ public final class LaneTopology {
      *
      * @param ledger returns the state of the lane with the given number, as read from the ledger so far. It may be
      *     called from any thread.
-     * @param epochs the epochs that this process has read from lane 0
+     * @param epochs the versions of the consortium document that this process has read from the ledger
      */
     public static Topology of(
             Consortium consortium,

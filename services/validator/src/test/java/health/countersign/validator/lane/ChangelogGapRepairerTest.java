@@ -29,8 +29,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Tests recovery from a changelog that lacks some transactions but has later ones, as happens when brokers lose their
- * last few seconds.
+ * Tests recovery from a gap in the Kafka Streams changelog. A gap arises when the brokers lose their last few seconds
+ * of writes and then accept new ones.
  */
 @Tag("campaign")
 class ChangelogGapRepairerTest {
@@ -87,8 +87,8 @@ class ChangelogGapRepairerTest {
     }
 
     /**
-     * A scenario that creates a card and writes to it. Two changes compete for one resource, so one becomes stale.
-     * Reviewers refuse a third change.
+     * A scenario that creates a card and writes to it. Two concurrent changes write the same resource, so only one of
+     * them can be committed. Reviewers refuse a third change.
      */
     private static final class CardScenario {
         private static final List<OrganizationId> SEALERS = List.of(NORTH, SOUTH, INSURER);

@@ -21,10 +21,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/**
- * {@code countersign erasure}: erases a section or a card once all holders (the organizations that have the data)
- * agree.
- */
+/** {@code countersign erasure}: erases a section or a card. Every organization that holds the data must agree first. */
 @Command(
         name = "erasure",
         description = "Erases a section or a whole card once all organizations that hold the data agree.",

@@ -33,8 +33,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * {@code countersign consortium amend}: drafts an amendment (a change to the consortium's members, keys or policies)
- * for the members to sign.
+ * {@code countersign consortium amend}: drafts an amendment to the consortium's membership, keys or policies. The
+ * members then sign the draft.
  */
 @Command(
         name = "amend",

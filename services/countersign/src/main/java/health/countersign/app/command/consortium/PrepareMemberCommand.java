@@ -20,8 +20,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * {@code countersign consortium prepare}: creates an organization's keys and its member file (its details and public
- * keys). This is the first step in founding or joining a consortium.
+ * {@code countersign consortium prepare}: creates an organization's keys, and writes its details and public keys to a
+ * member file. This is the first step in founding or joining a consortium.
  */
 @Command(
         name = "prepare",

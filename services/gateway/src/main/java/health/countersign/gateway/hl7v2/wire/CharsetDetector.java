@@ -14,8 +14,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Determines the character set of an HL7 v2 message. It uses the one that MSH-18 names. If there is none, it uses UTF-8
- * for bytes that are valid UTF-8, and the endpoint's default for other bytes.
+ * Determines the character set of an HL7 v2 message from MSH-18. If MSH-18 is empty, UTF-8 is tried first, and then the
+ * endpoint's default character set.
  */
 final class CharsetDetector {
     /**
@@ -40,7 +40,7 @@ final class CharsetDetector {
 
     /**
      * Returns the character set that MSH-18 declares. Returns empty if the message's bytes are not valid in that
-     * character set. An unknown character set name is accepted only if the bytes are pure ASCII.
+     * character set. An unknown character set name is treated as ASCII.
      */
     static Optional<Charset> of(String declared, byte[] bytes, Charset fallback) {
         String name = declared.toUpperCase(Locale.ROOT);
@@ -58,9 +58,9 @@ final class CharsetDetector {
     }
 
     /**
-     * Decodes the bytes of an HL7 v2 hexadecimal escape sequence. Uses {@code fallback} if they are not valid in {@code
-     * charset}. This can happen when {@code charset} was detected from the raw message, where an escape sequence looks
-     * like plain ASCII.
+     * Decodes the bytes of an HL7 v2 hexadecimal escape sequence. Character set detection sees only the sequence's
+     * ASCII hex digits, so the detected {@code charset} can be wrong for these bytes. If they are not valid in {@code
+     * charset}, they are decoded with {@code fallback}.
      */
     static String read(byte[] bytes, Charset charset, Charset fallback) {
         return new String(bytes, canDecode(charset, bytes) ? charset : fallback);

@@ -17,9 +17,9 @@ import java.util.regex.Pattern;
  */
 public record CleanedInterchangeText(Delimiters delimiters, String text) {
     /**
-     * The character that replaces the repetition separator (ISA11), so that the parser never splits an element into
-     * repetitions. Some senders put a letter in ISA11, or use the separator inside names. The replacement is safe,
-     * because no element of an 837 repeats.
+     * A control character that replaces the sender's repetition separator in ISA11. Some senders declare a letter as
+     * the separator, or use the separator inside names, so the parser would split values by mistake. The replacement
+     * turns this splitting off. That is safe, because an 837 claim has no repeating elements.
      */
     private static final char NO_REPETITION = '\u0007';
 
