@@ -11,10 +11,11 @@ import java.util.Set;
 
 /**
  * The signed, unencrypted metadata of a change. The change's content is encrypted and stored separately. The hashes in
- * {@code commitment} and {@code content} bind it to the header.
+ * {@code commitment} and {@code content} bind the content to the header.
  *
  * @param parties the parties of the card before the change, or its initial parties if the change creates the card
- * @param touches the keys that the change touches, sorted by key; at least one and at most {@value #MAX_TOUCHES}
+ * @param touches one touch for each item that the change modifies, sorted by touch key; at least one and at most
+ *     {@value #MAX_TOUCHES}
  * @param requires changes of the same card that must be committed before or with this one, in ascending order
  * @param commitment a hash of the unencrypted content, computed from a Merkle tree of its salted fields
  * @param content the digest of the ciphertext and the id of the section key that encrypts it
@@ -150,8 +151,8 @@ public record Header(
 
     /**
      * Returns this change's touch of the named item, or empty if the change does not modify that item. The item must be
-     * a card-level one, such as the parties ({@link TouchKey#CARD}) or a section's keys ({@link TouchKey#keys}). A
-     * resource cannot be looked up this way, because computing its touch key requires a secret.
+     * a card-level one, such as the parties ({@link TouchKey#CARD}) or a section's keys ({@link TouchKey#keys}). This
+     * method cannot find the touch of a FHIR resource, because resource names are hashed with a secret key.
      */
     public Optional<Touch> structuralTouch(String name) {
         TouchKey key = TouchKey.structural(card, name);

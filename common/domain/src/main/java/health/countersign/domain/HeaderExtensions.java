@@ -11,8 +11,8 @@ import java.util.function.Function;
  * ProtocolFeature} is enabled.
  *
  * @param handover the new parties of the card, if the change replaces them
- * @param readers the organizations that the patient has allowed to read this change and all earlier ones, although they
- *     are not parties; in ascending order
+ * @param readers additional readers that are not parties of the card, in ascending order. The patient has allowed them
+ *     to read this change and all earlier ones.
  * @param group the content hashes (commitments) of all changes that must be committed together, including this one, in
  *     order; empty if there is no such group
  * @param erasure the data to delete, if the change is an erasure; an erasure has no other extension

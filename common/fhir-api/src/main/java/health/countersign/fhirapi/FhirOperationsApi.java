@@ -133,8 +133,8 @@ record FhirOperationsApi(
     }
 
     /**
-     * Rejects a {@code $validate} parameter that is not supported. Ignoring it could make a resource appear to conform
-     * to a profile that was never checked.
+     * Rejects an unsupported {@code $validate} parameter. If the server silently ignored a requested profile, the
+     * client would wrongly conclude that the resource conforms to that profile.
      */
     private static void require(String type, Map.Entry<String, String> parameter) {
         boolean supported =

@@ -33,8 +33,8 @@ record WriteResponseFilter(Caller caller) {
     }
 
     /**
-     * Returns whether the caller's token can read a resource type for every patient for whom it can write that type.
-     * For example, the result is false if the token can write Observations for all patients but read them for only one.
+     * Returns whether the token's read access to a resource type is at least as broad as its write access. For example,
+     * the result is false if the token can write Observations for all patients but read them for only one.
      */
     private boolean mayRead(String type) {
         FhirAccessLevel read = widest(type, Permission.READ, Permission.SEARCH);

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 
 /**
  * Reduces a resource to the elements that a client requested with {@code _summary} and {@code _elements} (FHIR R4,
- * 3.1.1.5.8 and 9). Mandatory elements are always kept, and numbers keep their digits.
+ * 3.1.1.5.8 and 9). Mandatory elements are always kept, and decimals keep their exact precision.
  *
  * @param elements element names such as {@code code}, or {@code Observation.code} for one type only; empty for all
  *     elements

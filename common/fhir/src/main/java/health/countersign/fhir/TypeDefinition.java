@@ -81,8 +81,8 @@ final class TypeDefinition {
     }
 
     /**
-     * Assigns the next free bit to a required or choice element. Validation uses these bits to track which elements are
-     * present.
+     * Reserves a bit in a 64-bit mask for a required or choice element. Validation uses the mask to track which
+     * elements are present.
      */
     long newSlot(String element, boolean isRequired) {
         if (slots.size() == Long.SIZE) {

@@ -55,7 +55,7 @@ public final class BaseProfileValidator {
     }
 
     /**
-     * Validates a JSON resource. The structure is checked first, and the full validation only runs if it is correct.
+     * Validates a JSON resource. The full validation runs only if the resource first passes a structural check.
      *
      * @return the issues; fails immediately with {@link RejectedExecutionException} if the queue is full or after
      *     {@link #close()}

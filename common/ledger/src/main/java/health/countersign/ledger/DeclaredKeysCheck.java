@@ -5,15 +5,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Checks that {@code owners_before}, {@code public_keys} and {@code condition.uri} match the actual keys. BigchainDB
- * does not check these fields.
+ * Checks the transaction fields {@code owners_before}, {@code public_keys} and {@code condition.uri}. They must match
+ * the keys against which signatures are actually verified. BigchainDB does not check these fields.
  */
 final class DeclaredKeysCheck {
     private DeclaredKeysCheck() {}
 
     /**
-     * Checks that the owners, public keys and condition URIs that a transaction declares match its actual keys. Returns
-     * the first mismatch, if any.
+     * Compares a transaction's declared owners, public keys and condition URIs with the keys in the underlying
+     * crypto-conditions. Returns the first mismatch, if any.
      */
     static Optional<LedgerViolation> violation(Transaction tx, List<Output> spent) {
         for (int i = 0; i < tx.inputs().size(); i++) {

@@ -32,9 +32,10 @@ public final class LaneTransactionBuilder {
     private final Set<OrganizationId> sealers;
 
     /**
-     * Creates the builder for the given document.
+     * Creates the builder for the given consortium document.
      *
-     * @throws IllegalArgumentException if the seal policy cannot be expressed as a spending condition
+     * @throws IllegalArgumentException if the document's rule for who must seal a batch cannot be expressed as a
+     *     BigchainDB crypto-condition
      */
     public LaneTransactionBuilder(ConsortiumDocument document) {
         this.document = document;
@@ -74,9 +75,9 @@ public final class LaneTransactionBuilder {
     }
 
     /**
-     * Returns the signed genesis transaction of a lane. Its id is the lane id.
+     * Returns the signed first transaction of a lane. The transaction's id serves as the lane id.
      *
-     * @param signatures each founder's signature over the genesis message, made with its seal key
+     * @param signatures the founders' signatures over the unsigned transaction, made with their seal keys
      */
     public Transaction signedGenesis(int lane, Map<OrganizationId, Signature> signatures) {
         List<Fulfillment> signed = genesisSigners()
@@ -86,8 +87,8 @@ public final class LaneTransactionBuilder {
     }
 
     /**
-     * Returns the founding members that must sign a lane's first transaction. Normally all founding members must sign.
-     * If a transaction cannot hold that many signatures, only the members named in the seal policy sign.
+     * Returns the founding members that must sign a lane's first transaction. Normally all of them must sign. If a
+     * transaction cannot hold that many signatures, only the members that seal batches must sign.
      */
     private Stream<Organization> genesisSigners() {
         boolean all = document.organizations().size() <= SpendingCondition.MAX_LEAVES;
@@ -107,7 +108,8 @@ public final class LaneTransactionBuilder {
 
     /**
      * Builds the unsigned transaction that writes a batch to a lane. The transaction's output defines who must sign the
-     * lane's next transaction. If the batch starts a new epoch, those signers are taken from the new epoch.
+     * lane's next transaction. If the batch amends the consortium document, those signers are taken from the amended
+     * document.
      */
     public UnsignedTransaction draft(String laneId, Batch batch) {
         LaneSpendingCondition after = batch.amendment()
@@ -148,8 +150,7 @@ public final class LaneTransactionBuilder {
     }
 
     /**
-     * Parses an unsigned transaction like {@link #read(String, String)}, looking up the lane's id by its index in the
-     * consortium file.
+     * Parses an unsigned transaction like {@link #read(String, String)}, but takes the lane's index instead of its id.
      */
     public UnsignedTransaction read(Consortium consortium, int lane, String text) {
         return read(consortium.lanes().get(lane), text);

@@ -70,8 +70,10 @@ final class ReferenceConditionEncoder {
     }
 
     /**
-     * A fulfillment (the signatures for a condition) in two forms: the DER bytes from the reference implementation, and
-     * the production object.
+     * The signatures that fulfill a crypto-condition, in two forms for comparison.
+     *
+     * @param encoded the DER bytes from this test encoder
+     * @param ours the equivalent object from the production code
      */
     record Fulfilled(Bytes encoded, Fulfillment ours) {
         byte[] der() {

@@ -36,7 +36,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The endpoints with which staff list pairs of cards that may belong to the same patient, and record whether they do.
+ * The endpoints for reviewing possible duplicate patients. Staff can list pairs of similar cards, and record whether
+ * both cards belong to the same patient.
  */
 record PossibleDuplicatesApi(LocalMember self, StoreExecutor store, Submitter submitter, AccessAuditor auditor) {
     private record Listing(ObjectNode body, List<CardId> cards) {}

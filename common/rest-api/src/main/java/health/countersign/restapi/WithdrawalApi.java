@@ -27,7 +27,8 @@ import java.util.Optional;
 
 /**
  * Handles {@code DELETE /v1/proposals/{change}}, which withdraws a proposed change that does not have enough approvals
- * yet. The validator decides whether the withdrawal came in time. The response is sent once that decision is known.
+ * yet. The validator decides whether the withdrawal arrived before the last required approval. The response is sent
+ * once that decision is known.
  */
 record WithdrawalApi(
         LocalMember self,

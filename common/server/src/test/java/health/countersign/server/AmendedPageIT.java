@@ -19,8 +19,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests the patient record page in a real browser, with the features that the consortium's first amendment enables,
- * such as consents. The clinic is initially not a party of any card.
+ * Tests the patient record page in a real browser. Features such as consents are available only after the consortium
+ * document has been amended, so the setup amends it. The clinic is initially not a party of any card.
  */
 @LongRunning
 class AmendedPageIT extends MemberApiTestBase {

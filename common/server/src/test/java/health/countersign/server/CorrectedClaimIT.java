@@ -20,9 +20,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/**
- * Tests a billing office that corrects its claims, bills late, and sends to several insurers, as billing programs do.
- */
+/** Tests common billing workflows: correcting a claim, billing late, and billing several insurers. */
 class CorrectedClaimIT extends MemberApiTestBase {
     private static final String OFFICE = "billing-office";
 

@@ -153,8 +153,8 @@ class PatientMatchingIT extends MemberApiTestBase {
         JsonObject woman = person("Oksana", "Delacroix", "1958-09-26").put("identifier", identifier("30417"));
         List<String> cards = List.of(open(A, woman, A, B, "insurer"), open(B, woman, A, B, "insurer"));
 
-        // Both Patients have the same identifier, so their cards are linked automatically. Wait until each card has a
-        // second Patient entry, which holds the link.
+        // Both Patients have the same identifier, so their cards are linked automatically. The link is stored as a
+        // second Patient entry on each card, so wait for that entry.
         for (String hospital : List.of(A, B)) {
             cards.forEach(
                     card -> until(() -> section(hospital, card, "identity").size() == 2));

@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Builds the outbound settings of a service in an {@link EmbeddedConsortium}. Its peers are all services that started
- * before it.
+ * Builds the settings for calls between the services of an {@link EmbeddedConsortium}. A service gets only the
+ * addresses of the services that started earlier.
  */
 final class PeerSettingsBuilder {
     private PeerSettingsBuilder() {}

@@ -25,8 +25,8 @@ import org.junit.jupiter.api.Test;
  */
 class ImageLibrariesIT {
     /**
-     * The package prefixes that must not occur in an image: test libraries, and the Kafka broker, which only the
-     * evaluation build uses.
+     * The package prefixes that must not occur in a container image. They cover test libraries and the embedded Kafka
+     * broker, which is not meant for production.
      */
     private static final List<String> FORBIDDEN_PREFIXES = List.of(
             "kafka.",
@@ -46,8 +46,8 @@ class ImageLibrariesIT {
     private static Path libraries;
 
     /**
-     * Locates {@code countersign.jar} and its libraries, which another module builds. The name of the build output
-     * directory depends on the Maven profile, so this method uses the same name as in the current module.
+     * Locates {@code countersign.jar} and its libraries in another module's build directory. That directory's name
+     * depends on the Maven profile, so the name is copied from this module's build directory.
      */
     @BeforeAll
     static void findTheProgram() throws Exception {

@@ -25,8 +25,8 @@ record KubernetesTestNamespace(String namespace) {
                     + " 'eval \"$(infra/kubernetes/cluster env)\"' names it";
 
     /**
-     * How long to wait for the Kubernetes cluster to start. The tests wait only in builds that do not allow them to be
-     * skipped.
+     * How long to wait for the Kubernetes cluster to start, in builds that require these tests. Other builds skip the
+     * tests immediately if there is no cluster.
      */
     private static final Duration STARTUP_TIMEOUT = Duration.ofMinutes(20);
 

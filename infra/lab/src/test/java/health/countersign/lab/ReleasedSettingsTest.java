@@ -84,8 +84,8 @@ class ReleasedSettingsTest {
     }
 
     /**
-     * Returns whether a setting is required now but did not exist in the release. Settings inside a new, optional group
-     * of settings are ignored.
+     * Returns whether a required setting has been added since the earlier release. Settings inside a new, optional
+     * group are ignored, because old settings files do not contain that group.
      */
     private boolean isNewlyRequired(String key, Set<String> released) {
         String now = current.get(key);

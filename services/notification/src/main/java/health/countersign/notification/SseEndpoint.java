@@ -77,9 +77,9 @@ final class SseEndpoint {
     }
 
     /**
-     * Authenticates the request by its bearer token or by a one-time ticket in the URL. A browser's EventSource uses a
-     * ticket because it cannot send custom headers. When it reconnects, it presents the same ticket again, together
-     * with the id of the last event that it received.
+     * Authenticates the request by its bearer token or by a ticket in the URL. A browser's EventSource needs a ticket
+     * because it cannot send custom headers. A ticket opens only one stream. It is accepted again only to reconnect to
+     * that stream, with a valid {@code Last-Event-ID}.
      */
     void authenticate(RoutingContext context) {
         String ticket = context.request().getParam("ticket");
@@ -109,8 +109,8 @@ final class SseEndpoint {
 
     /**
      * Rejects a request for an SSE stream. A browser's EventSource gives up permanently on any status other than 200.
-     * So if it is reconnecting and the problem is temporary, the response is an empty stream that tells it when to
-     * retry.
+     * If the problem is temporary, a reconnecting browser therefore gets status 200 and an empty stream with a retry
+     * delay.
      */
     private static void reject(RoutingContext context, Problem problem) {
         if (problem.retryable() && isReconnect(context)) {

@@ -24,8 +24,10 @@ import java.util.TreeMap;
 
 /**
  * Founds a consortium on one machine. Generates all founders' keys, the consortium document, the first (genesis)
- * transaction of each lane, and the signed list of these transactions. If the founders must keep their keys secret from
- * each other, each signs a {@link ConsortiumDraft} on its own machine instead.
+ * transaction of each lane, and the signed list of these transactions.
+ *
+ * <p>If the founders must keep their keys secret from each other, use {@link ConsortiumDraft} instead. Each founder
+ * then signs on its own machine.
  *
  * @param directory the directory for the consortium file and the founders' keys
  */
@@ -107,8 +109,8 @@ public record LocalConsortiumCreator(Path directory, Ed25519 ed25519) {
     }
 
     /**
-     * Binds the consortium to one specific blockchain. Signs on behalf of all members with the keys in the directory,
-     * and writes the consortium file.
+     * Records in the consortium file which blockchain the ledger runs on. All members must sign this choice, so this
+     * method signs with each member's key from the directory.
      */
     public Consortium bindToChain(Consortium consortium, BlockchainTrustAnchor chain) throws IOException {
         Consortium signed = signedByAll(

@@ -16,8 +16,8 @@ final class BundleReferenceResolver {
     private final List<Entry> entries;
     private final Map<String, Integer> byFullUrl = new HashMap<>();
     /**
-     * The key is a {@code Type/id}, and the value lists the indexes of the Bundle entries that have it. There can be
-     * several, because entries can come from different servers.
+     * The indexes of the Bundle entries, by {@code Type/id}. Entries from different servers can have the same {@code
+     * Type/id}, so one key can map to several indexes.
      */
     private final Map<String, List<Integer>> paths = new HashMap<>();
 
@@ -47,10 +47,9 @@ final class BundleReferenceResolver {
     }
 
     /**
-     * Finds the Bundle entry that a relative reference ({@code Type/id}) points to. An entry is ignored if its {@code
-     * fullUrl} shows that it comes from a different server than the referencing entry. If several entries still match,
-     * the first one without a {@code fullUrl} is chosen. If they all have one, the reference is ambiguous and the
-     * result is empty.
+     * Finds the Bundle entry that a relative reference ({@code Type/id}) points to. Entries from a different server
+     * than {@code from} are ignored; the {@code fullUrl} identifies the server. If several entries match, the result is
+     * the first match without a {@code fullUrl}, or empty if there is no such match.
      */
     private Optional<Integer> byPath(Entry from, String path) {
         List<Integer> candidates = paths.getOrDefault(path, List.of()).stream()
@@ -67,7 +66,8 @@ final class BundleReferenceResolver {
     }
 
     /**
-     * Finds the stored resource that was imported from the URL in the given reference, and returns its {@code Type/id}.
+     * Resolves a reference to a resource on another server, if that resource was imported earlier. Returns the {@code
+     * Type/id} of the local copy.
      */
     Optional<String> findImported(Entry from, String reference) {
         String address = absolute(from, reference);

@@ -30,8 +30,8 @@ final class EntryWriteDecider {
     private final ResourceToEntryConverter reader;
     private final Predicate<String> writable;
     /**
-     * The Bundle entries that other entries can reference. The key is a {@code Type/id}, and the value lists the
-     * entries that have it. There can be several, because an entry without a subject can be copied to several cards.
+     * The Bundle entries that other entries can reference, by {@code Type/id}. A resource without a subject can be
+     * copied to several cards, so one key can map to several entries.
      */
     private final Map<String, List<EntryPlanState>> targets = new HashMap<>();
 

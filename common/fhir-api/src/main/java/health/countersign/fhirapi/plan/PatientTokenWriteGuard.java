@@ -53,7 +53,7 @@ final class PatientTokenWriteGuard {
     }
 
     /**
-     * Checks that the patient's token is allowed to write to the URL of a Bundle entry with the entry's method.
+     * Checks that the patient's token permits a Bundle entry's {@code request.method} and {@code request.url}.
      *
      * @throws health.countersign.platform.http.ProblemException 403 if the token is not allowed to write the resource
      *     type, or if the target could belong to another patient
@@ -67,8 +67,8 @@ final class PatientTokenWriteGuard {
         }
         boolean byId = entry.isUpdate() && entry.condition().isEmpty();
         boolean exists = byId && isOwn(resources.find(entry.type(), entry.urlId()));
-        // A patient who creates a resource is allowed to choose its id only if the id is a UUID. Otherwise the patient
-        // could try ids such as 123, and learn from the response whether another patient's resource has that id.
+        // A patient may choose the id of a new resource only if the id is a UUID. If guessable ids such as 123 were
+        // allowed, the response would reveal whether another patient's resource has that id.
         boolean mayCreate = !entry.type().equals(PATIENT) && (!byId || FhirReference.isUuid(entry.urlId()));
         require((exists || mayCreate) && sender.card().map(ownCards::contains).orElse(true));
     }
@@ -163,9 +163,8 @@ final class PatientTokenWriteGuard {
     }
 
     /**
-     * Returns whether a reference certainly points to the calling patient's own data. Returns false for a reference
-     * that has only a display name or points to a contained Patient, because the server would have to search all
-     * patients to find out who is meant.
+     * Returns whether a reference certainly points to the calling patient's own data. A display name or a contained
+     * Patient is not enough, because identifying that person would require a search across all patients.
      */
     private static boolean namesOwn(JsonNode reference, Predicate<String> isOwnTarget, Set<String> ownIdentifiers) {
         String text = reference.path(REFERENCE).asText();

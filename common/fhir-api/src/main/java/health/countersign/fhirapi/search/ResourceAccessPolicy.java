@@ -51,7 +51,10 @@ public record ResourceAccessPolicy(Caller caller, Permission permission, Set<Car
                 && allowedCards(type).map(cards -> cards.contains(card)).orElse(true);
     }
 
-    /** Returns the cards to which the caller is restricted for this type, or empty if there is no such restriction. */
+    /**
+     * Returns the patient's cards if the caller has only patient-level access to this resource type. Otherwise returns
+     * empty.
+     */
     Optional<Set<CardId>> allowedCards(String type) {
         return caller.access(permission, type) == FhirAccessLevel.PATIENT ? Optional.of(patient) : Optional.empty();
     }

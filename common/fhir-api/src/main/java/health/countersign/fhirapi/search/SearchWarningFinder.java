@@ -35,8 +35,8 @@ import java.util.stream.Stream;
 record SearchWarningFinder(SqlSession session, ReadAccessAndFreshness visibility) {
     private static final String PATIENT = "Patient";
     /**
-     * The maximum number of changes to check for data that may be missing from the results, when a search is not
-     * limited to one patient.
+     * The maximum number of changes to examine when looking for warnings about incomplete search results. The limit
+     * applies to searches across all patients.
      */
     private static final int MAX_EXAMINED = 200;
 
@@ -73,9 +73,8 @@ record SearchWarningFinder(SqlSession session, ReadAccessAndFreshness visibility
     }
 
     /**
-     * Adds warnings if the patient might have another card that the response omits. This includes the case that this
-     * organization cannot read a change to a card's identity section, because that change might contain a link to
-     * another card.
+     * Adds warnings if the patient might have another card that the response omits. Links between cards are stored in
+     * the identity section, so an unreadable change to that section also causes a warning.
      */
     private void collectIdentity(SearchWarningCollector collector, Set<CardId> cards) {
         collector.addUnreadable(cards.stream()
@@ -192,8 +191,8 @@ record SearchWarningFinder(SqlSession session, ReadAccessAndFreshness visibility
     }
 
     /**
-     * Returns the entries of changes that have been neither committed nor refused. Expired changes are included,
-     * because their authors might propose them again.
+     * Returns the entries that may still be written to a card's section. They come from pending changes, and also from
+     * expired changes, because an author can propose an expired change again.
      */
     private Stream<PendingEntry> undecided(CardId card, Section section) {
         return Stream.concat(
@@ -208,9 +207,9 @@ record SearchWarningFinder(SqlSession session, ReadAccessAndFreshness visibility
     }
 
     /**
-     * Collects the warnings for a search across all cards. A search such as {@code Observation?patient=123} may find
-     * nothing only because that Patient is not stored yet. This method therefore also warns about pending or unreadable
-     * changes that might contain the Patient.
+     * Collects the warnings for a search across all cards. A search such as {@code Observation?patient=123} can miss
+     * results if Patient 123 is not available yet. This method therefore also warns about pending or unreadable changes
+     * that might contain the Patient.
      */
     private void collectForAllCards(
             SearchWarningCollector collector, SearchQuery query, Predicate<StoredResource> filter) {
@@ -236,9 +235,9 @@ record SearchWarningFinder(SqlSession session, ReadAccessAndFreshness visibility
     }
 
     /**
-     * Returns the pending entries that might match a search, so that the client can be warned about them. If {@code
-     * changes} was truncated at {@code MAX_EXAMINED} entries, a match could be among those that were not loaded. The
-     * whole list is then returned, so that the client still gets a warning.
+     * Returns the pending entries that might match a search, so that the client can be warned about them. A list of
+     * {@code MAX_EXAMINED} entries may have been truncated, which could hide a match. Such a list is returned
+     * unfiltered, so that the client still gets a warning.
      */
     private static Stream<PendingEntry> possibleMatches(List<PendingEntry> changes, Predicate<StoredResource> filter) {
         return changes.stream()

@@ -17,7 +17,7 @@ sealed interface SubmitResult {
         }
     }
 
-    /** A conditional write now matches an existing resource. That resource was created after the Bundle was planned. */
+    /** The result of a conditional write if a matching resource was created while the Bundle was being processed. */
     record ResourceExists(StoredResource resource) implements SubmitResult {}
 
     /**

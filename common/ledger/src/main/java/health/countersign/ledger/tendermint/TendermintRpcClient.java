@@ -51,9 +51,10 @@ public final class TendermintRpcClient {
     }
 
     /**
-     * Fetches the data needed to prove a block's transactions. This includes the following block, which Tendermint
-     * creates even without new transactions. Fails with {@link LedgerUnavailable} if the node does not respond, or if
-     * the following block does not appear within ten seconds.
+     * Fetches the data needed to prove that a block's transactions were committed. Tendermint records the hash of a
+     * block's results in the next block's header, so this method waits for the next block. That block is created even
+     * without new transactions. Fails with {@link LedgerUnavailable} if the node does not respond, or if the next block
+     * does not appear within ten seconds.
      */
     public Future<InclusionProofBuilder> block(long height) {
         return block(height, ATTEMPTS);

@@ -19,8 +19,7 @@ import java.util.stream.Stream;
  *
  * @param zone the time zone of the searched dates; visit times in UTC are converted to this zone
  * @param providers provider identifiers as {@code system|value}, the most specific first
- * @param author the organization that recorded the visit; used as a fallback criterion if no visit names one of the
- *     providers
+ * @param author the organization that recorded the visit; used only if no visit matches {@code providers}
  * @param number an identifier of the visit, or a reference to it; used to choose among several matching visits
  */
 public record BillableVisitQuery(

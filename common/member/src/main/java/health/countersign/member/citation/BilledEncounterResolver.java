@@ -8,14 +8,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Finds the Encounter under which a claim bills a treatment or diagnosis. The billing organization names this Encounter
- * when it asks another organization for proof of the treatment or diagnosis. The other organization records the
- * Encounter in its audit log.
+ * Finds the Encounter that belongs to a treatment or diagnosis in a claim. The billing organization needs the Encounter
+ * when it requests proof of the treatment or diagnosis. The organization that supplies the proof records the Encounter
+ * in its audit log.
  */
 final class BilledEncounterResolver {
     /**
-     * Maps the name of a list in a FHIR Claim to the field of {@code Claim.item} that refers to the list by sequence
-     * number. For example, {@code diagnosis} maps to {@code diagnosisSequence}.
+     * The fields with which a {@code Claim.item} refers to entries of the Claim's other lists, by list name. For
+     * example, an item refers to a {@code diagnosis} with {@code diagnosisSequence}.
      */
     private static final Map<String, String> SEQUENCES = Map.of(
             "diagnosis", "diagnosisSequence",
@@ -25,11 +25,11 @@ final class BilledEncounterResolver {
     private BilledEncounterResolver() {}
 
     /**
-     * Returns the Encounter for which a claim bills a treatment or diagnosis. The Encounter is taken from the claim
-     * item that lists the treatment or diagnosis. If there is none, the claim's first Encounter is used.
+     * Returns the Encounter that belongs to a treatment or diagnosis in a claim. The Encounter is taken from the claim
+     * item that lists the treatment or diagnosis. The fallback is the claim's first Encounter.
      *
      * @param care the claim's reference to the treatment or diagnosis
-     * @return the Encounter; empty if {@code care} is inside {@code Claim.item} and so already points to an Encounter
+     * @return the Encounter; empty if {@code care} is itself an Encounter reference in {@code Claim.item}
      */
     static Optional<FhirReference> of(JsonNode claim, FoundReference care) {
         String[] path = care.pointer().split("/", -1);

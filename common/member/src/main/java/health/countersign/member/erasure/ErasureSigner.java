@@ -93,8 +93,8 @@ public record ErasureSigner(LocalMember self, SqlSession session) {
      * Returns a proposal to erase the section. Reuses this organization's pending proposal if it is still valid, and
      * otherwise signs a new one.
      *
-     * <p>One erasure request already covers all of a patient's linked cards. Without the reuse, a caller that sends a
-     * request for each card would create duplicate proposals.
+     * <p>A request to erase one card also creates proposals for the patient's linked cards. If the caller then sends a
+     * request for a linked card, reusing the proposal avoids a duplicate.
      */
     OutboxRecord proposeOnce(CardId card, Section section, Instant now) {
         return new TouchVersionTable(session)
@@ -154,9 +154,10 @@ public record ErasureSigner(LocalMember self, SqlSession session) {
     }
 
     /**
-     * Signs and stores this organization's response to an erasure. Repeating the same response returns the stored one.
+     * Signs and stores this organization's approval or refusal of a proposed erasure. A repeated call with the same
+     * arguments returns the stored response.
      *
-     * @param keepUntil the date until which the organization must retain the data; empty to approve the erasure
+     * @param keepUntil for a refusal, the date until which the organization must retain the data; empty for an approval
      * @throws health.countersign.platform.http.ProblemException if the organization cannot give this response
      */
     public ReviewResponse respond(ChangeId change, Optional<LocalDate> keepUntil) {

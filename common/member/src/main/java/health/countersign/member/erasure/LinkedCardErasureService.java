@@ -36,8 +36,8 @@ public record LinkedCardErasureService(LocalMember self, SqlSession session) {
      * The signed erasure proposals of one request.
      *
      * @param erasures one proposal per card; the requested card comes first, unless it has nothing to erase
-     * @param report two JSON fields to add to the first proposal's status: {@code linked} (progress on the patient's
-     *     other cards) and {@code flags} (warnings that further cards may exist)
+     * @param report extra JSON fields for the response. {@code linked} shows the progress of the erasure on the
+     *     patient's other cards, and {@code flags} warns that the patient may have further cards.
      */
     public record ErasureProposals(List<OutboxRecord> erasures, ObjectNode report) {}
 
@@ -122,10 +122,9 @@ public record LinkedCardErasureService(LocalMember self, SqlSession session) {
     }
 
     /**
-     * Given the erasure of one of a patient's cards, finds the matching erasure of the linked card {@code card}. An
-     * erasure of the whole linked card always matches. An erasure of the same section also matches, unless it is older
-     * than the given erasure and already committed. In that case, the section may have received new data since it was
-     * erased.
+     * Finds an erasure on another card of the same patient that corresponds to {@code erasure}. It must erase either
+     * that whole card or the same section. An older, committed erasure of the section is ignored, because new data may
+     * have been written to the section since then.
      */
     private Optional<StoredProposal> counterpart(CardId card, Header erasure) {
         ProposalTable proposals = new ProposalTable(session);

@@ -47,10 +47,10 @@ record KeyRecoveryReceiver(LocalMember self, SqlSession session) {
     private static final Logger LOG = LoggerFactory.getLogger(KeyRecoveryReceiver.class);
 
     /**
-     * The result of importing one Kafka record of keys or contents.
+     * The result of importing section keys or encrypted content from one Kafka record.
      *
      * @param sections the card sections that received data
-     * @param responses the approvals and refusals of proposals that were waiting for the keys
+     * @param responses this organization's approvals and refusals of proposals that it can now decrypt and review
      */
     record ImportResult(Set<KeyRequestRecordKey> sections, List<ReviewResponse> responses) {}
 
@@ -63,8 +63,8 @@ record KeyRecoveryReceiver(LocalMember self, SqlSession session) {
     }
 
     /**
-     * Finds the committed change that introduced the received section keys. Returns empty if the keys are addressed to
-     * another organization, or if this organization already has them.
+     * Finds the first committed change that was encrypted with the received section keys. Returns empty if the keys
+     * were sent to another organization, or if this organization already has the keys.
      */
     private Optional<Proposal> findKeyChange(KeysGiven received) {
         KeyRequestRecordKey requestKey = KeyRequestRecordKey.of(received);
@@ -85,8 +85,8 @@ record KeyRecoveryReceiver(LocalMember self, SqlSession session) {
     }
 
     /**
-     * Imports the keys and change contents in a Kafka record. Contents are imported first, because keys are verified
-     * against the content of the change that introduced them.
+     * Imports section keys and encrypted content from a Kafka record. The content is imported first, because a key is
+     * verified by decrypting content with it.
      */
     ImportResult importData(KafkaRecordEvents record, Reviewer reviewer) {
         ImportResult importResult = new ImportResult(new HashSet<>(), new ArrayList<>());
@@ -109,8 +109,8 @@ record KeyRecoveryReceiver(LocalMember self, SqlSession session) {
     }
 
     /**
-     * Returns the committed change that this ciphertext belongs to, if this organization may read it and does not have
-     * it yet.
+     * Returns the committed change that the received ciphertext belongs to. Returns empty if this organization already
+     * has the ciphertext or is not allowed to read the change.
      */
     private Optional<Proposal> findAwaitingChange(ContentGiven received) {
         return new CommittedChangeTable(session)
@@ -128,8 +128,8 @@ record KeyRecoveryReceiver(LocalMember self, SqlSession session) {
     }
 
     /**
-     * Stores a change's encrypted content that another organization sent on request. The effect is the same as if the
-     * content had arrived normally, with the proposal.
+     * Stores a change's encrypted content that was recovered from another organization. The content is then processed
+     * as if it had arrived with the original proposal.
      */
     private void store(Proposal proposal, Bytes ciphertext, Instant appended) {
         ProposalTable proposals = new ProposalTable(session);
@@ -199,14 +199,14 @@ record KeyRecoveryReceiver(LocalMember self, SqlSession session) {
     }
 
     /**
-     * Checks that the two keys received for a section are genuine, by trying them on the change that introduced them:
+     * Checks that the two keys received for a section are genuine. Both are tested on the first change that used them:
      *
      * <ul>
      *   <li>The encryption key must decrypt the change's content.
-     *   <li>The index key, from which touch keys are derived, must yield the touch keys in the change's header.
+     *   <li>Hashing the resource names in that content with the index key must reproduce the touches in the header.
      * </ul>
      *
-     * <p>The ledger records no id for the index key, so comparing key ids is not an option.
+     * <p>Comparing key ids would not be enough, because the ledger records no id for the index key.
      */
     private boolean matchesChange(Proposal keyChange, SectionKeys keys) {
         Set<TouchKey> touched =

@@ -7,8 +7,8 @@ import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Section;
 
 /**
- * The Kafka record key of a request for missing keys or contents: the card, the section and the requesting
- * organization. Log compaction retains the last record for each key.
+ * The Kafka record key of a request for missing section keys or encrypted content. It consists of the card, the section
+ * and the requesting organization. Log compaction retains only the latest request with each record key.
  */
 record KeyRequestRecordKey(CardId card, Section section, OrganizationId reader) {
     static KeyRequestRecordKey of(KeyRequest request) {
@@ -37,9 +37,9 @@ record KeyRequestRecordKey(CardId card, Section section, OrganizationId reader) 
     }
 
     /**
-     * Returns the Kafka record key for a response that carries missing change contents. All such responses for one card
-     * section and reader share this key, so log compaction retains only the latest. That is enough, because the reader
-     * repeats its request for anything that it missed.
+     * Returns the Kafka record key for a response to a request for missing content. All responses to one organization
+     * about one card section share this key, so log compaction can remove a response before it is read. That is
+     * harmless, because the organization requests any missing content again.
      */
     String contentsKey() {
         return key() + "/contents";

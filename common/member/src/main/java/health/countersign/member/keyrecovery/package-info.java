@@ -1,6 +1,6 @@
 /**
- * Recovers data that an organization may read but does not have. Keys may never have arrived or may have been lost with
- * the read model, and Kafka may no longer retain a change's content. The organization sends a request, and another
- * reader of the section responds.
+ * Recovers missing section keys and content from other organizations. Keys can be missing because they never arrived or
+ * were lost with the database. Content can be missing because Kafka no longer retains it. An organization requests the
+ * missing data, and another organization with access to the same section responds.
  */
 package health.countersign.member.keyrecovery;

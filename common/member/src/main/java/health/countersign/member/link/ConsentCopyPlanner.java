@@ -108,8 +108,8 @@ public record ConsentCopyPlanner(LocalMember self, SqlSession session) {
                     .map(copy -> LinkedCardSubmissionFactory.of(target, REASON, List.of(copy), Map.of()));
         }
         Consent copy = existing.get();
-        // A copied Consent names its original in a FHIR extension. The extension may be missing, because some clients
-        // drop unknown extensions when they update a resource.
+        // A FHIR extension in the copy records which version of the original Consent was copied. Some clients drop
+        // unknown extensions when they update a resource, so the code below must also work without the extension.
         Optional<ConsentCopyOrigin> copied = ConsentCopyOrigin.of(copy.tree());
         boolean current = copied.equals(Optional.of(origin));
         boolean edited = EDITABLE.stream()
@@ -165,8 +165,9 @@ public record ConsentCopyPlanner(LocalMember self, SqlSession session) {
                         isResponsible(origin.card(), copy.card(), copy.stored().change()))
                 .map(origin -> {
                     ObjectNode next = ended(copy.tree());
-                    // If the two cards are linked again, the Consent must be copied again. That happens only if the
-                    // copy looks outdated, so label it as copied from a version that the original Consent never had.
+                    // The planner refreshes a copy only if the copy was made from an outdated version of the original
+                    // Consent. Record a source version that can never match, so that the copy is reactivated if the
+                    // cards are linked again.
                     new ConsentCopyOrigin(
                                     origin.card(), origin.id(), copy.stored().change())
                             .writeTo(next);
@@ -179,8 +180,9 @@ public record ConsentCopyPlanner(LocalMember self, SqlSession session) {
     }
 
     /**
-     * Returns whether this organization is responsible for copying a Consent between two cards. The Consent's author is
-     * responsible if it is a party of both cards. Otherwise, the party of both cards with the lowest id is responsible.
+     * Returns whether this organization is responsible for copying a Consent between two cards of the same patient. The
+     * candidates are the organizations that are parties of both cards. The Consent's author is chosen if it is a
+     * candidate. Otherwise, the candidate with the lowest id is chosen.
      */
     private boolean isResponsible(CardId one, CardId other, ChangeId version) {
         List<OrganizationId> common =
@@ -210,9 +212,8 @@ public record ConsentCopyPlanner(LocalMember self, SqlSession session) {
     }
 
     /**
-     * Returns whether a pending proposal already writes the same Consent as this submission. If so, the submission can
-     * be skipped for now. Once that proposal is committed, this planner runs again and plans any update that is still
-     * needed.
+     * Returns whether the Consent in the given change already has a pending proposal. If so, the caller can skip the
+     * change, because this planner runs again after the pending proposal is committed.
      */
     private boolean isPending(Submission change) {
         String name = change.entries().get(0).name();

@@ -46,7 +46,8 @@ public final class CardHandoverRequestParser {
     }
 
     /**
-     * Returns the author's Organization entry. It has the same id on every card, and no other organization writes it.
+     * Returns a FHIR Organization entry that describes this organization, as the author of the change. The entry has
+     * the same id on every card, and only this organization writes it.
      */
     private static Content.Entry author(LocalMember self) {
         String member = self.document().version().id() + "/" + self.id();

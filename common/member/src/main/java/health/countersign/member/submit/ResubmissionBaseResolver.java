@@ -32,9 +32,9 @@ import java.util.stream.Collectors;
  */
 record ResubmissionBaseResolver(SqlSession session, Header header) {
     /**
-     * Returns the versions that a resubmitted proposal must replace. The key is the name of an item that the proposal
-     * modifies, such as {@code Type/id}. The value is the change that wrote its latest version, if any. Returns empty
-     * if another change has since modified any of these items.
+     * Returns the versions that a resubmitted proposal must replace. Each map key names a modified item, such as {@code
+     * Type/id}. The value is the change that last wrote the item, if any. Returns empty if an unrelated change has
+     * modified one of the items since the proposal was first submitted.
      */
     Optional<Map<String, Optional<ChangeId>>> of(ContentDecryptionResult.Opened opened) {
         Map<String, Optional<ChangeId>> newBases = new HashMap<>();
@@ -57,8 +57,8 @@ record ResubmissionBaseResolver(SqlSession session, Header header) {
     }
 
     /**
-     * Returns the current keys of the section that the proposal writes. Returns empty if the section has no keys, in
-     * which case it has no current entries either.
+     * Returns the current encryption and index keys of the card section that the proposal writes to. Returns empty if
+     * there are no keys, which means that the section is empty.
      */
     private Optional<SectionKeys> keys() {
         CardId card = header.card();
@@ -87,8 +87,8 @@ record ResubmissionBaseResolver(SqlSession session, Header header) {
     }
 
     /**
-     * Returns whether a rejected or expired proposal is still the most recent attempt to write its data. A resubmission
-     * of the same content by the same author does not count as a new attempt.
+     * Returns whether a rejected or expired proposal is still the most recent attempt to write an entry. A later
+     * proposal with the same author and content is only a resubmission, and is ignored.
      */
     private boolean isNotSuperseded(StoredProposal failed, Optional<ChangeId> latest) {
         return latest.flatMap(new ProposalTable(session)::find)

@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Caches the decrypted content of the changes for which citations (proofs of single entries) were last requested. A
- * claim needs many citations from one change, each in a separate request.
+ * Caches decrypted change content for building citations. A citation is a proof that a change contains a particular
+ * entry. One insurance claim needs many citations from the same change, and each is requested separately.
  */
 public final class CitedContentCache {
     private static final int MAX_ENTRIES = 4;
@@ -17,9 +17,9 @@ public final class CitedContentCache {
     private final Map<ChangeId, ContentMerkleTree> cache = BoundedMap.lru(MAX_ENTRIES);
 
     /**
-     * Returns the content of a change as Merkle tree leaves.
+     * Returns the content of a change as a Merkle tree.
      *
-     * @param loader loads them on a cache miss; only one load runs at a time
+     * @param loader loads the tree on a cache miss; only one load runs at a time
      */
     synchronized Optional<ContentMerkleTree> of(ChangeId change, Supplier<Optional<ContentMerkleTree>> loader) {
         return Optional.ofNullable(cache.get(change)).or(() -> {

@@ -38,8 +38,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Applies one lane of the ledger, transaction by transaction. Valid changes update the cards, and invalid ones are
- * reported.
+ * Applies one lane's ledger transactions to the local database, one at a time. Valid changes update the cards, and
+ * invalid changes are reported as errors.
  */
 public record LedgerTransactionApplier(
         LocalMember self,
@@ -55,8 +55,8 @@ public record LedgerTransactionApplier(
      * The result of verifying a ledger transaction.
      *
      * @param from the lane's latest transaction at the time of verification
-     * @param before the consortium version before the verified transaction
-     * @param after the consortium version after the verified transaction
+     * @param before the version of the consortium document before the verified transaction
+     * @param after the version of that document afterwards; it differs if the transaction amends the document
      */
     private record VerifiedTransaction(Head from, TransactionVerdict verdict, long before, long after) {}
 
@@ -64,7 +64,8 @@ public record LedgerTransactionApplier(
      * Verifies the lane's next ledger transaction and applies it to the local database. The future succeeds when the
      * result is durable.
      *
-     * @return whether the caller should check for unsigned batches that arrived early and can now be sealed
+     * @return true if requests to seal a later batch may have been waiting for this transaction; the caller should then
+     *     retry those requests
      */
     public Future<Boolean> apply(Transaction tx, long height) {
         return tx.parent().isEmpty() ? verifyGenesis(tx).map(true) : advance(tx, height);
@@ -77,9 +78,9 @@ public record LedgerTransactionApplier(
     }
 
     /**
-     * Applies a transaction and wakes the requests that wait for its changes.
+     * Applies a transaction, and wakes the requests that are waiting for the transaction's changes to be committed.
      *
-     * @param verified the result of verifying the transaction; empty if it has already been applied
+     * @param verified the verification result; empty if the transaction has already been applied
      */
     private Future<Boolean> advance(Transaction tx, long height, Optional<VerifiedTransaction> verified) {
         if (verified.isEmpty()) {
@@ -211,8 +212,8 @@ public record LedgerTransactionApplier(
     }
 
     /**
-     * Returns the changes in a transaction that another replica has already applied. This replica still has to wake its
-     * own requests that wait for those changes.
+     * Returns a transaction's changes without verifying them. This is used when another replica has already applied the
+     * transaction, and this replica only has to wake the requests that are waiting for those changes.
      */
     private static List<EndorsedChange> changes(Transaction tx) {
         try {

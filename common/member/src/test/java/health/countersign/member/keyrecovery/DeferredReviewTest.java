@@ -40,8 +40,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Checks that a reviewer postpones its response to a proposal until it has the card's earlier content to check the
- * proposal against.
+ * Checks that a review is postponed while the reviewer is missing a card's earlier content. The reviewer needs that
+ * content to validate a new proposal.
  */
 class DeferredReviewTest extends InMemoryConsortiumTestBase {
     private static final String AUTHOR = "hospital-a";

@@ -67,8 +67,8 @@ class ReadModelReadinessTest {
     }
 
     /**
-     * Simulates a restart on an empty disk. The ledger shows that this organization's service has run before, so its
-     * access audit log must have been lost.
+     * Simulates a restart on an empty disk. The ledger contains a seal from this organization, so the service has run
+     * before and should have an access audit log. The log is missing, so startup must fail.
      */
     @Test
     void startFailsIfAuditLogWasLost() {
@@ -83,9 +83,9 @@ class ReadModelReadinessTest {
     }
 
     /**
-     * A new service may seal batches while it is still catching up with Kafka, because that takes a long time and other
-     * members keep submitting changes. The service must not conclude from these seals that it has run before and has
-     * lost its audit log.
+     * At startup, a service's own seals on the ledger normally show that it has run before, so a missing audit log is
+     * reported as lost. However, a new service can already seal batches during its long initial sync with Kafka. Those
+     * seals must not trigger the report.
      */
     @Test
     void sealingDuringInitialSyncIsNotMistakenForLostAuditLog() {

@@ -86,8 +86,8 @@ class EventDecodingConsumer extends BatchingConsumer<String, FetchedRecord.Decod
     }
 
     /**
-     * Returns the lanes in which the last Kafka poll left no unread records. Tracking of these lanes starts with the
-     * first call to this method. This method is thread-safe.
+     * Returns the lanes that the last Kafka poll read to the end. The first call only turns tracking on, and returns no
+     * lanes. This method is thread-safe.
      */
     final CaughtUpLanes caughtUpLanes() {
         if (caughtUp.isEmpty()) {
@@ -97,8 +97,8 @@ class EventDecodingConsumer extends BatchingConsumer<String, FetchedRecord.Decod
     }
 
     /**
-     * Returns whether the lane had no consumer lag at the last fetch, or false if the lag is unknown. Never throws,
-     * because an exception would lose the records of the current poll.
+     * Returns whether the last fetch reached the end of the lane's partition; false if that is unknown. This method
+     * runs during a poll and never throws, because an exception would discard the polled records.
      */
     boolean isAtEnd(TopicPartition lane) {
         try {

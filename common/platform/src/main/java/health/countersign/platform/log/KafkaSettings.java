@@ -67,9 +67,9 @@ public record KafkaSettings(
     }
 
     /**
-     * Returns the {@code min.insync.replicas} value: one less than the replication factor, but at least one. Any single
-     * broker can then fail without losing confirmed records or blocking writes. Empty if the brokers choose the
-     * replication factor.
+     * Returns the {@code min.insync.replicas} value: one less than the replication factor, but at least one. With three
+     * or more replicas, one broker can then fail without losing acknowledged records or blocking writes. Returns empty
+     * if the brokers' default replication factor is used.
      */
     public Optional<Integer> minInSyncReplicas() {
         return replication > 0 ? Optional.of(Math.max(1, replication - 1)) : Optional.empty();

@@ -111,8 +111,8 @@ class KeyRotationTest {
     }
 
     /**
-     * Setting the clock back must trigger a key reload. Suppose that the keys were loaded while the clock was a day
-     * ahead. After the clock is corrected, they would look fresh for another day, even if the issuer had removed them.
+     * Setting the clock back must trigger a reload of the issuer's keys. Otherwise, keys that were cached while the
+     * clock was a day ahead would stay cached for an extra day, even if the issuer had removed them.
      */
     @Test
     void reloadsFirstAfterClockWasSetBack() {

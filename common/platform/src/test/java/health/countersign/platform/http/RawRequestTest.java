@@ -22,8 +22,8 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
- * Tests HTTP requests that no client library would send. The server must respond to each one. It must also close the
- * connection if more of the request might still arrive.
+ * Tests HTTP requests that no client library would send. The server must respond to each one. If the server responds
+ * before it has read the whole request, it must also close the connection.
  */
 class RawRequestTest {
     private static final int TIMEOUT_MILLIS = 60_000;

@@ -80,8 +80,8 @@ class PoisonIT {
     @Test
     void deadLettersOversizedCompressedRecordTruncatedAndContinues() throws Exception {
         await(fixture.setTopicConfig(Topic.PROPOSALS, "compression.type", "producer"));
-        // Retry until the topic's new compression setting takes effect; before that, the broker rejects the record as
-        // too large.
+        // The topic's new compression setting takes effect with a delay. Until then, the broker rejects the record as
+        // too large, so retry.
         Awaitility.await()
                 .atMost(TIMEOUT)
                 .ignoreExceptionsMatching(

@@ -1,6 +1,11 @@
 /**
- * Extracts the information that Countersign needs from a FHIR resource. This includes the card section that the
- * resource belongs in, and its patient, encounter, code and time. It also includes the treatments that a Claim must
- * provide proof of, and the access that a Consent grants.
+ * Extracts the information that Countersign needs from a FHIR resource.
+ *
+ * <ul>
+ *   <li>The card section in which to store the resource
+ *   <li>The resource's patient, encounter, code and time
+ *   <li>For a Claim, the billed treatments that require proof
+ *   <li>For a Consent, the access that it grants
+ * </ul>
  */
 package health.countersign.rules.resource;

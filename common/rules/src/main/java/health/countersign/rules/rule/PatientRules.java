@@ -31,8 +31,8 @@ final class PatientRules {
     private PatientRules() {}
 
     /**
-     * Creates the rule that every resource in a change must be about the card's patient. The rule also covers clinical
-     * resources that the change cites as proof, such as the care that a claim bills.
+     * Creates the rule that every resource in a change must be about the card's patient. If the change includes proof
+     * of a billed treatment, that treatment must have been given to the same patient.
      */
     static ReviewRule samePatient() {
         return perEntry(
@@ -46,8 +46,8 @@ final class PatientRules {
     }
 
     /**
-     * Reports an entry that identifies its subject only by text or by an identifier that the card does not know. Such
-     * an entry may be about another person.
+     * Creates the rule that reports an entry whose subject cannot be confirmed as the card's patient. For example, the
+     * subject may be given only as text, or by an identifier that matches no Patient on the card.
      */
     static ReviewRule certainPatient() {
         return perEntry(
@@ -83,9 +83,9 @@ final class PatientRules {
     }
 
     /**
-     * Returns whether a proposed Patient is the same person as a Patient that is already on the card. If the existing
-     * Patient is blank or unidentified, it matches anybody, so a match is not enough. The proposed Patient is then also
-     * compared with the card's identified Patients, and must contradict none of them.
+     * Returns whether a proposed Patient is the same person as a Patient that is already on the card. A blank or
+     * unidentified Patient would match anybody. If the existing Patient is such a placeholder, the proposed Patient
+     * must also be consistent with every identified Patient on the card.
      *
      * @param witness the existing Patient
      * @param entry the proposed Patient
@@ -107,8 +107,10 @@ final class PatientRules {
     }
 
     /**
-     * Returns JSON pointers to the subject references of a resource that are classified as {@code referent}. For
-     * example, {@code ANOTHER} selects the references to someone other than the card's patient.
+     * Finds subject references in a resource, and returns their JSON pointers.
+     *
+     * @param referent selects the references; for example, {@code ANOTHER} selects references to someone other than the
+     *     card's patient
      */
     private static Stream<String> subjects(
             CardEntry entry,

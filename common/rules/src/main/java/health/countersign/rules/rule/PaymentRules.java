@@ -64,8 +64,8 @@ public final class PaymentRules {
     }
 
     /**
-     * Reports a payment for a claim that a corrected claim has replaced. Refunds are exempt, and so are payments made
-     * before the replacement was created.
+     * Creates the rule that a claim must not be paid after it has been replaced by a corrected claim. Refunds are
+     * allowed, and so are payments that predate the corrected claim.
      */
     public static ReviewRule claimNotReplaced() {
         return perEntry(
@@ -171,8 +171,8 @@ public final class PaymentRules {
     }
 
     /**
-     * Returns whether two resources record the same payment. If both have identifiers, they must share one. Otherwise
-     * they must have the same amount and date.
+     * Returns whether two resources record the same payment. If both have identifiers, at least one identifier must
+     * match. If either has no identifier, the amount and the date must match.
      */
     private static boolean samePayment(CardEntry one, CardEntry other) {
         Optional<Money> amount = amount(one);

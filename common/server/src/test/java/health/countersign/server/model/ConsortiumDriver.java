@@ -40,8 +40,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Drives the medical organizations of an {@link InMemoryConsortium} through the FHIR planner and reader, and runs their
- * background tasks.
+ * Writes and reads FHIR resources on behalf of the medical organizations in an {@link InMemoryConsortium}, without
+ * HTTP. Also runs the organizations' background tasks.
  */
 record ConsortiumDriver(InMemoryConsortium consortium) {
     static final List<String> ORGANIZATIONS = List.of("clinic", "hospital-a", "hospital-b");

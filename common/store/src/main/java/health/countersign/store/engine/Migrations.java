@@ -35,8 +35,8 @@ record Migrations(Map<String, String> placeholders) {
             """));
 
     /**
-     * The migrations for PostgreSQL. They use the C collation, which sorts ids by their bytes regardless of the
-     * database's language. It also keeps indexes valid after locale updates.
+     * The migrations for PostgreSQL. Text columns use the C collation, so ids sort by their bytes in every locale, and
+     * a locale update cannot invalidate indexes.
      */
     static final Migrations POSTGRES = new Migrations(Map.of(
             "text",
@@ -52,8 +52,8 @@ record Migrations(Map<String, String> placeholders) {
             "redact_only",
             "",
             "append_only",
-            // SQLite uses triggers here to keep audit entries from being deleted. PostgreSQL needs none, because the
-            // service's role has no DELETE privilege on the audit log.
+            // For SQLite, this placeholder creates triggers that prevent the deletion of audit entries. For PostgreSQL
+            // it is empty, because the service's role has no DELETE privilege on the audit log.
             ""));
 
     /** The table that records which migrations have been applied. */

@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Creates PostgreSQL connections according to the settings.
  *
- * @param maxLockWait an upper limit for the lock timeout in the settings
+ * @param maxLockWait the longest time to wait for a lock, even if the settings specify a longer timeout
  */
 public record PostgresConnections(PostgresSettings settings, Duration maxLockWait) {
     private static final Logger LOG = LoggerFactory.getLogger(PostgresConnections.class);

@@ -67,8 +67,8 @@ public final class PostgresEngine implements DatabaseDialect {
     }
 
     /**
-     * Migrates the read model and grants access to it. The service can use the tables but cannot alter them. It can
-     * redact the audit log but cannot delete from it.
+     * Migrates the read model, and grants privileges to the service's database role. The role can use the tables but
+     * cannot alter them. It can redact audit log entries but cannot delete them.
      */
     @Override
     public void migrate() throws SQLException {
@@ -162,8 +162,9 @@ public final class PostgresEngine implements DatabaseDialect {
     }
 
     /**
-     * Returns whether the previous transaction was committed, by reading the marker row that it wrote. Takes the write
-     * lock first, to be sure that the previous transaction has ended.
+     * Returns whether the previous transaction was committed. That transaction wrote a marker row, which is visible
+     * only after a successful commit. This method first takes the write lock, to be sure that the transaction has
+     * ended.
      */
     private boolean checkCommitMark() {
         SqlSession session = writer();

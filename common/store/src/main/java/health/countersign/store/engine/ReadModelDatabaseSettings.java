@@ -91,7 +91,7 @@ public record ReadModelDatabaseSettings(
 
     /**
      * Returns whether the service is allowed to replace a lost audit log with an empty one. An operator allows this by
-     * putting today's date, give or take one day, in the setting {@code new-record}. The permission expires, so that a
+     * setting {@code new-record} to the current date. The setting works only within one day of that date, so a
      * forgotten setting cannot hide a later loss of the log.
      */
     public boolean allowsNewAuditLog() {

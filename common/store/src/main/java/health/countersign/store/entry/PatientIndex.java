@@ -16,9 +16,9 @@ public record PatientIndex(SqlSession session) {
     private static final String OPEN = "p.state IN ('submitted', 'pending', 'endorsed')";
 
     /**
-     * Returns a page of the cards whose Patient has the given id or identifier. Both committed and undecided Patient
-     * entries are searched. Only cards whose identity section this organization can read are found. The page is in card
-     * id order and starts after {@code after}.
+     * Returns a page of the cards whose Patient has the given id or identifier. The search covers committed and pending
+     * Patient entries, provided that this organization can read them. The page is in card id order and starts after
+     * {@code after}.
      */
     public List<CardId> cards(PatientKey key, Optional<CardId> after, int limit) {
         return cards(key, after, limit, OPEN);

@@ -25,8 +25,8 @@ public record CardTable(SqlSession session) {
     }
 
     /**
-     * Returns the parties of a card. If the card is not on the ledger yet, returns those of the pending proposal that
-     * would create it.
+     * Returns the parties of a card. If the card is not on the ledger yet, the parties are taken from the pending
+     * proposal to create the card.
      */
     public Optional<Parties> expectedParties(CardId card) {
         return parties(card)

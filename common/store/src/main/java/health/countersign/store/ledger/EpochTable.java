@@ -16,8 +16,8 @@ public record EpochTable(SqlSession session) {
     /**
      * The point at which a version of the consortium document took effect on a lane.
      *
-     * @param seq the lane position of the ledger transaction that put the version into effect
-     * @param applied when this organization applied that transaction
+     * @param seq the sequence number, within the lane, of the ledger transaction that introduced the version
+     * @param applied when this organization applied that transaction to its database
      */
     public record EpochEntry(long version, long seq, Instant applied) {}
 
@@ -36,8 +36,9 @@ public record EpochTable(SqlSession session) {
     }
 
     /**
-     * Returns the signed amendments to the consortium document that are newer than the given version, in order. Only
-     * amendments that have taken effect on lane 0 are included.
+     * Returns the signed amendments to the consortium document that are newer than the given version, in order. All
+     * lanes apply the same amendments, so the table stores their content only once, for lane 0. An amendment is
+     * therefore returned once that lane has applied it.
      */
     public List<Amendment> amendmentsAfter(long version) {
         return session.list(

@@ -19,8 +19,8 @@ import java.util.Optional;
 import java.util.function.ToIntFunction;
 
 /**
- * Lists the messages that this organization has signed and that are not known to be on the ledger. These are proposals,
- * approvals and refusals of changes, seals, and refusals to seal a batch.
+ * Lists this organization's signed messages that may not have reached the ledger yet. A message proposes, approves or
+ * refuses a change, or it seals or refuses a batch.
  */
 public record UncommittedSignedMessageRepository(SqlSession session) {
 
@@ -30,14 +30,14 @@ public record UncommittedSignedMessageRepository(SqlSession session) {
      * @param topic the Kafka topic to which the message is sent
      * @param card the card, if the message is a proposal
      * @param id the change id, or the hash of the batch to be signed
-     * @param settled whether the change is already committed, rejected or expired. A settled message is resent only if
-     *     Kafka loses records.
+     * @param settled whether the change is already committed, rejected or expired. If so, the message is resent only
+     *     after Kafka has lost records.
      */
     public record SignedMessage(Topic topic, int lane, Optional<CardId> card, String id, boolean settled) {}
 
     /**
-     * Stores this organization's response to a lane's next batch, replacing the previous response. The response is
-     * either a seal or an objection, which is a signed statement that the batch is invalid.
+     * Stores this organization's response to a request to seal a batch. The response is either a seal or a signed
+     * statement that the batch is invalid. Only the latest response is stored for each lane.
      */
     public void putBatchEvent(Event event) {
         var batch = event instanceof BatchSealed sealed

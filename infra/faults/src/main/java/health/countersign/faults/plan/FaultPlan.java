@@ -24,14 +24,14 @@ public record FaultPlan(long seed, List<PlannedFault> faults, List<DataLossKind>
     private static final int KILL_POINT_ODDS = 4;
 
     /**
-     * The number of faults per run that are picked in rotation instead of at random. Each seed continues in the list of
-     * fault kinds where the previous seed stopped, so a few consecutive seeds cover every kind.
+     * The number of faults per run whose kind is picked round-robin instead of at random. The run's seed determines the
+     * starting point, so a few runs with consecutive seeds cover every kind.
      */
     private static final int ROUND_ROBIN = 3;
 
     /**
-     * The number of data losses that each run injects. Each seed continues in the list of loss kinds where the previous
-     * seed stopped, so two consecutive seeds cover every kind.
+     * The number of data losses that each run injects. The kinds of loss are picked round-robin, and the run's seed
+     * determines the starting point. Two runs with consecutive seeds cover every kind.
      */
     private static final int LOSSES = 2;
 
@@ -86,9 +86,9 @@ public record FaultPlan(long seed, List<PlannedFault> faults, List<DataLossKind>
     }
 
     /**
-     * Picks a random kind of fault, but avoids {@code KILL_EVERYBODY}, which takes as long as all other faults of a run
-     * together. If that kind is drawn, {@code KILL_AT_POINT} is used instead where supported. {@code KILL_EVERYBODY} is
-     * still tested, because some faults are picked in rotation; see {@link #ROUND_ROBIN}.
+     * Picks a random kind of fault. {@code KILL_EVERYBODY} takes as long as all other faults of a run together, so this
+     * method replaces it with {@code KILL_AT_POINT} where possible. The {@linkplain #ROUND_ROBIN round-robin selection}
+     * still covers {@code KILL_EVERYBODY}.
      */
     private static FaultKind randomKind(Random random, List<FaultKind> kinds) {
         FaultKind kind = kinds.get(random.nextInt(kinds.size()));

@@ -9,7 +9,7 @@ import java.util.List;
 
 /**
  * Chooses which organizations act as hospital, billing office and insurer in a test scenario, based on their roles in
- * the consortium. A role that no organization has causes an error only when a caller asks for that role.
+ * the consortium. If the consortium lacks a role, only the methods that need that role fail.
  */
 public record ScenarioRoleSelector(ConsortiumDocument document) {
 

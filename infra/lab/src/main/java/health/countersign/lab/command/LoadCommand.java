@@ -185,7 +185,7 @@ public final class LoadCommand extends ConsoleCommand {
     }
 
     /**
-     * Measures the consortium twice on one real BigchainDB node: first with one change per transaction, then with
+     * Runs the load test twice against a real BigchainDB node: first with one change per transaction, then with
      * batches.
      */
     private int runOnRealLedger(

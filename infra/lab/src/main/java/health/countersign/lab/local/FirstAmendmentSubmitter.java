@@ -52,8 +52,8 @@ public final class FirstAmendmentSubmitter {
     }
 
     /**
-     * Submits the first amendment to the consortium document, unless it is already in force. Then blocks until every
-     * service has seen it take effect on all lanes.
+     * Amends the consortium document to version 2, unless that has already happened. Then blocks until every service
+     * reports that the amendment is in force on all lanes.
      *
      * @throws CommandFailure if a key is missing, a service rejects a request, or the operation takes more than five
      *     minutes

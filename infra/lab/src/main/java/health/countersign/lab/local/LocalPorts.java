@@ -18,8 +18,7 @@ import java.util.function.Function;
 
 /**
  * The ports of a local consortium; 0 selects any free port. The organizations' services use consecutive ports, starting
- * right after the dashboard's port. They are assigned in the order in which the consortium document lists the
- * organizations.
+ * right after the dashboard's port. These ports follow the order of the organizations in the consortium document.
  *
  * @param ledger the port of the ledger's API; its event stream uses the next port
  */
@@ -30,8 +29,8 @@ public record LocalPorts(int dashboard, int kafka, int ledger) {
 
     private static final int MAX_PORT = 65_535;
     /**
-     * The maximum number of organizations for which the default port numbering works. With more organizations, a
-     * management port would collide with Kafka's default port. The ports are then spread over a wider range.
+     * The maximum number of organizations for which the default port numbering works. Larger consortiums use a wider
+     * port range, because a management port would otherwise collide with Kafka's default port.
      */
     private static final int MAX_ORGANIZATIONS_BELOW_KAFKA = 11;
 
@@ -60,7 +59,7 @@ public record LocalPorts(int dashboard, int kafka, int ledger) {
 
     /**
      * Returns the ports to use when each program runs as a separate process. This mode needs extra ports, such as
-     * management ports. Their numbers are higher than those of the services' API ports.
+     * management ports. The extra ports come after the services' API ports.
      */
     public ProgramPorts programs(int organizations) {
         if (dashboard == 0) {

@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Checks that each organization has exactly the sections that the consortium document lets it read, both in API
- * responses and in its files.
+ * Checks that each organization has exactly the card sections that it is allowed to read. The check covers both API
+ * responses and the organization's files on disk.
  */
 public final class SectionVisibilityCheck {
     private static final String LEAVES = "type,id,code,period,encounter,patient";
@@ -46,8 +46,8 @@ public final class SectionVisibilityCheck {
     }
 
     /**
-     * Asserts that each organization receives only the sections that it may read, from its own service and from the
-     * others.
+     * Asserts that each organization receives only the card sections that it is allowed to read, no matter which
+     * organization's service it calls.
      */
     public void assertResponses(ConsortiumClients clients) {
         for (OrganizationId reader : organizations()) {

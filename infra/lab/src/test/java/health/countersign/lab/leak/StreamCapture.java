@@ -44,9 +44,10 @@ public final class StreamCapture implements AutoCloseable {
     }
 
     /**
-     * Opens the WebSocket and the server-sent event stream for a caller, and subscribes to all events on both. The
-     * WebSocket gets a second subscription with {@code filter}, which deliberately asks for data that the caller may
-     * not read.
+     * Opens the WebSocket and the server-sent event stream for a caller, and subscribes to all events on both.
+     *
+     * @param filter the filter for a second WebSocket subscription, which tries to obtain data that the caller is not
+     *     allowed to read
      */
     public static StreamCapture open(Vertx vertx, URI notification, TestCaller caller, JsonObject filter) {
         StreamCapture streamCapture = new StreamCapture(vertx, caller);

@@ -34,7 +34,8 @@ interface ScenarioInfrastructure extends AutoCloseable {
     Duration batchInterval();
 
     /**
-     * Blocks until Kafka and the ledger are ready. It is called once the first founding organization has all its files.
+     * Blocks until Kafka and the ledger are ready. The scenario calls this method as soon as the first founding
+     * organization has been set up.
      */
     void start(MultiHostConsortium consortium);
 

@@ -203,8 +203,8 @@ class TenYearsIT {
         consortium.amend("ward", "--remove practice", "hospice", "lab");
         MemberApiDriver expelled = consortium.driver("practice");
         String later = ward.addObservation(withoutHistory);
-        // Make sure that the expelled practice has caught up before checking what it can see. Once it has applied this
-        // extra amendment, it has also applied all earlier changes.
+        // The expelled practice must catch up before we check what it can see. This extra amendment serves as a marker:
+        // once the practice has applied the amendment, it has also applied all earlier changes.
         consortium.amend("ward", "--policy medical=any(role:medical)", "hospice");
         consortium.awaitVersion("practice");
         assertThat(expelled.get(withoutHistory.path()).body())

@@ -57,8 +57,10 @@ public final class ConsortiumSettingsWriter {
     }
 
     /**
-     * Opens the directory, and creates the consortium and the token issuer if they do not exist yet. If a Tendermint
-     * chain is given, it is recorded as the chain that the ledger runs on, and all members sign that record.
+     * Opens the directory, and creates the consortium and the token issuer if they do not exist yet.
+     *
+     * @param chain the Tendermint chain that the ledger runs on; if present, it is recorded in the consortium file with
+     *     all members' signatures
      */
     public static ConsortiumSettingsWriter openOrCreate(
             ConsortiumDirectoryLayout files, FoundingAgreement agreement, Optional<BlockchainTrustAnchor> chain)
@@ -109,8 +111,8 @@ public final class ConsortiumSettingsWriter {
     }
 
     /**
-     * Returns the public keys that verify an organization's access tokens. Its service uses these tokens to call other
-     * services. A key is generated if the organization has none.
+     * Returns the public keys for verifying the access tokens that an organization sends to other organizations'
+     * services. Generates a key pair if the organization has none.
      */
     public static Object tokenKeys(ConsortiumDirectoryLayout files, OrganizationId organization) throws IOException {
         return ServiceTokenSettingsGenerator.local(files, organization).keySet();

@@ -79,8 +79,8 @@ public record OrganizationSettingsWriter(
     }
 
     /**
-     * Writes the settings of all of the organization's programs and the files that they refer to, overwriting earlier
-     * ones. The notification service accepts users of all organizations.
+     * Writes the settings of all of the organization's programs, and any files that the settings refer to. Existing
+     * files are overwritten. The notification service is configured to accept users of all organizations.
      */
     public void write(InfrastructureEndpoints endpoints, ProgramPorts ports) throws IOException {
         write(endpoints, ports, TokenAudiences.ofOneMachine(files));

@@ -30,9 +30,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Verifies the transactions of one lane of a pack in order, and collects the valid changes of the pack's cards. It
- * stops at a transaction that is unsupported or that breaks the lane's chain. Nothing after such a transaction can be
- * verified.
+ * Verifies one lane's transactions in a pack, in order, and collects the valid changes to the pack's cards. Each
+ * transaction builds on the previous one. Verification therefore stops at the first transaction that is unsupported or
+ * that breaks this chain.
  */
 final class PackLaneVerifier {
     private static final LedgerViolation UNREADABLE = new LedgerViolation(
@@ -134,7 +134,7 @@ final class PackLaneVerifier {
     }
 
     /**
-     * Returns the ids of the changes in a transaction that belong to the cards being verified. Invalid changes are
+     * Returns the ids of a transaction's changes, whether valid or not. Only changes to the selected cards are
      * included.
      */
     private Set<String> selectedChangeIds(Transaction transaction) {

@@ -7,10 +7,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The attributes of a stored message that may contain personal data and are therefore encrypted.
+ * The sensitive attributes of a stored message. They may contain personal data, so they are stored encrypted.
  *
  * @param reason why the message is waiting, or was refused or rejected; otherwise empty
- * @param codes the error codes of the reason. The field is absent in data from the older release 9781805c.
+ * @param codes the error codes that belong to {@code reason}. The older release 9781805c did not store this field.
  * @param entries the FHIR resource versions that the message wrote or found already stored, as {@code
  *     Type/id/_history/change}
  * @param history the last hundred user actions on the message: reading, correcting or resending it

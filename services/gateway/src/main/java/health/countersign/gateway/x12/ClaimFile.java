@@ -129,8 +129,9 @@ record ClaimFile(List<FunctionalGroup> parts, List<String> problems, List<Incomi
                     claim.group().header().get(6),
                     claim.bht().get(3),
                     claim.claimLevel().first("REF", "D9").get(2));
-            // Do not tag the message with patient identifiers. With them, an undeliverable claim would hold up the
-            // patient's later claims. Those usually include the sender's fix: a new claim with the same claim number.
+            // Messages with the same patient identifier are delivered in order, so leave the identifiers out. Otherwise
+            // an undeliverable claim would block the patient's later claims, including the corrected claim that the
+            // sender submits under the same claim number.
             messages.add(new IncomingMessage(
                     content,
                     claim.isInstitutional() ? "837I" : "837P",

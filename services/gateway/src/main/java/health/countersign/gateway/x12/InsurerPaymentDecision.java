@@ -15,7 +15,8 @@ import java.util.stream.Stream;
  * An insurer's payment decision on a claim.
  *
  * @param response a ClaimResponse or an ExplanationOfBenefit
- * @param key a unique key for the payment, without personal data. It is the same for both types of response.
+ * @param key a unique key for the payment, without personal data. A ClaimResponse and an ExplanationOfBenefit for the
+ *     same payment yield the same key.
  */
 record InsurerPaymentDecision(JsonNode patient, JsonNode claim, JsonNode response, BigDecimal paid, String key) {
     private static final Set<String> GROUPS = Set.of("CO", "PR", "OA", "PI");
@@ -26,8 +27,8 @@ record InsurerPaymentDecision(JsonNode patient, JsonNode claim, JsonNode respons
     record Adjustment(String group, String reason, BigDecimal amount) {}
 
     /**
-     * Returns the payments for a claim, based on the insurers' final responses. The payments come from ClaimResponse
-     * resources. If those report no payment, ExplanationOfBenefit resources are used instead.
+     * Returns the payments for a claim, taken from the insurers' final ClaimResponse resources. If no ClaimResponse
+     * reports a payment, ExplanationOfBenefit resources are used instead.
      */
     static List<InsurerPaymentDecision> of(JsonNode patient, JsonNode claim, PatientClaimHistory patientClaims) {
         for (String type : PatientClaimHistory.RESPONSE_TYPES) {

@@ -11,8 +11,8 @@ import health.countersign.platform.log.Topic;
  */
 public record EventPosition(Topic topic, int lane, long offset, int index) {
     /**
-     * The maximum number of notifications that one event can produce. The largest case is a seal, which covers at most
-     * 500 changes.
+     * The maximum number of notifications that one event can produce. A seal produces the most: one notification for
+     * each of up to 500 changes in its batch.
      */
     public static final int WIDTH = 1024;
 

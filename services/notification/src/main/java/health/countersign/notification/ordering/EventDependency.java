@@ -24,8 +24,8 @@ import java.util.stream.Stream;
 /** An event that must be delivered before another, identified by topic and key. */
 record EventDependency(Topic topic, Object key) {
     /**
-     * Returns the topic and key by which other events refer to this event when they depend on it. Empty if no event can
-     * depend on it.
+     * Returns the dependency that the given event satisfies. Returns empty if other events never depend on this type of
+     * event.
      */
     static Optional<EventDependency> satisfiedBy(VerifiedEvent verified) {
         Event event = verified.event();
@@ -115,8 +115,8 @@ record EventDependency(Topic topic, Object key) {
      * Returns the events that must be emitted before a seal: the batch, the proposals in the batch, and the validator's
      * decision on each proposal.
      *
-     * <p>A batch normally waits for its proposals, but a seal cannot rely on that. When a resumed subscription rereads
-     * a batch that it has already delivered, it can process the batch before the proposals.
+     * <p>Waiting for the batch normally implies waiting for its proposals. However, a resumed subscription can reread
+     * an already delivered batch ahead of the proposals, so the proposals are listed explicitly.
      */
     private static List<EventDependency> ofSeal(Digest message, ChangeNotificationDeriver state) {
         Optional<BatchSealProgress> batch = state.batch(message);

@@ -24,30 +24,29 @@ import java.util.function.ToLongFunction;
  * who reads them, when, or how fast. The order within a topic is preserved.
  *
  * <p>Records are sorted by their append time. Records outside the {@code outcomes} topic are sorted as if they had been
- * appended {@link #DELAY} later. This head start lets an outcome be emitted without waiting for records that may still
- * arrive in other topics.
+ * appended {@link #DELAY} later. A record that is still in transit therefore sorts after a new outcome, and the outcome
+ * can be emitted at once.
  *
- * <p>An event can {@link EventDependency depend} on earlier events, which are then emitted first. If one of them cannot
- * be found, the event is emitted anyway, provided that its recipients can still be determined.
+ * <p>An event can {@link EventDependency depend} on earlier events, which are then emitted first. If a dependency
+ * cannot be found, the dependent event is still emitted, as long as its recipients are known.
  */
 public final class LaneEventSequencer {
     /**
-     * The allowance for timing differences. All replicas emit events in the same order as long as clocks differ by no
-     * more than this, and every Kafka record becomes readable within this time after it is appended.
+     * The maximum tolerated clock skew, and the maximum tolerated delay until an appended Kafka record becomes
+     * readable. Within these limits, all replicas emit events in the same order.
      */
     public static final Duration TOLERANCE = Duration.ofSeconds(1);
 
     /**
-     * The head start that the {@code outcomes} topic gets when a lane's topics are merged by timestamp. Events in the
-     * other topics are sorted as if they had been appended this much later. The value is {@link #TOLERANCE} plus the
-     * duration of an empty Kafka poll.
+     * The time that is added to the timestamps of all topics except {@code outcomes} when a lane's topics are merged.
+     * Outcomes thus sort earlier, and need not wait for late records in the other topics. The value is {@link
+     * #TOLERANCE} plus the duration of an empty Kafka poll.
      */
     static final Duration DELAY = TOLERANCE.plusMillis(600);
 
     /**
-     * Limits how far to read ahead in a topic when an event is waiting for an earlier event from that topic. The
-     * sequencer gives up once the topic's buffer is full and holds a record that is this much newer than the waiting
-     * event.
+     * Limits the search for an event's missing dependency in another topic. The search ends once that topic's buffer is
+     * full and extends this far past the event's timestamp.
      */
     private static final Duration SEARCH_HORIZON = Duration.ofMinutes(1);
 
@@ -61,9 +60,8 @@ public final class LaneEventSequencer {
      * Creates the sequencer of a lane.
      *
      * @param from the first offset to read in each of the lane's topics
-     * @param delivered tests whether the subscriber has already received the event at a position. Such an event is
-     *     reread only to rebuild state, so the sequencer never holds it back for an event that the subscriber has not
-     *     received.
+     * @param delivered tests whether the subscriber has already received the event at a position. Delivered events are
+     *     reread only to rebuild state, so they do not wait for undelivered events.
      */
     public LaneEventSequencer(
             int lane, ChangeNotificationDeriver cache, long[] from, Predicate<EventPosition> delivered) {
@@ -80,8 +78,8 @@ public final class LaneEventSequencer {
     }
 
     /**
-     * Marks the topic as fully read up to the given time. All records that were readable at that time must have been
-     * passed to {@link #offer}.
+     * Marks the topic as fully read up to the given time. The caller must first {@link #offer} every record that was
+     * readable at that time.
      */
     public void markCurrent(Topic topic, Instant time) {
         buffers.get(topic).readUntil(time.minus(TOLERANCE));
@@ -103,9 +101,9 @@ public final class LaneEventSequencer {
     }
 
     /**
-     * Returns a topic's sort key, which decides which topic's event is emitted next. The key is based on the append
-     * time of the topic's next event. If no event is buffered, it is the lowest key that a later event could have. An
-     * event with a timestamp in the future sorts first.
+     * Returns a topic's sort key. The topic with the lowest key emits the next event. The key is based on the append
+     * time of the topic's first buffered event. If the buffer is empty, the earliest possible time of an unread event
+     * is used instead. An event with a timestamp in the future sorts first.
      */
     private Instant orderingTime(Topic topic, Instant now) {
         TopicBuffer buffer = buffers.get(topic);
@@ -117,9 +115,9 @@ public final class LaneEventSequencer {
     }
 
     /**
-     * Returns the topic from which to emit the next event. This is the given topic, unless its next event has to wait
-     * for an event in another topic. In that case, the other topic goes first. Returns empty if more records must be
-     * read before deciding.
+     * Returns the topic from which to emit the next event. Normally this is the given topic. If that topic's next event
+     * depends on an event in another topic, the other topic goes first. Returns empty if more records must be read
+     * before deciding.
      */
     private Optional<Topic> resolveNextTopic(Topic topic, Set<Topic> waiting) {
         Optional<VerifiedEvent> head = buffers.get(topic).head();
@@ -217,16 +215,16 @@ public final class LaneEventSequencer {
     }
 
     /**
-     * If an event is waiting for an earlier event that has not been read yet, returns the topic in which that earlier
-     * event is expected.
+     * Returns the topic that must be read further, because the next event depends on an unread event in that topic.
+     * Returns empty if no event is blocked in this way.
      */
     public Optional<Topic> awaitedTopic() {
         return awaitedTopic;
     }
 
     /**
-     * Gives up waiting for events that are missing from the given topic. Events before the offsets in {@code offered}
-     * are then emitted without the missing ones. To be sure that they are really missing, follow these steps:
+     * Stops waiting for dependencies that are missing from the given topic. This unblocks the events below the offsets
+     * in {@code offered}. A dependency might merely be unread, so callers must follow these steps:
      *
      * <ol>
      *   <li>Save the result of {@link #offered}.

@@ -19,8 +19,8 @@ import java.util.Optional;
  */
 final class TopicBuffer {
     /**
-     * The default number of events to buffer from one topic. More are buffered only while an event in another topic
-     * waits for an event from this topic.
+     * The default number of events to buffer from one topic. The buffer grows beyond this size only during a search for
+     * another event's dependency.
      */
     private static final int DEFAULT_READ_AHEAD = 200;
 
@@ -31,9 +31,8 @@ final class TopicBuffer {
     private final Map<EventDependency, Integer> satisfied = new HashMap<>();
 
     /**
-     * Marks which events no longer need to wait for an earlier event from this buffer. The array has one offset per
-     * topic of the lane. For the events below that offset, waiting is pointless: their dependencies have either been
-     * read already or do not exist.
+     * One cutoff offset for each topic of the lane. An event below its topic's cutoff no longer waits for dependencies
+     * in this buffer's topic, because all dependencies that exist have already been read.
      */
     private final long[] settled = new long[LifecycleTopics.TOPICS.size()];
 
@@ -117,27 +116,27 @@ final class TopicBuffer {
     }
 
     /**
-     * Returns whether the event at the given position should give up waiting for an earlier event from this buffer's
-     * topic. It should give up once the buffer has received every record that the topic held when the waiting event was
-     * read.
+     * Returns whether the event at the given position can stop waiting for its dependencies in this buffer's topic. An
+     * event is written to Kafka after its dependencies. Waiting is therefore pointless if this topic has been read to
+     * its end since the event arrived.
      */
     boolean isSettledFor(EventPosition position) {
         return position.offset() < settled[LifecycleTopics.index(position.topic())];
     }
 
     /**
-     * Lets events in other topics stop waiting for this buffer's topic. Call it once this buffer has received every
-     * record that those events could depend on.
+     * Tells events in other topics to stop waiting for their dependencies in this buffer's topic. Call it once this
+     * topic has been read far enough to include all such dependencies.
      *
-     * @param read one offset per topic; the events below these offsets stop waiting
+     * @param read one offset per topic; only the events below their topic's offset stop waiting
      */
     void settle(long[] read) {
         Arrays.setAll(settled, topic -> Math.max(settled[topic], read[topic]));
     }
 
     /**
-     * Undoes {@link #settle} for the offsets that Kafka has truncated from the given topic. New events will reuse those
-     * offsets, and must wait for their dependencies as usual.
+     * Makes the given topic's events wait for their dependencies again, starting at offset {@code from}. Call it after
+     * a Kafka log truncation, because new events will reuse the truncated offsets. This undoes {@link #settle}.
      */
     void unsettle(Topic topic, long from) {
         settled[LifecycleTopics.index(topic)] = Math.min(settled[LifecycleTopics.index(topic)], from);

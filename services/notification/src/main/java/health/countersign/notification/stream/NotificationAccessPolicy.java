@@ -35,8 +35,8 @@ public final class NotificationAccessPolicy {
     }
 
     /**
-     * Returns a map from each organization to the sections that it is allowed to read. The result is cached per
-     * consortium version, because it is needed for every notification and subscriber.
+     * Returns the card sections that each organization is allowed to read. The map is needed for every notification and
+     * subscriber, so it is cached until the consortium document changes.
      */
     private Map<OrganizationId, Set<Section>> reads() {
         Epoch epoch = inForce.get();

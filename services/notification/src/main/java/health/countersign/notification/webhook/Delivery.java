@@ -16,8 +16,8 @@ import java.util.stream.Stream;
  * @param number the delivery's serial number within its subscription, in order of creation
  * @param event the CloudEvent to send; only its id, type, subject and sequence are retained after the delivery has
  *     finished
- * @param section a card section that the subscriber was allowed to read when the event was created. The event is sent
- *     only if the subscriber still has that permission.
+ * @param section the card section that the subscriber must be allowed to read. This permission is checked again before
+ *     the event is sent.
  * @param failures the failed attempts since the delivery was created or the subscription was resumed
  * @param due the earliest time of the next attempt
  * @param attempts the most recent attempts, oldest first
@@ -35,8 +35,8 @@ record Delivery(
 
     enum Kind {
         /**
-         * A notification, or a report that events were lost. It is retried until it arrives, as long as the
-         * subscription is not disabled.
+         * A regular notification, or a warning that the subscriber has missed events. Delivery is retried until it
+         * succeeds or the subscription is disabled.
          */
         EVENT,
         /** A test event, which is attempted once. */

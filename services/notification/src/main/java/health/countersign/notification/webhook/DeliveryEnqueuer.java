@@ -18,13 +18,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Queues a webhook subscription's new and replayed notifications as numbered deliveries, as long as its outbox has
- * room.
+ * Turns a webhook subscription's new and replayed notifications into deliveries, and queues them for sending. Pauses
+ * while the queue is full.
  */
 final class DeliveryEnqueuer {
     /**
-     * The maximum number of webhook deliveries per subscription that are queued but not yet saved to Kafka. The limit
-     * keeps one large backlog from delaying the other subscriptions, which are saved in the same Kafka transactions.
+     * The maximum number of webhook deliveries per subscription that are queued but not yet saved to Kafka. All
+     * subscriptions share the same Kafka transactions, so without this limit one large backlog would delay them all.
      */
     private static final int MAX_UNSAVED = 200;
 
@@ -62,8 +62,8 @@ final class DeliveryEnqueuer {
     }
 
     /**
-     * Opens the subscription's stream of new notifications. If the subscriber has asked for past notifications to be
-     * resent, also opens a stream for the first such request. Call it again to reopen the streams after a failure.
+     * Opens the subscription's stream of new notifications. If any requests to replay past notifications are queued,
+     * also opens a stream for the oldest request. Call this method again to reopen the streams after a failure.
      */
     void open() {
         open = true;

@@ -32,8 +32,8 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Collects the organizations' signatures on the batch that awaits commit, and assembles the ledger transaction from
- * them. Also handles objections to that batch and the ledger's result.
+ * Collects the organizations' signatures on a lane's pending batch, and assembles the signed ledger transaction. Also
+ * reacts when an organization refuses to sign, and when the ledger commits or refuses the transaction.
  */
 final class BatchSignatureCollector {
     private static final String INVALID_SIGNATURE = "InvalidSignature";
@@ -78,8 +78,9 @@ final class BatchSignatureCollector {
     }
 
     /**
-     * Returns the kinds of key that are allowed to sign the transaction. Offline recovery keys may sign only a
-     * transaction that starts an epoch. This lets organizations replace signing keys that they have lost.
+     * Returns the kinds of key that are allowed to sign the transaction. Seal keys are always allowed. If the
+     * transaction amends the consortium document, offline recovery keys are allowed too. An organization that has lost
+     * its seal key can thus sign the amendment that replaces the key.
      */
     private static Stream<Branch> branches(InFlightBatch inFlight) {
         return inFlight.draft().batch().amendment().isPresent() ? Stream.of(Branch.values()) : Stream.of(Branch.SEAL);
@@ -146,8 +147,9 @@ final class BatchSignatureCollector {
     }
 
     /**
-     * Handles a transaction that the ledger refused. If a signature was the cause, it tries to assemble the transaction
-     * again from other signatures. Otherwise, or if too few signers remain, the changes go into a new batch.
+     * Handles a transaction that the ledger refused. If an invalid signature was the cause and enough other signers
+     * remain, the transaction is reassembled without that signature. In all other cases, the changes go into a new
+     * batch.
      */
     void onRefused(TransactionRefused refused, LaneOutput output) {
         InFlightBatchStore flight = components.flight();
@@ -182,9 +184,9 @@ final class BatchSignatureCollector {
     }
 
     /**
-     * Chooses which signatures to leave out after the ledger has refused a transaction for an invalid signature. It
-     * verifies all signatures again and drops those that fail. If none fails, it drops the transaction's first
-     * signature as a guess. Each retry thus leaves out one more signature.
+     * Drops suspect signatures after the ledger has refused a transaction for an invalid signature. This method
+     * verifies all signatures again and drops the invalid ones. If all appear valid, it drops the first signature as a
+     * guess, so that the next attempt uses different signatures.
      */
     private void dropOffender(InFlightBatch current, InFlightBatchStore.Assembled assembled, LaneOutput output) {
         Set<OrganizationId> invalid = transactions
@@ -282,17 +284,17 @@ final class BatchSignatureCollector {
         components.flight().end();
         ledger.advance(committed.position());
         if (committed.changes().isEmpty()) {
-            // The commit event does not say which changes were committed, so check the pending changes against the
-            // ledger. The event's list is empty if the transaction starts an epoch, or if the event came from an older
-            // validator release that could not read the batch.
+            // An empty list does not prove that no changes were committed, so check the pending changes against the
+            // ledger. The list is empty after an amendment to the consortium document, but also if an older validator
+            // release could not read the batch.
             ledger.markUnsure();
         }
         committed.changes().forEach(change -> components.finalizer().commit(change, output));
     }
 
     /**
-     * Discards the uncommitted batch if the ledger already has a transaction at that position in the lane. This covers
-     * commits for which no event arrived from Kafka.
+     * Discards the pending batch if a ledger transaction already occupies the batch's position in the lane. A commit
+     * event from Kafka normally triggers this cleanup, but that event may never arrive.
      */
     void endIfOvertaken() {
         CommittedLane ledger = components.ledger();
@@ -309,9 +311,9 @@ final class BatchSignatureCollector {
     }
 
     /**
-     * Updates the queue of late refusals after a batch is committed. A reviewer's refusal is late if it arrives after
-     * the refused change was put into a batch. The refusals that the committed batch contains are removed from the
-     * queue. Those that arrived too late for it are queued for the next batch.
+     * Updates the queue of late refusals after a batch is committed. A reviewer may refuse a change that already has
+     * enough approvals and is in a batch. Such a late refusal stays queued until a later batch records it on the
+     * ledger.
      */
     private void carryOverLateRefusals(InFlightBatch committed) {
         components.late().remove(committed.late());

@@ -52,8 +52,8 @@ final class ChangeStateStore {
     }
 
     /**
-     * Returns all pending changes. If the state store has lost a change's proposal, the change is left out. Its review
-     * responses are set aside until the author resends the proposal.
+     * Returns all pending changes, except those whose proposal is missing from the state store. The approvals and
+     * refusals of such a change are kept until the author resends the proposal.
      */
     List<PendingChange> allOpen() {
         List<ChangeId> ids = new ArrayList<>();
@@ -101,9 +101,12 @@ final class ChangeStateStore {
     }
 
     /**
-     * Records the final outcome of a change. For a rejected or expired change, it takes two precautions. It keeps the
-     * proposal, in case the change turns up on the ledger after all. It also writes the stored outcome event again, in
-     * case the Kafka changelog lost the first write.
+     * Records the final outcome of a change. Two precautions apply to a rejected or expired change:
+     *
+     * <ul>
+     *   <li>The proposal is kept, in case the change appears on the ledger after all.
+     *   <li>The outcome event is written to the state store again, in case the Kafka changelog lost the first write.
+     * </ul>
      */
     void end(ChangeId id, FinalOutcome finalOutcome) {
         decoded.remove(id);

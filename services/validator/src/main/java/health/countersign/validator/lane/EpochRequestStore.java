@@ -4,8 +4,8 @@ import health.countersign.domain.Amendment;
 import java.util.Optional;
 
 /**
- * Stores a pending request to start the next epoch. The request comes from an organization and holds the new version of
- * the consortium document. The lane builds no other batch until that epoch is on the ledger.
+ * Stores an organization's pending request to amend the consortium document. Until the amendment is on the ledger, the
+ * lane builds no batches of ordinary changes.
  */
 final class EpochRequestStore {
     private static final String KEY = "amendment";
@@ -29,8 +29,8 @@ final class EpochRequestStore {
     }
 
     /**
-     * Clears the request for a new epoch, after that epoch has started or failed to get enough signatures. The lane
-     * then resumes committing changes until the next request.
+     * Clears the request to amend the consortium document, so that the lane resumes committing ordinary changes. Call
+     * it once the amendment has taken effect or has failed to get enough signatures.
      */
     void clear() {
         if (requested.isPresent()) {

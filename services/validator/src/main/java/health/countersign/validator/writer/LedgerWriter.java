@@ -41,10 +41,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Posts signed transactions to the ledger and reports the ledger's commits to Kafka. Every validator process reads
- * every lane and tracks which commits have been reported. But only a lane's owner posts and reports for that lane. The
- * owner is the process to which Kafka has assigned the lane's partition of the {@code batches} topic. When a lane is
- * reassigned, its new owner derives the remaining work from the ledger and Kafka.
+ * Posts signed transactions to the ledger, and publishes a Kafka event for each commit.
+ *
+ * <p>Each lane is owned by one validator process: the consumer of the lane's partition of the {@code batches} topic.
+ * Only the owner posts and publishes for the lane. However, every process follows all lanes on the ledger and in Kafka,
+ * so that a new owner knows which work remains after a rebalance.
  */
 public final class LedgerWriter {
     private static final Logger LOG = LoggerFactory.getLogger(LedgerWriter.class);
@@ -79,8 +80,8 @@ public final class LedgerWriter {
     }
 
     /**
-     * Starts the writer. It reads the commits already reported in Kafka, starts reading the lanes from the ledger, and
-     * joins the consumer group. Runs on the caller's Vert.x context.
+     * Starts the writer on the caller's Vert.x context. The writer first reads Kafka to learn which ledger commits have
+     * already been published there. It then starts following the ledger and joins the consumer group.
      */
     public Future<LedgerWriter> start(String group, Duration pollInterval) {
         return readOutcomes(group)
@@ -140,8 +141,7 @@ public final class LedgerWriter {
     }
 
     /**
-     * Tracks which ledger commits have been reported in Kafka, so that a report can be published again if a log
-     * truncation loses it.
+     * Tracks which commit events are in Kafka, so that an event can be published again if a log truncation removes it.
      */
     private final class OutcomeListener implements LaneHandler {
         @Override
@@ -260,7 +260,7 @@ public final class LedgerWriter {
     /**
      * Stops all activity. Another process completes any unfinished work.
      *
-     * @param readersDone {@link #lane} remains usable until this future completes
+     * @param readersDone completes when no caller needs {@link #lane} anymore; the lane states stay open until then
      */
     public Future<Void> close(Future<Void> readersDone) {
         vertx.cancelTimer(timer);

@@ -11,7 +11,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * A thread-safe view of a lane as far as it is verified. Readers never wait for a transaction that is being verified.
+ * A thread-safe view of a lane's state after its latest verified transaction. Verifying the next transaction does not
+ * block readers.
  */
 final class SynchronizedLaneState implements LaneState {
     private MutableLaneState state;

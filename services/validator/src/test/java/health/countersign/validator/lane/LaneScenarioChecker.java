@@ -29,7 +29,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Checks the results of a random lane scenario from its recorded events alone, with deliberately slow and simple logic.
+ * Checks the results of a randomized test of one lane, using only the events that the test recorded. The checks
+ * deliberately favor simplicity over speed.
  */
 final class LaneScenarioChecker {
     private final RandomLaneScenario scenario;
@@ -81,8 +82,8 @@ final class LaneScenarioChecker {
     }
 
     /**
-     * Asserts that each change has exactly one event of the given type, by comparing the number of distinct events with
-     * the number of changes. Publishing an identical event again is allowed.
+     * Asserts that exactly one event of the given type was published per change. Identical duplicates count as one
+     * event.
      */
     private void assertOneOutcomeEach(Class<? extends Event> kind, int changes) {
         assertThat(Set.copyOf(scenario.lane.published(kind)))
@@ -148,8 +149,13 @@ final class LaneScenarioChecker {
     }
 
     /**
-     * Returns whether the proposal has a valid reason to wait: a pending dependency, a conflicting pending change, or
-     * section keys that are not yet committed.
+     * Returns whether an approved proposal has a valid reason to be uncommitted. The valid reasons are:
+     *
+     * <ul>
+     *   <li>The proposal depends on a pending change.
+     *   <li>The proposal conflicts with a pending change.
+     *   <li>The change that creates the section's keys is not committed yet.
+     * </ul>
      */
     private boolean waitsForAReason(Proposal proposal) {
         Header header = proposal.header();

@@ -15,8 +15,8 @@ import java.util.function.Function;
 import org.apache.commons.io.function.IOBiConsumer;
 
 /**
- * Exports cards to a pack, together with the same patients' linked cards. Prints a warning for each card that it has to
- * omit.
+ * Exports the requested cards to a pack, together with any linked cards of the same patients. Prints a warning for each
+ * card that has to be omitted.
  *
  * @param fetch reads the contents of a card, or throws {@link ProblemException}
  * @param write adds the contents of a card to the pack

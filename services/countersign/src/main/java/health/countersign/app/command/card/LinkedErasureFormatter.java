@@ -11,8 +11,8 @@ final class LinkedErasureFormatter {
     private LinkedErasureFormatter() {}
 
     /**
-     * Returns one console line for each of the patient's other cards, and one for each warning. They come from the
-     * erasure report's optional fields {@code linked} and {@code flags}.
+     * Formats two optional fields of an erasure report for the console: the patient's other cards in {@code linked},
+     * and the warnings in {@code flags}. Each card and each warning gets one line.
      */
     static List<String> lines(JsonObject erasure) {
         return Stream.concat(

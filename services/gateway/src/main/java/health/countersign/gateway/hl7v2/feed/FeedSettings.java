@@ -9,7 +9,8 @@ import java.util.Set;
  * Settings of a system that receives other organizations' committed changes as HL7 v2.
  *
  * @param events the URL of the notification service
- * @param audience the token audience of the notification service, if it differs from that of the organization's service
+ * @param audience the audience of access tokens for the notification service; defaults to the audience that is used for
+ *     the organization's service
  * @param application the receiving application (MSH-5)
  * @param facility the receiving facility (MSH-6)
  */

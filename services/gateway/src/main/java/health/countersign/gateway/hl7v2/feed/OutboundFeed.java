@@ -160,8 +160,8 @@ public final class OutboundFeed {
 
     /**
      * Handles a committed change for which the organization's service returned no Provenance resource. The service
-     * might not have seen the commit yet, so the feed retries the lookup. If all retries fail, the feed skips the
-     * change. It may be erased or inaccessible, and then the service will never return it.
+     * might not have seen the commit yet, so the feed retries the lookup. The service never returns an erased or
+     * inaccessible change, so the feed skips the change after the last retry.
      */
     private Future<Void> handleMissing(String change) {
         return context.service().trace(change).compose(trace -> {

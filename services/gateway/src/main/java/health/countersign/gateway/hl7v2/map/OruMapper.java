@@ -18,8 +18,8 @@ record OruMapper(MappingContext context, Optional<ObjectNode> visit) {
     private static final Set<String> ONLY_STATUS = Set.of("U", "D", "W");
 
     /**
-     * Creates a mapper for one patient in the HL7 v2 message. If a patient has the same result more than once, a
-     * counter gives each occurrence its own resource id. This method resets those counters.
+     * Creates a mapper for one patient in the HL7 v2 message. Repeated lab results are numbered, so that each gets its
+     * own resource id. This method restarts the numbering for the new patient.
      */
     static OruMapper of(MappingContext context, Optional<ObjectNode> visit) {
         context.keys().clear();

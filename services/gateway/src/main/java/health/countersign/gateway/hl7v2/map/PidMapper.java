@@ -36,8 +36,8 @@ final class PidMapper {
     }
 
     /**
-     * Translates an A40 merge into updates of the surviving and the replaced Patient. Each links to the other by
-     * identifier; no other resources move between them.
+     * Translates an HL7 v2 patient merge (A40) into updates of the surviving and the replaced Patient. The two Patients
+     * are linked to each other by identifier. Other resources keep their existing patient references.
      */
     static PatientUpdate merged(MappingContext context, SegmentGroup group) {
         ResourceUpdate surviving = of(context, group.head());
