@@ -45,10 +45,9 @@ import java.util.zip.ZipFile;
 /**
  * Verifies a Countersign pack: {@code java Verify.java PACK [CONSORTIUM]}. It needs only JDK 17 or newer, and was
  * written from docs/reference/pack-format.md, docs/reference/protocol.md and docs/reference/ledger.md without using any
- * Countersign code. The file reads from top to bottom: the verdict, the pack, the consortium, its amendments, a lane, a
- * change, and then conditions, signatures and JSON.
+ * Countersign code. The source is ordered top-down, from the overall report to low-level code for signatures and JSON.
  *
- * <p>The exit code is 0 if everything is valid, 1 if the output names a flaw, and 2 if the file is not a pack.
+ * <p>The exit code is 0 if the pack is valid, 1 if verification finds a problem, and 2 if the input is not a pack.
  */
 public final class Verify {
 
@@ -90,7 +89,7 @@ public final class Verify {
         }
     }
 
-    /** Thrown for unexpected input. Callers catch it wherever the problem should appear in the verification report. */
+    /** Thrown for malformed or invalid input. Callers can catch it to add the problem to the verification report. */
     static final class InvalidInput extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
@@ -175,9 +174,9 @@ public final class Verify {
     }
 
     /**
-     * Marks the changes whose content was erased. An erasure is itself a change, and covers a section or the whole
-     * card. A section's latest erasure removes the content of all changes in that section, except those that list the
-     * erasure as a dependency. An erasure of the whole card has no such exception.
+     * Marks the changes whose content was erased. An erasure is itself a change. Erasing a whole card removes the
+     * content of all its changes. Erasing a section spares the changes that were written afterward. Such changes list
+     * the section's latest erasure as a dependency.
      */
     static void markErased(List<CardChange> changes) {
         Map<String, Change> latest = new HashMap<>();
@@ -193,15 +192,16 @@ public final class Verify {
     }
 
     /**
-     * Verifies all lanes and returns the valid changes of the pack's cards. Lane 0 comes first, because it determines
-     * which amendments are in force.
+     * Verifies all lanes and returns the valid changes of the pack's cards. Amendments to the consortium document are
+     * always committed on lane 0 before the other lanes, so lane 0 is verified first.
      */
     static Map<String, CardChange> verifyLanes(Pack pack, Consortium consortium, Report report) throws IOException {
         List<Epoch> epochs = new ArrayList<>(List.of(new Epoch(consortium.document, consortium.ledger, null, null)));
         BlockVerifier blocks = null;
         if (consortium.ledger != null) {
-            // Read lane 0 in an extra first pass, to collect the Tendermint validators that its amendments list. They
-            // are needed up front, because new validators may sign blocks before their amendment takes effect.
+            // An amendment to the consortium document can add Tendermint validators, and they may sign blocks before
+            // the amendment takes effect. So collect all amendments before verifying any block. Reading lane 0 is
+            // enough, because every amendment is committed there first.
             new Lane(consortium, epochs, 0).verify(pack, null);
             blocks = new BlockVerifier(epochs, pack);
         }
@@ -274,9 +274,10 @@ public final class Verify {
             "\"([1-9][0-9]{0,8}) ([0-9a-f]{64}) [0-9a-f]{64} [0-9a-f]{64}\"", "\\}", "\\]", "\\}"));
 
     /**
-     * Verifies a card's file in the pack. Each line holds the content of one change. That change must be a valid change
-     * of this card, and the content must match the hash in its header. Returns the report line about the card's
-     * attachments, if it has any.
+     * Verifies a card's file in the pack. Each line must hold the content of a valid change to this card, and must
+     * match the hash in that change's header.
+     *
+     * @return a summary of the card's attachments for the report, or empty if the card has none
      */
     static Optional<String> verifyCard(Pack pack, String card, Map<String, CardChange> valid, Report report)
             throws IOException {
@@ -362,8 +363,9 @@ public final class Verify {
     }
 
     /**
-     * Computes the commitment, which is a hash of the number of leaves and their Merkle root (RFC 6962). Each entry has
-     * seven leaves, and each leaf has a 32-byte random salt and a value.
+     * Computes the hash of a change's content from its Merkle leaves. The hash covers the leaf count and the Merkle
+     * root (RFC 6962). Each FHIR resource has seven leaves: one for the whole resource and six for selected fields. A
+     * leaf consists of a 32-byte random salt and a value.
      */
     static String commitment(List<?> leaves) {
         require(!leaves.isEmpty() && leaves.size() <= 70_000 && leaves.size() % 7 == 0, "seven leaves for each entry");
@@ -567,8 +569,8 @@ public final class Verify {
         /**
          * Returns the quorum of a card's parties that must approve a change by the given author.
          *
-         * @throws Invalid if the parties cannot satisfy the approval policy, or if approvals from parties that cannot
-         *     read the section would be enough
+         * @throws InvalidInput if the parties cannot satisfy the approval policy, or if the quorum could be reached
+         *     without any reader of the section
          */
         Quorum resolve(Collection<Member> parties, String author) {
             Set<String> nonReaders = new HashSet<>();
@@ -580,8 +582,9 @@ public final class Verify {
     }
 
     /**
-     * A parsed consortium file. It consists of the consortium document and an annex, which lists the lane ids and
-     * optionally the Tendermint chain. The constructor checks that all members signed both parts.
+     * A parsed consortium file, which has two parts. The document defines the members and policies. The annex lists the
+     * lane ids and, optionally, the Tendermint chain id and validators. The constructor checks that all members signed
+     * both parts.
      */
     static final class Consortium {
         final Document document;
@@ -648,8 +651,8 @@ public final class Verify {
     }
 
     /**
-     * One version of the consortium document. The constructor leaves two checks to the caller: the members' public keys
-     * must be valid, and it must be possible to build a {@link Lock} from the seal policy.
+     * One version of the consortium document. The caller must validate the members' public keys. The caller must also
+     * check that the seal policy fits the ledger's limits, which the {@link Lock} constructor enforces.
      */
     static final class Document {
         static final Set<String> SECTIONS = Set.of("identity", "medical", "billing", "insurance", "consent");
@@ -729,8 +732,9 @@ public final class Verify {
         }
 
         /**
-         * Returns the members that validly signed the bytes. Each member has several keys, and {@code key} selects the
-         * one to verify with.
+         * Returns the members that have a valid signature over the given bytes.
+         *
+         * @param key selects which of a member's public keys to verify with
          */
         Set<String> signers(Function<Member, String> key, byte[] bytes, List<?> signatures) {
             Set<String> signed = new HashSet<>();
@@ -768,7 +772,7 @@ public final class Verify {
     // ---- amendments -------------------------------------------------------------------------------------------------
 
     /**
-     * The period during which one version of the consortium document applies to a lane.
+     * An epoch: the period during which a lane uses one version of the consortium document.
      *
      * @param ledger the Tendermint chain id and validators, or null if the consortium does not specify them
      * @param amendment the amendment that started this epoch, or null for the first epoch
@@ -904,9 +908,9 @@ public final class Verify {
         }
 
         /**
-         * Checks the extra restrictions on a consortium's first amendment. It may remove members, but must not add or
-         * modify any. It may change the section rules, the seal policy or the partner lists only if it also removes a
-         * member.
+         * Checks the extra restrictions that apply the first time the consortium document is amended. This amendment
+         * may remove members, but must not add or modify any. Unless it removes a member, it must also leave the
+         * document's {@code sections}, {@code seal} and {@code partners} fields unchanged.
          */
         private void requireValidFirstAmendment(Epoch before) {
             Document old = before.document;
@@ -948,9 +952,13 @@ public final class Verify {
         }
 
         /**
-         * Returns whether enough members signed this amendment with their recovery keys. A member agrees to the
-         * amendment by signing with its current recovery key. A member that gets new keys confirms them by signing with
-         * the recovery key that the new document lists.
+         * Returns whether enough members signed this amendment with their offline recovery keys. There are two kinds of
+         * signature:
+         *
+         * <ul>
+         *   <li>A member signs with its current recovery key to agree to the amendment.
+         *   <li>If the amendment gives a member new keys, the member signs with its new recovery key to accept them.
+         * </ul>
          */
         private boolean isAgreed(Epoch before) {
             Document old = before.document;
@@ -992,8 +1000,8 @@ public final class Verify {
     }
 
     /**
-     * A policy: {@code organization}, {@code role:…}, or a combination of policies with {@code all(…)}, {@code any(…)}
-     * or {@code 2 of (…)}.
+     * A parsed rule that states which organizations must sign. A policy is an organization id, a role ({@code role:…}),
+     * or a combination of policies: {@code all(…)}, {@code any(…)} or {@code 2 of (…)}.
      */
     record Policy(String word, List<Policy> parts) {
         private static final Pattern TOKEN = Pattern.compile("\\s*([(),]|role:[a-z0-9-]+|[a-z0-9-]+)");
@@ -1063,7 +1071,7 @@ public final class Verify {
          * Expands the roles in this policy into the parties that have them. The change's author is left out, because it
          * cannot approve its own change.
          *
-         * @throws Invalid if the parties cannot satisfy the policy
+         * @throws InvalidInput if the parties cannot satisfy the policy
          */
         Quorum resolve(Iterable<Member> parties, String author) {
             if (parts.isEmpty()) {
@@ -1120,8 +1128,8 @@ public final class Verify {
         Epoch epoch;
 
         /**
-         * All epochs of the consortium, oldest first. The list is filled while lane 0 is verified. The other lanes must
-         * go through the same epochs in the same order.
+         * The versions of the consortium document, oldest first. All lanes share this list. Verifying the first lane
+         * fills the list, and every other lane must adopt the same versions in the same order.
          */
         private final List<Epoch> epochs;
         /** For each card created so far, the sequence number of its next change and the id of its latest change. */
@@ -1273,8 +1281,8 @@ public final class Verify {
 
         /**
          * Verifies a transaction that switches the lane to the next version of the consortium document. Returns an
-         * error code, or null if the transaction is valid. As long as its amendment and its output condition are valid,
-         * the lane switches despite any other errors.
+         * error code, or null if the transaction is valid. Only an invalid amendment or a wrong output condition
+         * prevents the switch. Any other error is reported, but the lane still switches.
          */
         private String verifyEpoch(Transaction tx, Batch batch) {
             Amendment amendment = batch.amendment;
@@ -1448,8 +1456,9 @@ public final class Verify {
         }
 
         /**
-         * Returns the size of the atomic group of changes that starts at this index, or 1 for a change without a group.
-         * Returns 0 if the group's changes do not all appear here, consecutively and in order.
+         * Returns how many changes, starting at index {@code first}, must be committed together as an atomic group.
+         * Returns 1 for a standalone change. Returns 0 if the group is incomplete, interrupted or out of order in this
+         * batch.
          */
         int groupSize(int first) {
             Change head = changes.get(first);
@@ -1495,10 +1504,7 @@ public final class Verify {
 
     /** The blocks of a pack, hashed and signed as in Tendermint 0.31.5. Each block is verified once. */
     static final class BlockVerifier {
-        /**
-         * The timestamp of the block that contains the transaction just verified. Each successful proof check
-         * overwrites it.
-         */
+        /** The block timestamp of the most recently verified transaction. */
         String time;
 
         private final String chain;
@@ -1509,11 +1515,13 @@ public final class Verify {
         private long validBlocks;
 
         /**
-         * A checked block, reduced to the data needed to verify that a transaction is in it.
+         * The result of checking a Tendermint block, with the data needed to verify that the block contains a
+         * transaction.
          *
-         * @param headerFault the error code from checking the headers, or null if they are valid
-         * @param signers the block's validator set, or null if no consortium version lists that set
-         * @param voteFault the error code from checking the validators' votes, or null if they are valid
+         * @param headerFault an error code, or null if the block headers are valid
+         * @param signers the block's validator set, or null if that set appears in no version of the consortium's
+         *     configuration
+         * @param voteFault an error code, or null if the validators' votes are valid
          */
         record Block(BlockHeader head, String results, String headerFault, Validators signers, String voteFault) {}
 
@@ -1607,9 +1615,11 @@ public final class Verify {
         }
 
         /**
-         * Checks that the block was signed by the Tendermint validators of the given consortium version. Returns an
-         * error code, or null if the block is valid. The validators of the previous and the next version are also
-         * accepted, because Tendermint does not switch validators at the exact moment when a lane switches versions.
+         * Checks that the expected Tendermint validators signed the block. Returns an error code, or null if the block
+         * is valid.
+         *
+         * <p>Each consortium version lists a validator set, but Tendermint may adopt that set earlier or later than the
+         * lane adopts the version. The sets of the previous and the next version are therefore accepted too.
          */
         private String fault(Block block, int version) {
             if (block.headerFault != null) {
@@ -2207,9 +2217,9 @@ public final class Verify {
         }
 
         /**
-         * Verifies the signature of a refusal that arrived after its change was put in a batch. The signed bytes
-         * include the consortium version from the change's header. A late refusal is stored without that header, so
-         * this method tries every version up to the given epoch.
+         * Verifies the signature of a late refusal, which arrived after the refused change was put in a batch. The
+         * signature covers the change's consortium version, but that version is not stored with the refusal. This
+         * method therefore tries every version up to {@code epoch}.
          */
         boolean verifiesForAnyVersion(Epoch epoch) {
             return epoch.documents().stream().anyMatch(known -> verifies(epoch, known.version));
@@ -2340,9 +2350,9 @@ public final class Verify {
     }
 
     /**
-     * The BigchainDB output condition that determines who must sign a lane's next transaction. It is the same
-     * throughout an epoch. The signers must satisfy the seal policy, either with their seal keys or with their recovery
-     * keys.
+     * The BigchainDB output condition that defines who must sign a lane's next transaction. It changes only when the
+     * consortium document changes. The signers must satisfy the seal policy, using either their online seal keys or
+     * their offline recovery keys.
      */
     static final class Lock {
         private final Document document;
@@ -2363,8 +2373,9 @@ public final class Verify {
         }
 
         /**
-         * Returns the condition for who must sign a lane's first transaction. Normally all members must sign. In a
-         * consortium with more than 64 members, only the members that the seal policy names must sign.
+         * Returns the crypto-condition that lists the required signers of a lane's first transaction. Normally all
+         * members must sign. In a consortium with more than 64 members, only the members that the seal policy names
+         * must sign.
          */
         Map<String, Object> founders() {
             List<Map<String, Object>> keys = new ArrayList<>();

@@ -16,8 +16,8 @@ public record ErasureReceipt(ChangeId change, OrganizationId organization, Signa
     }
 
     /**
-     * Returns whether this deletion confirmation has a valid signature. The organization's approval key in the given
-     * epoch is accepted, and so are all its earlier approval keys.
+     * Returns whether this receipt has a valid signature. The organization may have rotated its key since signing, so
+     * this method tries the keys from every consortium version up to {@code epoch}.
      */
     public boolean verifies(Epoch epoch, SignatureVerifier verifier) {
         byte[] bytes = signedBytes(change, organization);

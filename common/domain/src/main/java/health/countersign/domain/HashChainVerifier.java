@@ -26,9 +26,10 @@ public final class HashChainVerifier {
     /**
      * The result of the verification.
      *
-     * @param end the last row up to which the log is unmodified
+     * @param end the last row that passed verification
      * @param isIntact whether the whole log is unmodified
-     * @param hasCheckpoint whether a row has the checkpoint hash; also true if no checkpoint was given
+     * @param hasCheckpoint whether the log contains the row hash that the caller saved earlier as a checkpoint; also
+     *     true if the caller gave no checkpoint
      * @param redacted the number of rows up to {@code end} that an erasure redacted
      */
     public record AuditVerdict(HashChainPosition end, boolean isIntact, boolean hasCheckpoint, long redacted) {}
@@ -39,9 +40,9 @@ public final class HashChainVerifier {
     }
 
     /**
-     * Accepts the next row of the log without checking its hash, because the row was redacted after it was hashed. The
-     * caller must already have checked the redacted text. The chain stays intact, because the following row's hash
-     * covers this row's original hash.
+     * Accepts a redacted row as the next row of the log. A redacted row no longer matches its stored hash, so the
+     * caller must check the row's text beforehand. Later rows can still be verified, because they are chained to the
+     * stored hash.
      */
     public boolean acceptRedacted(HashChainPosition position) {
         if (advance(position, position.length() == end.length() + 1)) {

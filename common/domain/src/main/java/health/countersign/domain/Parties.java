@@ -24,10 +24,11 @@ public record Parties(Optional<List<OrganizationId>> listed) {
     }
 
     /**
-     * Returns whether a founding member of the consortium is a party.
+     * Returns whether the given organization is a party of the card. Call this method only for founding members of the
+     * consortium, and use {@link Epoch#isParty} otherwise.
      *
-     * <p>For any other organization, use {@link Epoch#isParty}. If a card has no list of parties, this method always
-     * returns true, although only the founding members share such a card.
+     * <p>A card without a list of parties is shared only by the founding members. For such a card, this method would
+     * wrongly return true for a member that joined later.
      */
     public boolean include(OrganizationId organization) {
         return listed.map(list -> Collections.binarySearch(list, organization) >= 0)

@@ -6,13 +6,14 @@ import java.util.List;
 
 /**
  * An opaque identifier of an item that a change touches. An item is a resource, or a one-time event such as paying a
- * claim. Two changes conflict if they modify the same version of the same item, so touch keys reveal a conflict without
- * anyone reading the content. A touch key has 16 bytes and is written as 32 lower-case hex digits.
+ * claim. Two changes conflict if they modify the same version of the same item. Changes list their touch keys in their
+ * headers, so conflicts can be detected without decrypting any content. A touch key has 16 bytes and is written as 32
+ * lower-case hex digits.
  */
 public record TouchKey(String hex) implements Comparable<TouchKey> {
     /**
-     * The item name for a card's list of parties. A change touches this item when it creates the card or replaces the
-     * parties. {@link #structural} converts the name to a touch key.
+     * The name that represents a card's list of parties in a touch. A change has this touch if it creates the card or
+     * replaces the parties. Pass the name to {@link #structural} to get the touch key.
      */
     public static final String CARD = "card";
 
@@ -38,16 +39,16 @@ public record TouchKey(String hex) implements Comparable<TouchKey> {
     }
 
     /**
-     * Returns the item name for a section's encryption keys. A change touches this item when it creates or rotates
-     * those keys. {@link #structural} converts the name to a touch key.
+     * Returns the name that represents a section's encryption keys in a touch. A change has this touch if it creates or
+     * rotates those keys. Pass the name to {@link #structural} to get the touch key.
      */
     public static String keys(Section section) {
         return "keys|" + section.wire();
     }
 
     /**
-     * Returns the name of the item that a change touches when it erases the given section. If the whole card is erased,
-     * pass {@code Section.IDENTITY}. {@link #structural} converts the name to a touch key.
+     * Returns the name that represents the erasure of a section in a touch. For the erasure of a whole card, use {@code
+     * Section.IDENTITY}. Pass the name to {@link #structural} to get the touch key.
      */
     public static String erasure(Section section) {
         return "erasure|" + section.wire();

@@ -60,8 +60,8 @@ final class JsonPatch {
     }
 
     /**
-     * Splits a JSON pointer (RFC 6901) into its segments. The first segment is the empty string, which selects the
-     * document's root.
+     * Splits a JSON pointer (RFC 6901) into its segments. The result always starts with an empty string that represents
+     * the document's root. For example, {@code /name/0} yields {@code ["", "name", "0"]}.
      */
     private static List<String> pointer(JsonNode operation, String field) {
         String text = operation.path(field).textValue();

@@ -49,8 +49,8 @@ final class BigchainDbFailoverClient {
         WebClientOptions options = new WebClientOptions()
                 .setFollowRedirects(false)
                 .setConnectTimeout((int) timeout)
-                // This client stops reading a response that is too large or too slow. The idle timeout then closes the
-                // connection, which would otherwise stay open.
+                // When this client abandons an oversized or slow response, the connection stays open. The idle timeout
+                // closes such connections.
                 .setIdleTimeoutUnit(TimeUnit.MILLISECONDS)
                 .setIdleTimeout(2 * (int) timeout);
         this.client = WebClient.create(vertx, options, new PoolOptions().setHttp1MaxSize(CONNECTIONS));

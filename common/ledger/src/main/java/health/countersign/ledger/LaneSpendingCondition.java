@@ -16,9 +16,9 @@ import java.util.Optional;
 import java.util.TreeSet;
 
 /**
- * Defines the signatures that the ledger requires on a lane's next transaction. The signers must satisfy the seal
- * policy, which lists the organizations that must sign a batch. Normally they all sign with their online seal keys. If
- * those keys are lost, they can all sign with their offline recovery keys instead, so the lane is never blocked.
+ * Defines the signatures that the ledger requires on a lane's next transaction. The consortium's seal policy states
+ * which organizations must sign. Normally they use their online seal keys. They can also all use their offline recovery
+ * keys, so losing the seal keys does not block the lane.
  */
 public final class LaneSpendingCondition {
     /** The type of key with which the organizations sign. */
@@ -100,12 +100,12 @@ public final class LaneSpendingCondition {
     }
 
     /**
-     * Combines the organizations' signatures into the multi-signature (fulfillment) of a transaction input. Returns
-     * empty if there are too few signatures. Surplus signatures are dropped, and those of the lowest organization ids
-     * are kept, so the result is deterministic.
+     * Combines the organizations' signatures into the multi-signature of a transaction input. Returns empty if there
+     * are too few signatures. If there are more than needed, the signers are chosen in order of organization id, so the
+     * result is deterministic.
      *
      * @param branch whether the signatures were made with online seal keys or offline recovery keys
-     * @param signatures the key is an organization, and the value is its verified signature for the input
+     * @param signatures each organization's verified signature for the input
      */
     public Optional<SignedFulfillment> fulfill(Branch branch, Map<OrganizationId, Signature> signatures) {
         Branch other = branch == Branch.SEAL ? Branch.RECOVERY : Branch.SEAL;

@@ -96,8 +96,8 @@ class AmendmentSignatureCounterTest {
     }
 
     /**
-     * A thief who steals a member's approval and seal keys cannot use them to register new keys for that member. This
-     * holds even if most other members are tricked into signing the thief's amendment.
+     * A thief who steals a member's everyday signing keys cannot register new keys for that member. The attempt fails
+     * even if most other members are tricked into signing the key rotation.
      */
     @Test
     void stolenOperationalKeyCannotRotateKeys() {

@@ -1,5 +1,5 @@
 /**
- * The protocol of a member organization: it submits changes, reviews the changes of other members, signs batches and
- * maintains a verified read model of the cards.
+ * The protocol logic that each member organization runs. A member submits changes, reviews other members' changes,
+ * signs batches and maintains a verified read model of the cards.
  */
 package health.countersign.member;

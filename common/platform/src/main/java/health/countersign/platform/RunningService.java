@@ -58,8 +58,8 @@ public final class RunningService {
                         "The service is starting or stopping.",
                         () -> running.get() ? Future.succeededFuture() : Future.failedFuture("starting or stopping"));
         VerticleDependencies context = new VerticleDependencies(WallClock.system(), metrics, health);
-        // Use a promise that is not bound to a Vert.x context. A startup failure is reported only after Vert.x is
-        // closed, and a closed Vert.x runs no callbacks.
+        // If startup fails, Vert.x is closed before the failure is reported. A closed Vert.x runs no callbacks, so this
+        // promise must not be bound to a Vert.x context.
         Promise<RunningService> started = Promise.promise();
         ManagementServer.start(vertx, settings.management(), health, metrics)
                 .compose(management -> vertx.deployVerticle(verticle.apply(settings, context))

@@ -42,9 +42,8 @@ record AuditLogPage(long after, int limit) {
     }
 
     /**
-     * Renders a page of the report on unclaimed access, which covers the audit logs of all cards. An access is
-     * unclaimed if an organization requested proof of a patient's treatment but never submitted an insurance claim
-     * afterward.
+     * Renders a page of the "unclaimed access" report, which covers all cards. The report lists each case in which an
+     * organization fetched proof of a treatment but never submitted an insurance claim afterward.
      */
     ApiResponse unclaimed(List<LoggedAccess> page) {
         return page(

@@ -41,8 +41,8 @@ record IdempotencyKeyHandler(StoreExecutor work, InstantSource clock) {
     }
 
     /**
-     * Submits the request, or returns the stored response if it is a repeat. A request without the header is always
-     * submitted.
+     * Submits a new request, or returns the stored response to a repeated request. A request without an {@code
+     * Idempotency-Key} header always counts as new.
      */
     Future<ApiResponse> submitOnce(
             RoutingContext context, Caller caller, Function<ResponseRecorder, Future<ApiResponse>> submit) {

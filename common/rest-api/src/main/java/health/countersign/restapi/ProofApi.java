@@ -110,8 +110,8 @@ record ProofApi(LocalMember self, StoreExecutor store, LedgerPageFetcher ledger,
     }
 
     /**
-     * Renders a page of a lane's ledger transactions. Every non-empty page has a next-page link, because new
-     * transactions can arrive at any time. The next page can therefore be empty.
+     * Renders a page of a lane's ledger transactions. New transactions can arrive at any time, so every non-empty page
+     * links to a next page, even if that page is still empty.
      */
     private static ApiResponse response(CardId card, List<Transaction> found) {
         ObjectNode body = JsonNodeFactory.instance.objectNode().put("card", card.value());

@@ -18,8 +18,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests a billing office that bills a visit. Its service fetches the citations (proofs that the billed entries were
- * committed).
+ * Tests that a billing office's service fetches the citations for a claim. A citation is a proof that a billed entry,
+ * such as a visit, was committed.
  */
 class ClaimCitationsIT extends MemberApiTestBase {
     private String card;

@@ -24,8 +24,8 @@ class LogTruncationIT extends MemberApiTestBase {
     private static final int CHANGES_PER_CARD = 3;
 
     /**
-     * Changes that the broker acknowledged and then lost must still be committed. This includes each card's first
-     * change, which carries the encryption keys of its section.
+     * Changes that the broker acknowledged and then lost must still be committed. This includes the first change to a
+     * section of a card, which carries that section's encryption keys.
      */
     @ParameterizedTest(name = "everybody else is stopped, too: {0}")
     @ValueSource(booleans = {false, true})

@@ -15,7 +15,8 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests every query parameter in the OpenAPI document with values that its schema accepts and values that it rejects.
+ * Tests that the server accepts exactly the query parameter values that the OpenAPI schema allows. Every parameter is
+ * tried with valid and invalid values.
  */
 class QueryParametersIT extends MemberApiTestBase {
     private static final List<String> VALUES = List.of(

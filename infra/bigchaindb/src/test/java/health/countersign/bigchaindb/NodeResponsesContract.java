@@ -78,8 +78,8 @@ abstract class NodeResponsesContract extends LedgerContract {
     }
 
     /**
-     * Skips the test vectors whose setup transactions spend outputs. This lets the test run repeatedly against the same
-     * ledger and get the same responses.
+     * This test must get the same responses when it is rerun against the same ledger. A ledger output can be spent only
+     * once, so the test skips vectors whose setup spends an output.
      */
     @Test
     void rejectsVectorsWithSameStatusAndErrorAsRealNode() {

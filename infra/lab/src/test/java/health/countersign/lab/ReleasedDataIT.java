@@ -137,8 +137,8 @@ class ReleasedDataIT {
     }
 
     /**
-     * Marks an intact attachment as unreadable in the database, as release 9781805c did after a truncated read. The
-     * upgrade must repair this state.
+     * Simulates a bug in release 9781805c, which marked an intact attachment as unreadable if reading the file was cut
+     * short. The upgrade must correct this mark in the database.
      */
     private static void markAttachmentUnreadable(Path organization) throws SQLException {
         try (Connection view = DriverManager.getConnection("jdbc:sqlite:" + organization.resolve("view/view.db"));

@@ -67,8 +67,8 @@ final class ProxiedConsortiumFixture implements AutoCloseable {
     }
 
     /**
-     * Creates a consortium in the directory, starts all its components, and applies the first amendment to its
-     * consortium document.
+     * Creates a consortium in the directory and starts all its components. Then amends the consortium document to
+     * enable the newer protocol features.
      */
     static ProxiedConsortiumFixture start(Vertx vertx, ReverseProxy proxy, Path directory) throws IOException {
         ProxiedConsortiumFixture organizations = new ProxiedConsortiumFixture(vertx, proxy, directory);

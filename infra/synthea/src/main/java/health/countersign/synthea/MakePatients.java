@@ -80,8 +80,8 @@ public final class MakePatients {
 
     /**
      * Selects {@code keep} bundles with about {@code entries} entries in total. Each step takes the bundle that adds
-     * the most new resource types. A tie goes to the bundle closest to the ideal size, which is the number of entries
-     * still needed divided by the number of bundles still needed.
+     * the most new resource types. In a tie, it takes the bundle whose size is closest to the average needed to reach
+     * the total.
      */
     private static List<Bundle> choose(List<Bundle> made, int keep, int entries) {
         List<Bundle> left = new ArrayList<>(made.stream().filter(bundle -> bundle.size() <= MANY).toList());

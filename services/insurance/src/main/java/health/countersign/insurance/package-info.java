@@ -1,6 +1,6 @@
 /**
- * The service of an insurer, which owns coverage, adjudication and explanations of benefit. It checks claims against
- * the few treatment fields that are disclosed to it, and never reads clinical notes. It does not depend on other
- * services; they communicate only through Kafka.
+ * The insurer's service, which is responsible for coverage, adjudication and explanations of benefit. It checks claims
+ * against a few disclosed treatment fields, and never reads clinical notes. It has no dependency on the other services,
+ * and communicates with them only through Kafka.
  */
 package health.countersign.insurance;

@@ -89,8 +89,8 @@ final class SseSink implements Subscription.Sink {
     }
 
     /**
-     * Sends a long-lived SSE event id, with which the browser can reconnect until its session ends. It replaces the id
-     * of the last notification, which allows a reconnect only for a short time.
+     * Sends an SSE event id that stays valid until the browser's session ends. The browser reconnects with the last id
+     * that it received, and the ids sent with notifications expire quickly.
      */
     void sendSessionId() {
         if (sentVisibleId && ids.ticket().isPresent() && isReady()) {

@@ -16,8 +16,8 @@ import java.util.TreeMap;
 /** All versions of a consortium's members and policies, from the founding version to the latest epoch. */
 public record ConsortiumHistory(Consortium founded, Epoch latest) {
     /**
-     * Verifies each amendment (signed update of the consortium) against the version before it, and returns the
-     * resulting history.
+     * Builds the history by applying the amendments in order. Each amendment is a signed update of the consortium
+     * document, and is verified against the version that it replaces.
      */
     public static ConsortiumHistory of(Consortium founded, List<Amendment> amendments, SignatureVerifier verifier) {
         Epoch epoch = Epoch.first(founded);
@@ -55,8 +55,8 @@ public record ConsortiumHistory(Consortium founded, Epoch latest) {
     }
 
     /**
-     * Returns the latest contact details that amendments have set. The key is an organization. The value is its service
-     * address and the keys that verify its access tokens.
+     * Returns each organization's latest contact details, as set by amendments to the consortium document. The details
+     * are the service's address and the public keys for its access tokens.
      */
     public Map<OrganizationId, Contact> contacts() {
         Map<OrganizationId, Contact> contacts = new TreeMap<>();

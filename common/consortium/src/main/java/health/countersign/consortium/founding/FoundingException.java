@@ -1,7 +1,7 @@
 package health.countersign.consortium.founding;
 
 /**
- * Thrown if a founding or amendment step cannot proceed with the given files. The message explains the reason to the
+ * Thrown if a consortium cannot be created or updated from the given files. The message explains the reason to the
  * user.
  */
 public final class FoundingException extends RuntimeException {

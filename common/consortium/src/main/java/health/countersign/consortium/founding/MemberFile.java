@@ -19,11 +19,10 @@ import java.util.Map;
 /**
  * The public details that an organization sends to the other founders of a consortium.
  *
- * @param service the address at which the other services reach this organization's service
- * @param tokenKeys the JSON Web Key Set that verifies the access tokens that this organization's service sends to the
- *     others
- * @param signature a signature over these details, made with the organization's approval key. It protects the address
- *     and the token keys, which are not part of the signed consortium document
+ * @param service the address at which other members reach this organization's service
+ * @param tokenKeys the JSON Web Key Set with which other members verify this service's access tokens
+ * @param signature a signature over these details, made with the organization's approval key. The signed consortium
+ *     document omits the address and the token keys, so they need this separate protection.
  */
 public record MemberFile(Organization organization, URI service, Object tokenKeys, Signature signature) {
     private static final String KIND = "member";
@@ -52,7 +51,7 @@ public record MemberFile(Organization organization, URI service, Object tokenKey
     /**
      * Parses the address of a service.
      *
-     * @throws IllegalArgumentException if the string is not an HTTP or HTTPS URL without query and fragment
+     * @throws IllegalArgumentException if the string is not an HTTP or HTTPS URL, or if it has a query or a fragment
      */
     public static URI parseAddress(String text) {
         if (!text.matches("https?://[^\\s/?#]+(/[^\\s?#]*)?")) {

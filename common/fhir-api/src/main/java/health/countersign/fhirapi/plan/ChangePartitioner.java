@@ -25,8 +25,8 @@ import java.util.stream.Collectors;
 public final class ChangePartitioner {
     public static final int MAX_ENTRIES = Content.MAX_ENTRIES;
     /**
-     * The maximum total size of a change's entries in bytes, so that they fit in one Kafka record together with their
-     * overhead.
+     * The maximum total size of a change's entries, in bytes. A change must fit in one Kafka record, and this limit
+     * leaves room for overhead.
      */
     private static final int MAX_BYTES = 500_000;
 
@@ -53,8 +53,8 @@ public final class ChangePartitioner {
     }
 
     /**
-     * Groups the entries by card and section. Sections keep their order: identity first, then medical data, then
-     * billing.
+     * Groups the entries by card and section. Within a card, the groups are sorted by section: identity first, then
+     * medical, then billing.
      */
     private Collection<List<Integer>> parts() {
         Comparator<PartitionKey> order =

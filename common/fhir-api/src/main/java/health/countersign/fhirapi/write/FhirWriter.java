@@ -39,8 +39,8 @@ public final class FhirWriter {
     private final InstantSource clock;
     private final ChangeOutcomeLookup outcomes;
     /**
-     * The changes whose outcome has already been sent to the client. Repeating the request for such a change counts as
-     * a new request.
+     * The changes whose outcome has already been sent to the client. If the client sends the same request again, it is
+     * treated as a new request and not as a retry.
      */
     private final Set<ChangeId> answered = new HashSet<>();
 
@@ -91,7 +91,7 @@ public final class FhirWriter {
      * idempotency keys is in use. The method does not wait for Kafka, so a client gets a timely response even while
      * Kafka is slow or unavailable.
      *
-     * @param group one change, or several changes to commit atomically; the last change identifies the group
+     * @param group one change, or several changes to commit atomically; the future returns the id of the last change
      * @param requestKeys the idempotency keys, each with the data to store under it
      * @param precondition runs on the database's writer thread and throws if the change must not be created
      */

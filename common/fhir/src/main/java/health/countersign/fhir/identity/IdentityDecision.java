@@ -77,18 +77,17 @@ public record IdentityDecision(IdentityGrade grade, List<IdentityReason> reasons
 
     /**
      * Returns whether the Patients are the same person, as confirmed by a {@code Patient.link} or a shared identifier.
-     * Name and birth date alone are not enough to choose a patient's card, because a large hospital often has different
-     * patients with the same name and birth date.
+     * In a large hospital, different patients often have the same name and birth date. Those two fields alone are
+     * therefore not enough to select a card.
      */
     public boolean isSameByIdentifier() {
         return isSame() && has(LINKED, IDENTIFIER_SHARED, FAMILY_IDENTIFIER_SHARED);
     }
 
     /**
-     * Returns whether the patient in an incoming message is similar enough to the stored patient with the same
-     * identifier. If so, the message can be added to that patient's record. One typing error or a placeholder name is
-     * tolerated, because the identifier already says which patient the sender means. A different family name is
-     * tolerated only if the birth date agrees.
+     * Returns whether an incoming message can be added to the record of the stored patient with the same identifier.
+     * The demographics must be similar enough. The identifier already shows which patient is meant, so one typing error
+     * or a placeholder name is tolerated. A different family name is tolerated only if the birth dates match.
      */
     public boolean confirmsAddressee() {
         return !contradicts()
@@ -99,9 +98,9 @@ public record IdentityDecision(IdentityGrade grade, List<IdentityReason> reasons
     }
 
     /**
-     * Returns whether an incoming message can be added to a stored patient's record when the matching identifier has no
-     * system. Such an identifier is weak evidence, because any organization could have assigned it. The full name, the
-     * family name or the birth date must therefore agree too.
+     * Returns whether an incoming message can be added to a stored patient's record. Use this method if the patient was
+     * found by an identifier without a FHIR {@code system}. Such an identifier is weak evidence, because any
+     * organization could have assigned it. The full name, the family name or the birth date must therefore agree too.
      */
     public boolean confirmsAddresseeByDemographics() {
         return confirmsAddressee()
@@ -121,9 +120,13 @@ public record IdentityDecision(IdentityGrade grade, List<IdentityReason> reasons
     }
 
     /**
-     * Returns whether the identifier that two Patients have in common is reliable enough to select the stored patient.
-     * Relatives can share an identifier such as an insurance number, so it is reliable only if the names agree too. A
-     * placeholder such as 000000000 is reliable only if both the names and the birth dates agree.
+     * Returns whether the Patients' matching identifier is reliable evidence that they are the same person. Two kinds
+     * of identifier need further evidence:
+     *
+     * <ul>
+     *   <li>For an identifier that relatives can share, such as an insurance number, the names must match.
+     *   <li>For a placeholder such as 000000000, the names and the birth dates must match.
+     * </ul>
      */
     boolean isSharedIdentifierReliable() {
         if (has(IDENTIFIER_SHARED) || !has(FAMILY_IDENTIFIER_SHARED, PLACEHOLDER_IDENTIFIER)) {
@@ -153,9 +156,9 @@ public record IdentityDecision(IdentityGrade grade, List<IdentityReason> reasons
     }
 
     /**
-     * Returns whether a shared identifier proves that the Patients are the same person. If relatives can share the
-     * identifier, the given names must agree too. The reason is that twins share a birth date, a family name and often
-     * an insurance number.
+     * Returns whether a matching identifier proves that the Patients are the same person. Twins have the same birth
+     * date and family name, and often the same insurance number. A family-wide identifier of this kind is therefore
+     * conclusive only if the given names match too.
      */
     private boolean isIdentifierConclusive() {
         boolean givenNameAgrees = has(NAME_AGREES, GIVEN_NAME_AGREES);

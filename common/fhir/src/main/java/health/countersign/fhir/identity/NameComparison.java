@@ -94,9 +94,8 @@ record NameComparison(List<PersonName> names, List<PersonName> otherNames, boole
     }
 
     /**
-     * Compares the given names of two people. The names count as different if the middle names conflict, because
-     * siblings can share a first name. A shared middle name alone is not a match, because siblings can share a middle
-     * name too.
+     * Compares the given names of two people. Siblings can share a first name or a middle name. A match therefore
+     * requires that the first names agree and that the middle names do not conflict.
      */
     private IdentityReason compareGivenNames(PersonName one, PersonName other) {
         if (hasOwnMiddleName(one, other) && hasOwnMiddleName(other, one)) {
@@ -126,9 +125,9 @@ record NameComparison(List<PersonName> names, List<PersonName> otherNames, boole
     }
 
     /**
-     * Returns whether the first given name of {@code name} appears in {@code other}. If it is only an initial, such as
-     * "J", it must match the first given name of {@code other}. A single letter would match the remaining words too
-     * easily by chance.
+     * Returns whether the first given name of {@code name} appears in {@code other}. An initial such as "J" could
+     * easily match a middle or family name by chance. An initial is therefore compared only with the first given name
+     * of {@code other}.
      */
     private static boolean occurs(PersonName name, PersonName other, BiPredicate<String, String> matches) {
         String first = name.given().get(0);

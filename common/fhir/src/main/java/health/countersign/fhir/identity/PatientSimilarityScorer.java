@@ -25,8 +25,8 @@ import org.apache.commons.text.similarity.JaroWinklerSimilarity;
  */
 public final class PatientSimilarityScorer {
     /**
-     * The minimum points for a possible match. Two Patients score exactly this if their full names agree and their
-     * birth dates differ by a typing error.
+     * The minimum score at which two Patients count as a possible match. For example, identical full names plus birth
+     * dates that differ by a typing error give exactly this score.
      */
     private static final int POSSIBLE_POINTS = 22;
     /** The minimum points for a probable match. The same full name plus the same birth date scores exactly this. */

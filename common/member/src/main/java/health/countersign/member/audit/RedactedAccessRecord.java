@@ -14,8 +14,8 @@ import java.util.Optional;
  */
 public record RedactedAccessRecord(long at, OrganizationId organization, Optional<String> purpose) {
     /**
-     * The purpose of use that the audit log records when an organization requests proof for a claim and states no
-     * purpose itself.
+     * The default purpose of use in the audit log when an organization fetches proof of treatment for an insurance
+     * claim.
      */
     private static final String CLAIM = "claim";
 

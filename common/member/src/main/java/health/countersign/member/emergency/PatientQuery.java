@@ -21,7 +21,8 @@ import java.util.stream.Stream;
 /**
  * A clinician's search for a patient's card by demographics, in an emergency.
  *
- * @param patient a FHIR Patient with only the elements that matching uses, because it is sent to other members
+ * @param patient the FHIR Patient to search for. Other members receive this resource, so it holds only the elements
+ *     needed for matching.
  */
 public record PatientQuery(JsonNode patient, String reason) {
     private static final int MAX_BODY_BYTES = 16_384;

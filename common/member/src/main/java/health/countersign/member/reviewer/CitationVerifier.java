@@ -15,17 +15,18 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Verifies the citations in a change. A citation discloses fields of another change, with Merkle proofs. Each proof is
- * checked against the content hash in the cited change's header. The cited change must be on the ledger, or precede the
- * citing change in Kafka.
+ * Verifies the citations in a change. A citation quotes selected fields of an earlier change and proves them with
+ * Merkle proofs. Each proof must match the content hash in the earlier change's header. The earlier change must either
+ * be committed, or be a known proposal that the citing change depends on.
  */
 record CitationVerifier(SqlSession session) {
 
     /**
-     * The result of verifying the citations in a change. A citation proves that another change contains an entry.
+     * The result of verifying the citations in a change. A citation quotes an entry from an earlier change, with proof
+     * that the quote is authentic.
      *
-     * @param entries the entries that the valid citations disclose
-     * @param findings the defects of the invalid citations
+     * @param entries the entries that the valid citations quote
+     * @param findings one error for each invalid citation
      */
     record VerificationResult(List<CitedEntry> entries, List<ReviewFinding> findings) {}
 
@@ -59,8 +60,8 @@ record CitationVerifier(SqlSession session) {
     }
 
     /**
-     * Returns the entries that a citation (a proof of selected fields) discloses. Entries whose type or id is not
-     * disclosed are ignored.
+     * Returns the card entries that a citation quotes. A citation reveals only selected fields, and an entry is
+     * returned only if both its type and its id are revealed.
      */
     private static List<CitedEntry> citedEntries(Citation citation) {
         return citation.opened().stream()

@@ -22,8 +22,8 @@ import java.util.Map;
  */
 final class DeferredReviewTracker {
     /**
-     * How long a review waits for a card's missing history. After this time the review proceeds, because the history
-     * may be lost everywhere and must not block the card.
+     * How long a review waits for the missing content of a card's earlier changes. That content may be permanently
+     * lost. The review therefore proceeds after this time, so that the card is not blocked forever.
      */
     static final Duration HISTORY_TIMEOUT = Duration.ofMinutes(10);
 
@@ -40,9 +40,9 @@ final class DeferredReviewTracker {
     }
 
     /**
-     * Returns whether the review of a change must wait for missing content. If only part of the card's history is
-     * missing, the review waits for at most {@link #HISTORY_TIMEOUT}. That time is counted per card, from the first
-     * call that finds the history incomplete.
+     * Returns whether the review of a change must wait for missing content. The review waits indefinitely for the
+     * card's Patient and for pending dependencies. For the rest of the card's history, it waits at most {@link
+     * #HISTORY_TIMEOUT}. This timeout starts when the card's history is first found to be incomplete.
      */
     synchronized boolean mustWait(Header header, ReviewReadiness readiness) {
         return switch (readiness) {

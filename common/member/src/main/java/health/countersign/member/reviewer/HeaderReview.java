@@ -37,11 +37,11 @@ record HeaderReview(EpochTransactionRules context, SqlSession session) {
     private static final Duration CLOCK_SKEW = Duration.ofMinutes(10);
 
     /**
-     * Returns the reasons to refuse a header, or an empty list if it is valid.
+     * Returns the reasons to refuse a change's header, or an empty list if the header is valid. The change's deadline
+     * is checked against both given times, and has to pass only one of the two checks.
      *
      * @param appended the time at which Kafka appended the proposal
-     * @param now this organization's current time. The change's deadline is accepted if it is valid relative to either
-     *     {@code appended} or {@code now}.
+     * @param now the current time on this organization's clock
      */
     List<ReviewFinding> review(Header header, Instant appended, Instant now) {
         List<ReviewFinding> findings = new ArrayList<>();
@@ -116,9 +116,9 @@ record HeaderReview(EpochTransactionRules context, SqlSession session) {
     }
 
     /**
-     * Returns whether a change is allowed to give the card the proposed new parties. They must all be consortium
-     * members. Between them, they must also have the roles needed to write the card's identity section, or nobody could
-     * ever change the parties again.
+     * Returns whether the change is allowed to replace the card's parties. All new parties must be consortium members.
+     * Together they must also have the roles needed to write the card's identity section. Parties are changed through
+     * that section, so without those roles they could never be changed again.
      */
     private boolean mayHandOver(Header header, Handover handover) {
         Epoch epoch = context.epoch();
@@ -128,8 +128,9 @@ record HeaderReview(EpochTransactionRules context, SqlSession session) {
     }
 
     /**
-     * Returns whether the change depends on an update of the card's parties that is still pending in the local
-     * database. If so, this organization is lagging: the change's author has already seen that update on the ledger.
+     * Returns whether the change depends on another change that replaces the card's parties and is still pending
+     * locally. The author has already seen that other change committed, so a true result means that this organization
+     * is lagging behind the ledger.
      */
     boolean followsHandover(Header header) {
         return header.requires().stream()
@@ -140,9 +141,9 @@ record HeaderReview(EpochTransactionRules context, SqlSession session) {
     }
 
     /**
-     * Returns whether a proposal is outdated, because the consortium or the card's parties changed after it was signed.
-     * That is not the author's fault, so reviewers send no refusal. They leave it to the validator to reject the
-     * proposal as outdated, and the author then resubmits it.
+     * Returns whether a proposal is outdated. This happens if the consortium or the card's parties changed after the
+     * proposal was signed. The author is not at fault, so reviewers send no refusal. Instead, the validator service
+     * rejects the proposal as outdated, and the author resubmits it.
      */
     boolean isOvertaken(Header header) {
         return context.epoch().invalidates(header)

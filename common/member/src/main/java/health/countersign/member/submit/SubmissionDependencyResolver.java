@@ -76,14 +76,15 @@ record SubmissionDependencyResolver(LocalMember self, SqlSession session, Stored
      * Returns the changes that the submission must list as its dependencies. They include:
      *
      * <ul>
-     *   <li>Changes that the caller names, or that the submission cites as proof. These are listed even if they are
-     *       already committed, because a reviewer's ledger node may not have them yet.
-     *   <li>Changes that wrote the targets of the submission's FHIR references. These are listed only while they are
-     *       uncommitted. Reviewers find them in Kafka, so a lagging ledger node does not matter.
+     *   <li>Changes that the caller names or that the submission cites as proof. A reviewer's ledger node may lag, so
+     *       even committed changes are listed.
+     *   <li>Uncommitted changes that wrote the targets of FHIR references. Committed changes are omitted here, because
+     *       reviewers get referenced resources from Kafka and not from the ledger.
      * </ul>
      *
-     * @param complete whether every FHIR reference into a section that this organization can read must resolve
-     * @throws DependencyPendingException if such a reference does not resolve
+     * @param complete whether to fail if a referenced resource is missing; applies only to sections that this
+     *     organization can read
+     * @throws DependencyPendingException if {@code complete} is true and a referenced resource is missing
      */
     Set<ChangeId> requires(boolean complete) {
         Set<ChangeId> needed = new HashSet<>();
@@ -104,10 +105,10 @@ record SubmissionDependencyResolver(LocalMember self, SqlSession session, Stored
     }
 
     /**
-     * Returns the organizations that are allowed to read the change by the patient's consent, in ascending order. The
-     * card's parties are not included.
+     * Returns the organizations that may read the change because a FHIR Consent permits it. The list is sorted and
+     * excludes the card's parties.
      *
-     * @param requires an output parameter, to which the changes that wrote those Consents are added
+     * @param requires the change's dependencies; this method adds the change that stored each applicable Consent
      */
     List<OrganizationId> readers(Epoch epoch, Parties parties, Instant now, Set<ChangeId> requires) {
         ConsentAccessEvaluator consents = new ConsentAccessEvaluator(self, session, submission.card());
@@ -137,9 +138,9 @@ record SubmissionDependencyResolver(LocalMember self, SqlSession session, Stored
     }
 
     /**
-     * Returns whether the target of a FHIR reference must exist. This is required only if this organization can read
-     * the section that would hold the target. In the identity section, it is required only for Patients, and not for
-     * other types such as Practitioner.
+     * Returns whether the target of a FHIR reference must exist on the card. The target is allowed to be missing if
+     * this organization cannot read the target's section. Directory resources such as Practitioner are also allowed to
+     * be missing.
      */
     private boolean mustResolve(FhirReference reference) {
         if (reference.type().isEmpty()) {
@@ -155,8 +156,8 @@ record SubmissionDependencyResolver(LocalMember self, SqlSession session, Stored
     }
 
     /**
-     * Rejects a submission if its {@code bases} field lists an item that the submission does not modify. That field
-     * states which version of each modified item the author last saw.
+     * Checks that the submission modifies every item in its {@code bases} field. The field maps each modified item,
+     * such as a resource, to the version that the author last saw.
      */
     void requireBasesTouched(Set<String> facts) {
         Set<String> touched = new HashSet<>(facts);
@@ -200,9 +201,9 @@ record SubmissionDependencyResolver(LocalMember self, SqlSession session, Stored
     }
 
     /**
-     * Prevents a change from accidentally overwriting another organization's entry. This could happen because two
-     * hospitals can independently assign the same id to different entries. To overwrite such an entry on purpose, the
-     * submission must name the entry's current version in {@code bases}.
+     * Prevents a change from accidentally overwriting another organization's entry. Two hospitals can independently
+     * assign the same id to different entries. A submission must therefore confirm the overwrite by listing the entry's
+     * current version in its {@code bases} field.
      */
     private void requireSeen(SectionKeys keys) {
         List<Version> unseen = IntStream.range(0, submission.entries().size())
@@ -226,8 +227,8 @@ record SubmissionDependencyResolver(LocalMember self, SqlSession session, Stored
     }
 
     /**
-     * Returns the author of a change. Falls back to the committed changes, because the proposal may be unknown if
-     * Kafka's data was lost.
+     * Returns the author of a change. If Kafka lost data, the change may be missing from the table of proposals. The
+     * author is then read from the table of committed changes.
      */
     private OrganizationId authorOf(ChangeId change) {
         return new ProposalTable(session)

@@ -69,8 +69,8 @@ public final class SubmissionRequestParser {
     }
 
     /**
-     * Parses the request body as the change that creates a card. Without {@code parties}, the card gets the default
-     * parties.
+     * Parses the request body as the change that creates a card. If the body has no {@code parties} field, the card is
+     * shared by all founding members of the consortium.
      */
     public Submission opening(CardId card) {
         Parties parties = tree("parties")
@@ -202,8 +202,8 @@ public final class SubmissionRequestParser {
     }
 
     /**
-     * Returns whether the change is resubmitted automatically until it is approved or rejected. The default is true,
-     * unless the caller sets a deadline.
+     * Returns whether the service should resubmit the change automatically, for example if it expires before it is
+     * approved. The default is true for a request without a deadline, and false otherwise.
      */
     public boolean repeat() {
         Object repeat = tree("repeat").orElse(!fields.containsKey("deadlineSeconds"));

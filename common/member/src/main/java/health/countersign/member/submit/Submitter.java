@@ -65,8 +65,8 @@ public final class Submitter {
     }
 
     /**
-     * Submits a change. The future succeeds when the event log has the proposal. Under overload, the change is rejected
-     * before it is signed.
+     * Submits a change. The future succeeds once the signed proposal has been written to Kafka. Under overload, the
+     * change is rejected before it is signed.
      *
      * @param inTransaction further writes to make in the transaction that stores the signed proposal
      */
@@ -98,8 +98,9 @@ public final class Submitter {
     }
 
     /**
-     * Submits changes with low priority, for a caller that waits for the outcome anyway. Under overload, signing is
-     * delayed. The future succeeds when the proposals are signed and stored; they reach Kafka later.
+     * Submits changes with low priority. If the service is overloaded, the changes wait instead of being rejected
+     * immediately. This suits callers that wait for the commit anyway. The future succeeds when the proposals are
+     * signed and stored; they reach Kafka later.
      *
      * @param group one change, or several that are committed together. The future and the callback {@code
      *     inTransaction} receive only the last change of the group.
@@ -192,9 +193,9 @@ public final class Submitter {
     }
 
     /**
-     * Signs a group of changes. If the changes depend on data that has not arrived yet, signing is retried after each
-     * update to the card. After the timeout, FHIR references that are still unresolved are assumed to point outside the
-     * card.
+     * Signs a group of changes. The changes may need data that this organization has not received yet, such as a
+     * referenced resource. Signing is then retried whenever the card is updated. After the timeout, any unresolved FHIR
+     * reference is treated as a reference to a resource outside the card.
      */
     private Future<List<OutboxRecord>> sign(
             List<Submission> group,

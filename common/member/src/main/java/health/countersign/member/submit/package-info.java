@@ -1,5 +1,5 @@
 /**
- * Proposes changes: determines what a change touches and requires, encrypts and signs it, stores the signed bytes, and
- * appends exactly those bytes to the event log.
+ * Submits changes for review. This package determines a change's touches and dependencies, and then encrypts and signs
+ * the change. It stores the signed bytes and publishes exactly those bytes to Kafka.
  */
 package health.countersign.member.submit;

@@ -20,8 +20,8 @@ import java.util.Optional;
 
 /**
  * Builds the data needed to verify a card: its committed changes, their positions on the ledger, and the content that
- * this organization can read. Content is given as salted Merkle leaves, as in packs. Anybody can hash them and compare
- * the result with the hash in the signed header.
+ * this organization can read. As in a pack, each change's content is given as the salted leaves of a Merkle tree. A
+ * verifier can recompute the content hash from the leaves and compare it with the hash in the change's signed header.
  */
 public record CardProofBuilder(LocalMember self, SqlSession session) {
     private static final int MAX_PAGE_SIZE = 1_000;
@@ -51,8 +51,8 @@ public record CardProofBuilder(LocalMember self, SqlSession session) {
     /**
      * A change with the content that is needed to verify it.
      *
-     * @param leaves Merkle leaves as pairs of salt and value, seven for each entry; empty if this organization cannot
-     *     read the change
+     * @param leaves the content as Merkle tree leaves, or empty if this organization cannot read the change. Each leaf
+     *     is a salt and a value. A resource has one leaf for its whole content and six for selected fields.
      */
     public record DisclosedChange(TransactionRef place, ArrayNode leaves) {
         public ObjectNode tree() {

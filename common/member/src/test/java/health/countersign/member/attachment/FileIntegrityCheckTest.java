@@ -21,8 +21,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Tests the integrity check of attachment files. The result {@link State#UNREADABLE} makes the reviewer refuse the
- * change. The check must therefore return it only if the author supplied a bad file.
+ * Tests the integrity check of attachment files. A reviewer refuses a change if an attachment is {@link
+ * State#UNREADABLE}. The check must therefore report this state only if the change's author supplied a bad file.
  */
 @ExtendWith(VertxExtension.class)
 class FileIntegrityCheckTest {

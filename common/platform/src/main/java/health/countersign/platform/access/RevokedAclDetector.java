@@ -36,9 +36,9 @@ public final class RevokedAclDetector {
     }
 
     /**
-     * Returns whether an ACL is on the topic for consortium amendments and grants neither Read nor Write. Older
-     * Countersign releases did not use that topic, but already granted Describe on it. Such an ACL is therefore no
-     * evidence that Read or Write was ever granted.
+     * Returns whether an ACL merely reserves the Kafka topic for consortium amendments, without granting Read or Write.
+     * Older Countersign releases granted Describe on this topic before it came into use. Such an ACL does not show that
+     * anyone ever had Read or Write access.
      */
     private static boolean isReservation(AclBinding binding) {
         AclOperation operation = binding.entry().operation();
@@ -55,23 +55,23 @@ public final class RevokedAclDetector {
     }
 
     /**
-     * Returns the organizations that were consortium members when the ACLs were last applied. They are recognized by
-     * their write access to the Kafka topic for amendments.
+     * Returns the organizations that have write access to the Kafka topic for consortium amendments. These
+     * organizations were the consortium's members when the ACLs were last applied.
      */
     public Set<String> members() {
         return amendmentWriters;
     }
 
     /**
-     * Returns whether a missing ACL was revoked by an operator, as opposed to never granted. All principals get their
-     * ACLs at the same time, so a gap among the existing ACLs indicates a revocation. The ACL counts as revoked in
-     * either of these cases:
+     * Returns whether a missing ACL was revoked by an operator, as opposed to never granted. ACLs are granted to all
+     * principals at once, so the ACL counts as revoked in either of these cases:
      *
      * <ul>
      *   <li>Its principal has no ACLs at all, but other principals do.
-     *   <li>Other ACLs exist for the same resource, or for another organization's equivalent resource. This is never
-     *       true for a topic that is new in this release.
+     *   <li>Other ACLs exist for the same resource, or for another organization's equivalent resource.
      * </ul>
+     *
+     * <p>A topic that is new in this release has no ACLs yet, so the second case does not apply to it.
      */
     boolean wasRevoked(AclBinding missing) {
         return !principals.isEmpty()

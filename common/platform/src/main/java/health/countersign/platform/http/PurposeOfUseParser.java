@@ -7,8 +7,8 @@ import java.util.Set;
 /** Parses the {@code X-Purpose-Of-Use} header, which states why a caller reads a patient's data. */
 public final class PurposeOfUseParser {
     /**
-     * The code that is shown to others instead of a free-text purpose of use (the caller's reason for reading patient
-     * data).
+     * The code that replaces a caller's free-text reason for reading patient data when the reason is shown to other
+     * people.
      */
     private static final String OTHER = "other";
 

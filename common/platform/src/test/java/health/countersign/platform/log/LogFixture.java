@@ -41,7 +41,8 @@ final class LogFixture implements AutoCloseable {
     /**
      * Starts the broker.
      *
-     * @param shareClients whether the log shares its Kafka clients with another service that consumes all topics
+     * @param shareClients whether to simulate a second service in the same process. That service consumes all topics
+     *     and shares Kafka clients with the event log under test.
      */
     LogFixture(Path directory, boolean shareClients) {
         broker = EmbeddedBroker.start(BrokerSettings.in(directory));

@@ -11,8 +11,8 @@ public record EntryFieldPaths(FieldPath patient, FieldPath encounter, FieldPath 
                     .collect(Collectors.toUnmodifiableMap(cells -> cells[0], cells -> of(cells, 1)));
 
     /**
-     * Parses the paths of the patient, encounter, code and time from a row of a resource type table. They are in four
-     * consecutive cells, starting at index {@code first}.
+     * Parses four consecutive table cells, starting at index {@code first}. The cells hold the paths to a resource
+     * type's patient, encounter, code and time fields.
      */
     static EntryFieldPaths of(String[] cells, int first) {
         return new EntryFieldPaths(
@@ -23,9 +23,9 @@ public record EntryFieldPaths(FieldPath patient, FieldPath encounter, FieldPath 
     }
 
     /**
-     * Returns the paths of a resource type's patient, encounter, code and time, as defined by version 1 of the change
-     * content format. That format hashes these four fields separately, so that each can be proven authentic without
-     * revealing the others.
+     * Returns the paths to the patient, encounter, code and time fields of a resource type. Version 1 of the format for
+     * change content defines these paths. The four fields are hashed separately, so that each field can be disclosed
+     * and verified on its own.
      *
      * @throws ResourceSectionTable.UnsupportedTypeException if version 1 does not support the type
      */

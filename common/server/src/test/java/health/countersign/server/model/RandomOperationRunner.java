@@ -49,8 +49,8 @@ record RandomOperationRunner(Random random, ReadAccessReferenceModel model, Cons
             "Omar", PERSON.formatted("male", "1994-10-02", "Brekke"));
 
     /**
-     * Creates three cards for one patient and two for another. Later operations can link each card to the next one.
-     * This includes one wrong link, between cards of different patients.
+     * Creates three cards for one patient and two for another. Later operations can link each card to the next one. A
+     * link between the third and fourth cards would wrongly join the two patients.
      */
     void register() {
         for (String person : List.of("Ines", "Ines", "Ines", "Omar", "Omar")) {
@@ -131,9 +131,9 @@ record RandomOperationRunner(Random random, ReadAccessReferenceModel model, Cons
     }
 
     /**
-     * Grants emergency access to an organization that is not a party of the card. In this test, reviews use a fixed
-     * clock, but key requests use the real one. The access period is extended so that it includes the current time on
-     * both clocks.
+     * Grants emergency access to an organization that is not a party of the card. The grant starts at the test's fixed
+     * time, but requests for decryption keys are checked against the real clock. The grant's end is therefore moved far
+     * into the future.
      */
     private String openInEmergency(Card card) {
         String reader = outsider(card);

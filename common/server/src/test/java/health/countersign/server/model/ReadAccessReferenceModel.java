@@ -52,8 +52,8 @@ final class ReadAccessReferenceModel {
         }
 
         /**
-         * Returns whether the link is in effect. A link to an erased card never is. Otherwise one organization must
-         * have declared the link, or two if the cards belong to different patients.
+         * Returns whether the link is in effect. Cards of the same patient are linked once one organization declares
+         * the link. Cards of different patients need two organizations. Erasing either card ends the link.
          */
         boolean isEffective() {
             return !one.erased && !other.erased && statedBy.size() >= (one.person.equals(other.person) ? 1 : 2);
@@ -88,8 +88,8 @@ final class ReadAccessReferenceModel {
     }
 
     /**
-     * Returns the cards that were ever linked to this card. An organization with outdated data may still treat them as
-     * one record.
+     * Returns the cards that are or once were linked to this card. An organization that missed the removal of a link
+     * may still treat these cards as one patient record.
      */
     Set<Card> everLinked(Card card) {
         return reachable(card, link -> link.wasEffective);

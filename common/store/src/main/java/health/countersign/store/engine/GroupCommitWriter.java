@@ -81,8 +81,8 @@ public final class GroupCommitWriter implements AutoCloseable {
         }
 
         /**
-         * Rolls back to the savepoint. Some failures, such as a full disk, abort the whole transaction; the original
-         * failure is then reported.
+         * Rolls back to the savepoint after a failed write. Some failures, such as a full disk, abort the whole
+         * transaction, so the rollback fails too. This method then throws the write's original exception.
          */
         private static void rollBackToSavepoint(SqlSession session, RuntimeException cause) {
             try {
@@ -111,8 +111,8 @@ public final class GroupCommitWriter implements AutoCloseable {
     private final Thread thread;
     private volatile boolean awaitingUrgent;
     /**
-     * How many milliseconds the writer can wait before it must commit the open transaction. Until then, its writes are
-     * durable but invisible to readers. The value is 0 if readers already see all writes.
+     * The milliseconds left until the open transaction must be committed, or 0 if no writes await a commit. Uncommitted
+     * writes are already durable in the journal file, but readers cannot see them.
      */
     private volatile long invisibleMillis;
 
@@ -212,8 +212,8 @@ public final class GroupCommitWriter implements AutoCloseable {
     }
 
     /**
-     * Waits for the next queued task. Stops waiting and returns empty when it is time to commit earlier writes, so that
-     * readers can see them.
+     * Waits for the next queued task. Returns empty if the open transaction becomes due for commit first. Readers
+     * cannot see that transaction's writes until it is committed.
      */
     private Optional<Work<?>> awaitWork() {
         try {
@@ -242,8 +242,8 @@ public final class GroupCommitWriter implements AutoCloseable {
     }
 
     /**
-     * Waits until the given {@link System#nanoTime} value, so that more writes can join the next commit. After an idle
-     * period, that time has already passed and the method returns immediately.
+     * Waits until the given {@link System#nanoTime} value, so that more writes can join the next commit. If the writer
+     * has been idle, that time is already in the past, so the write is not delayed.
      */
     private void gather(long until) {
         long left = until - System.nanoTime();
@@ -305,8 +305,8 @@ public final class GroupCommitWriter implements AutoCloseable {
     }
 
     /**
-     * Begins the transaction for a group of writes. If acquiring the database's write lock fails, this method also
-     * fails all queued writes. This saves each of them from waiting for its own lock timeout.
+     * Begins the transaction for a group of writes. If the database's write lock is unavailable, all queued writes fail
+     * immediately, instead of timing out on the same lock one after another.
      */
     private boolean begin(SqlSession session) {
         try {

@@ -16,12 +16,11 @@ import java.util.zip.CRC32C;
 import org.apache.commons.io.function.Uncheck;
 
 /**
- * A file that records the SQL statements executed since the last commit. Appending is cheaper than a commit, which
- * writes every modified page. Only the owner of the store's single write transaction may use the file.
+ * A file that makes SQL statements durable between database commits. Appending to the file is cheaper than a commit,
+ * which writes every modified page. Only the owner of the store's single write transaction may use the file.
  *
- * <p>Groups of statements are stored consecutively from the start of the file. Each is tagged with the sequence number
- * of the preceding commit. After the next commit, old groups stay in the file until they are overwritten. They are
- * ignored because their tag is outdated.
+ * <p>Statements are appended in groups, and each group is tagged with the number of the latest commit. After a commit,
+ * writing restarts at the beginning of the file. Leftover groups have an older commit number and are ignored.
  */
 final class WriteJournal implements AutoCloseable {
     /** One statement that modified data. */
@@ -55,8 +54,8 @@ final class WriteJournal implements AutoCloseable {
     }
 
     /**
-     * Reads the groups of statements that were journaled after the given commit, in order. The next append continues
-     * after them.
+     * Reads the groups of SQL statements that were journaled after the given commit, in order. Also moves the write
+     * position to the end of the last group read.
      */
     List<List<Write>> readAfter(long commit) throws IOException {
         List<List<Write>> groups = new ArrayList<>();
@@ -89,8 +88,8 @@ final class WriteJournal implements AutoCloseable {
     }
 
     /**
-     * Removes data that earlier transactions left in the journal file. The file is truncated after the last statement
-     * of the current transaction.
+     * Truncates the journal file so that it holds only the current transaction's statements. This removes leftover data
+     * from earlier transactions.
      */
     void truncateStale() throws IOException {
         file.truncate(end);
@@ -112,8 +111,8 @@ final class WriteJournal implements AutoCloseable {
     }
 
     /**
-     * Reads the next group of statements from the journal file, at the offset in the field {@code end}. Returns null if
-     * the group is incomplete or is tagged with a different commit number.
+     * Reads the next group of SQL statements from the journal file. Returns null if the group is incomplete or its
+     * stored commit number differs from {@code commit}.
      */
     private byte[] read(long commit) throws IOException {
         ByteBuffer header = ByteBuffer.allocate(HEADER_BYTES);

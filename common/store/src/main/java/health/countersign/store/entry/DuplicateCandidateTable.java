@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Stores the pairs of cards whose Patients may describe the same person. Callers must filter out the pairs that are
- * already linked or that a user has declared different, because the table does not record this.
+ * Stores the pairs of cards whose Patients may describe the same person. The table does not record whether a pair has
+ * since been linked or marked as two different people. Callers must filter out such pairs.
  */
 public record DuplicateCandidateTable(SqlSession session) {
     private static final double PERCENT = 100;

@@ -10,8 +10,8 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * The linked cards of one patient, which are shown as one record, and all links that start or end at them. It reflects
- * one snapshot of the store.
+ * A group of linked cards that are shown as one patient record. The group also holds every link to or from these cards.
+ * All data comes from one database snapshot.
  */
 public final class LinkedCardGroup {
     private final ResourceRepository resources;
@@ -32,10 +32,9 @@ public final class LinkedCardGroup {
     }
 
     /**
-     * Returns the linked cards to which a consent, a change of parties or an erasure for this patient applies. These
-     * are normally the same as {@link #cards}. However, an earlier release allowed links between cards with conflicting
-     * demographics. A card that is connected only by such a link is still displayed in the patient's record, but is not
-     * returned here.
+     * Returns the patient's linked cards, leaving out any card that is connected only by a disputed link. A link is
+     * disputed if an earlier release allowed it despite conflicting demographics. The patient's record still displays
+     * all of {@link #cards}. Consents, changes of parties and erasures apply only to the cards returned here.
      */
     public SortedSet<CardId> undisputed() {
         SortedSet<CardId> reached = new TreeSet<>(Set.of(start));
@@ -71,8 +70,8 @@ public final class LinkedCardGroup {
     }
 
     /**
-     * Returns whether this organization no longer receives the given card's changes. If so, the local copy may be
-     * outdated: the card may since have been linked to this patient's cards.
+     * Returns whether this organization has stopped receiving the given card's changes. If so, the local copy of the
+     * card may lack recent links to other cards.
      */
     private boolean isOutdated(CardId card) {
         return new PartialCardTable(resources.session())
@@ -82,7 +81,8 @@ public final class LinkedCardGroup {
     }
 
     /**
-     * Returns true if the given card is neither linked to this patient's cards nor declared to belong to someone else.
+     * Returns true if nobody has decided yet whether the given card belongs to this patient. Linking the card decides
+     * the question, and so does declaring that the card belongs to someone else.
      */
     public boolean isUndecidedAbout(CardId other) {
         if (cards.contains(other)) {

@@ -60,7 +60,8 @@ public final class ErasedDataRegistry {
     }
 
     /**
-     * Stores the hashes of an erased entry, so that it is recognized if it is submitted again. Not for Patient entries.
+     * Stores the hashes of an erased entry, so that it is recognized if it is submitted again. For a Patient, use
+     * {@link #addPatient} instead.
      */
     public void addEntry(CardId card, JsonNode resource) {
         if (describesPatient(resource)) {
@@ -86,8 +87,8 @@ public final class ErasedDataRegistry {
     }
 
     /**
-     * Returns the given patient's cards from which data has been erased. The patient is recognized by demographics or
-     * by resource id.
+     * Returns this patient's fully or partly erased cards. The lookup matches on the Patient's demographics or resource
+     * id.
      */
     public Set<CardId> cardsOfPerson(JsonNode patient) {
         Set<CardId> byTraits =

@@ -18,8 +18,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Stores the valid changes on the ledger, the ledger transactions that were applied, and the protocol violations found
- * in them.
+ * Stores this organization's local view of the ledger: the processed transactions, their valid changes and any protocol
+ * violations.
  */
 public record CommittedChangeTable(SqlSession session) {
     private static final String SELECT = "SELECT evidence, lane, seq, transaction_id, height, place FROM changes ";
@@ -64,7 +64,8 @@ public record CommittedChangeTable(SqlSession session) {
     /**
      * Returns the sequence number for a card's next change. Changes are numbered separately for each card.
      *
-     * @param seq a position in the card's lane; changes in later ledger transactions are ignored
+     * @param seq the position of a ledger transaction in the card's lane; only changes up to and including that
+     *     transaction are counted
      */
     public CardSequenceNumber nextSequenceNumber(CardId card, long seq) {
         return session.one(
@@ -133,8 +134,8 @@ public record CommittedChangeTable(SqlSession session) {
     }
 
     /**
-     * Returns the next applied transactions of a lane after the given one, in order. The genesis transaction is never
-     * included.
+     * Returns the ids of a lane's stored transactions that follow the transaction {@code after}, in order. The
+     * transaction that created the lane is never included.
      */
     public List<String> transactionsAfter(int lane, String after, int limit) {
         return session.list(
@@ -153,8 +154,8 @@ public record CommittedChangeTable(SqlSession session) {
     }
 
     /**
-     * Returns the time at which this organization applied a ledger transaction to its database. Returns empty if an
-     * earlier release applied it.
+     * Returns the time at which this organization applied a ledger transaction to its database. Earlier releases did
+     * not record this time, so the result is empty for transactions that they applied.
      */
     public Optional<Instant> appliedAt(String transaction) {
         return session.one(

@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Stores idempotency keys, so that a retried or concurrent request returns the original change. A key is written in the
- * same transaction as the signed change, on the store's writer.
+ * Stores idempotency keys, so that a retried or concurrent request returns the original change. The database's writer
+ * thread stores each key in the same transaction as the signed change.
  */
 public record IdempotencyKeyTable(SqlSession session) {
     private static final Duration RETENTION = Duration.ofDays(3);

@@ -15,8 +15,8 @@ import org.junit.jupiter.api.io.TempDir;
 class ErasableTablesTest {
 
     /**
-     * The tables that an erasure leaves unchanged. They hold only ids, headers, signatures, codes and times. The
-     * exception is the legacy audit table, which is listed because it is never modified.
+     * The tables that an erasure leaves unchanged. One is the legacy audit table, which is never modified. All other
+     * listed tables hold only ids, headers, signatures, codes and times.
      */
     private static final Set<String> WITHOUT_CONTENT = Set.of(
             Migrations.HISTORY,

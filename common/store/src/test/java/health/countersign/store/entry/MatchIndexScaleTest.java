@@ -52,8 +52,8 @@ class MatchIndexScaleTest {
     }
 
     /**
-     * Adds only the Patients' lookup keys to the index. The Patients are not stored, because the keys alone decide
-     * which ones a lookup compares.
+     * Adds the Patients' lookup keys to the index, without storing the Patient resources. This is enough for the test,
+     * because a lookup selects its candidates by key alone.
      */
     private static void addKeys(PatientSimilarityIndex index, List<JsonNode> patients) {
         for (int number = 0; number < patients.size(); number++) {

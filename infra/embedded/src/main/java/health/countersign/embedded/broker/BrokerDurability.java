@@ -2,7 +2,7 @@ package health.countersign.embedded.broker;
 
 /**
  * Selects the kind of failure that an acknowledged Kafka record must survive. The embedded broker has no replicas, so
- * this depends on how often it syncs to disk.
+ * durability depends on how often the broker syncs to disk.
  */
 public enum BrokerDurability {
     /**

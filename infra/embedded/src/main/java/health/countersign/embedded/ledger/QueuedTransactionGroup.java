@@ -19,9 +19,7 @@ record QueuedTransactionGroup(List<PendingTransaction> parts, boolean verified) 
         return new QueuedTransactionGroup(List.of(new PendingTransaction(tx)), true);
     }
 
-    /**
-     * Creates a queue entry from a whole block of unverified transactions, as if another ledger node had proposed it.
-     */
+    /** Creates a group of unverified transactions. The group simulates a block proposed by another ledger node. */
     static QueuedTransactionGroup ofBlock(List<Transaction> block) {
         return new QueuedTransactionGroup(
                 block.stream().map(PendingTransaction::new).toList(), false);

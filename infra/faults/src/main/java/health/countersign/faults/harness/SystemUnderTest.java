@@ -153,7 +153,10 @@ public final class SystemUnderTest implements AutoCloseable {
         return lost;
     }
 
-    /** Returns the size-limited disks that a test can fill. One organization's service and validator write to them. */
+    /**
+     * Returns the size-limited disks used by one organization's service and validator. A test can fill them to simulate
+     * a full disk.
+     */
     List<FillableTmpfs> disks() {
         return disks;
     }

@@ -9,9 +9,10 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * Checks that a card still accepts changes after a data loss (invariant I11). The test bases every update on the
- * current version, so each change sent after the loss should be committed. The only acceptable failure is a version
- * conflict with a committed change. Such a conflict can occur because services resubmit earlier changes automatically.
+ * Checks that a card still accepts changes after a data loss (invariant I11). The test always updates the current
+ * version of an entry, so its changes should be committed. However, services automatically resubmit older changes,
+ * which may update the same entry first. A version conflict with a committed change is therefore the only tolerated
+ * failure.
  */
 record PostLossLivenessInvariant(String loss, String card) {
     /**

@@ -37,9 +37,9 @@ class FaultCommandFileTest {
     }
 
     /**
-     * Checks that an old acknowledgment does not count when the same command is sent again. Suppose a test sends "no
-     * fault", "crash" and "no fault". If the first acknowledgment still counted, the test would continue while the
-     * program might be about to crash.
+     * Checks that an old acknowledgment does not count when the same command is sent again. Suppose a test sends the
+     * commands "no fault", "crash" and "no fault" to a program. If the program has acknowledged only the first command,
+     * it may still crash. The test must therefore wait for a new acknowledgment.
      */
     @Test
     void repeatedCommandNeedsNewAcknowledgment() {

@@ -5,8 +5,8 @@ import health.countersign.domain.EndorsedChange;
 import health.countersign.domain.Proposal;
 
 /**
- * A simulated attack that puts a change into a batch on a lane that the change's card does not belong to. Only the
- * card's own lane tracks its versions, so any other lane would miss conflicting changes.
+ * A simulated attack that tries to commit a change on the wrong lane. Each card belongs to one lane, and only that lane
+ * tracks the versions of the card's entries. On any other lane, version conflicts would go undetected.
  */
 final class WrongLaneAttack extends Attack {
 

@@ -69,8 +69,8 @@ public final class MemberClients implements AutoCloseable {
     }
 
     /**
-     * Fetches a citation: selected fields of a card entry, with Merkle proofs that they were committed. An organization
-     * that is not allowed to read the entry uses the citation to refer to it in an insurance claim.
+     * Fetches a citation: selected fields of a card entry, with Merkle proofs that they were committed. With a
+     * citation, an organization can support an insurance claim without having access to the full entry.
      */
     public Future<Response> citation(
             OrganizationId owner, OrganizationId caller, String card, String change, String entry) {

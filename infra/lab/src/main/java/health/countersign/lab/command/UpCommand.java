@@ -189,11 +189,11 @@ public final class UpCommand extends ConsoleCommand {
     }
 
     /**
-     * Returns an action that applies the first amendment to a new consortium's document. For an existing consortium the
-     * action does nothing, because an amended consortium cannot be rolled back to an earlier software release.
+     * Returns an action that enables the newer protocol features of a new consortium, by amending its consortium
+     * document. Amending rules out a downgrade to an earlier release, so the action does nothing for an existing
+     * consortium.
      *
-     * <p>Call this method before startup creates the consortium file. Once that file exists, the consortium no longer
-     * counts as new.
+     * <p>A consortium counts as new if its file does not exist yet. Call this method before startup creates that file.
      */
     private static Runnable amendmentStep(Console console, ConsortiumDirectoryLayout files) {
         if (Files.exists(files.consortium())) {
@@ -206,8 +206,8 @@ public final class UpCommand extends ConsoleCommand {
     }
 
     /**
-     * Returns the paths of the consortium's files. They are stored inside the cluster's directory, because a cluster
-     * hosts only one consortium.
+     * Returns the paths of the consortium's files when {@code --cluster} is used. A cluster hosts only one consortium,
+     * so the files have a fixed location in the cluster's directory.
      */
     private ConsortiumDirectoryLayout clusterFiles() {
         if (spec.commandLine().getParseResult().hasMatchedOption("--dir")) {

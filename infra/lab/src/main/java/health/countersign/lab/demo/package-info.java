@@ -1,6 +1,6 @@
 /**
- * The demo. It starts all components and submits complete patient records, each resource through the organization
- * responsible for it. It then runs the attacks, verifies the ledger in a new process, and reports all outcomes. Start
- * reading at {@code DemoRun}.
+ * The demo, whose entry point is {@code DemoRun}. It starts all components and loads complete patient records. Each
+ * resource is submitted by the responsible organization. The demo then runs simulated attacks, verifies the ledger in a
+ * new process, and reports the results.
  */
 package health.countersign.lab.demo;

@@ -125,7 +125,7 @@ class SeparateProgramsIT {
 
     /**
      * Returns the default consortium definition with stricter read access. Every section except identity is hidden from
-     * at least one member, so that the test can look for leaks from it.
+     * at least one member, so that the test can check whether the section's data leaks to that member.
      */
     private static FoundingAgreement restrictedAgreement() {
         FoundingAgreement defaults = FoundingAgreement.localExample();

@@ -63,8 +63,8 @@ final class HostileRecordProducer {
     }
 
     /**
-     * Resends every Kafka record of the topics that carry changes and batches: to its own partition, to every other
-     * partition, and to each of the other topics.
+     * Replays all Kafka records from the topics that carry changes and batches. Each record is sent to every partition
+     * of its original topic, and also to the other replayed topics.
      */
     void replayAll() {
         List<ConsumerRecord<byte[], byte[]>> existing = LogContents.records(

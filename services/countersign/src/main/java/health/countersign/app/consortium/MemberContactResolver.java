@@ -85,8 +85,8 @@ public final class MemberContactResolver {
     }
 
     /**
-     * Generates a new key for signing this organization's access tokens, and keeps the old key. Returns the
-     * organization's address together with the new public key.
+     * Generates a new key for signing this organization's access tokens. The old key is not deleted. Returns the
+     * organization's new contact details: the given service address and the new public key.
      */
     public Contact rotateTokenKey(String address) throws IOException {
         return new Contact(

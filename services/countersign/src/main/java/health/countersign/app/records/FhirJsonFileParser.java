@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Extracts the resources from the text of one file. The file may hold bundles of any type or single resources, also one
- * per line or in a JSON array.
+ * Extracts the FHIR resources from one file. The file can hold one JSON document, one document per line, or a JSON
+ * array of documents. Each document is a single resource or a Bundle of any type.
  */
 final class FhirJsonFileParser {
     private static final JsonFactory JSON = JsonFactory.builder()
@@ -82,9 +82,12 @@ final class FhirJsonFileParser {
     }
 
     /**
-     * Returns whether the file is NDJSON, with one JSON document per line. A multi-line file is NDJSON if its first
-     * line is a complete document. A file with an NDJSON extension is also NDJSON, unless the whole file is a single
-     * document.
+     * Returns whether the file is NDJSON. The file must have several lines and meet one of these conditions:
+     *
+     * <ul>
+     *   <li>The first line is a complete JSON document.
+     *   <li>The file has an NDJSON extension and does not parse as a single JSON document.
+     * </ul>
      */
     private boolean isNdjson(int begin) {
         int end = end(begin, false);

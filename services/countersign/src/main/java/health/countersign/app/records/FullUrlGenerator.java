@@ -37,8 +37,9 @@ final class FullUrlGenerator {
     }
 
     /**
-     * Returns a hash of all entries in a file. When a Patient has no id, this hash goes into its generated fullUrl. Two
-     * identical Patient resources therefore count as two people if they come from files with different contents.
+     * Returns a hash of all entries in a file. The hash becomes part of the fullUrl that is generated for a Patient
+     * without an id. Identical Patients from files with different contents thus get different URLs, and count as
+     * different people.
      */
     private String fileDigest(String name) {
         return fileDigests.computeIfAbsent(

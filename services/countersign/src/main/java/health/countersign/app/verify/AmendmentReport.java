@@ -12,8 +12,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The membership changes made by one amendment, which is a new version of the consortium agreement. Only amendments
- * that have taken effect on lane 0 are reported.
+ * The membership changes made by one amendment to the consortium agreement. Amendments take effect lane by lane, and
+ * are reported once they have taken effect on the first lane.
  *
  * @param version the consortium version that the amendment introduced
  * @param newKeys the existing members that rotated a key
@@ -31,8 +31,9 @@ public record AmendmentReport(
     }
 
     /**
-     * Returns one report of membership changes for each amendment to the consortium agreement, oldest first. The list
-     * ends at the given epoch.
+     * Returns one report for each amendment to the consortium agreement, oldest first.
+     *
+     * @param latest the last version of the agreement to include
      */
     public static List<AmendmentReport> upTo(Epoch latest) {
         List<Epoch> all = latest.all();

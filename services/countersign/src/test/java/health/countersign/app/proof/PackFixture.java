@@ -186,8 +186,8 @@ public final class PackFixture {
     // ---- lanes and packs ----
 
     /**
-     * Returns a lane's transactions, with one sealed batch for each given change. The changes are not validated, which
-     * simulates three dishonest members that seal anything.
+     * Returns a lane's transactions, with one sealed batch for each given change. Even invalid changes are sealed, as
+     * if the three sealing members were dishonest.
      */
     public List<Transaction> sealed(EndorsedChange... changes) {
         List<Transaction> chain = new ArrayList<>(List.of(members.genesis(LANE)));
@@ -198,8 +198,9 @@ public final class PackFixture {
     }
 
     /**
-     * Returns a sealed transaction that adds the given change to the lane. It also carries the refusals in {@code
-     * late}, which are refusals of changes in earlier batches.
+     * Returns a sealed transaction that adds the given change to the lane.
+     *
+     * @param late reviewers' refusals of changes in earlier batches, to be recorded in this transaction
      */
     Transaction next(List<Transaction> chain, EndorsedChange change, Refusal... late) {
         String head = chain.get(chain.size() - 1).id();

@@ -12,13 +12,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stores a cursor in a file, so that the process can resume reading there after a restart. This is only an
- * optimization: if the file is missing or belongs to another log, more of the log is read. Confined to one event loop.
+ * Saves the current Kafka read position to a file, so that the process can resume there after a restart. This is only
+ * an optimization. If the file is missing or was written for a different Kafka log, the process rereads more records.
+ * Confined to one event loop.
  */
 public final class RestartCheckpoint {
     /**
-     * The placeholder organization id under which the restart cursor is encoded. Encoding a cursor requires an
-     * organization, but this cursor belongs to the service itself.
+     * A dummy organization id. {@link CursorCodec} requires an organization for every cursor, but the restart cursor
+     * belongs to the notification service itself.
      */
     private static final OrganizationId OWNER = new OrganizationId("notification");
 

@@ -63,8 +63,8 @@ final class LogReplay implements LaneSequencerFeeder.Listener {
     }
 
     /**
-     * Advances the subscriber's position to where this replay has read, unless notifications are still queued for
-     * delivery.
+     * Advances the subscriber's position to the Kafka offsets that this replay has reached. Does nothing while
+     * notifications are still queued for delivery.
      */
     void advanceIfDrained(SubscriptionPosition position) {
         if (sequencers != null && entries.isEmpty()) {

@@ -46,9 +46,12 @@ public final class ChangeNotificationDeriver {
     private final Function<ChangeId, Optional<NotifiedStepTracker>> fallback;
     private final Map<ChangeId, NotifiedStepTracker> open = BoundedMap.fifo(MAX_OPEN);
     /**
-     * The state of the changes that are not tracked as pending, by change id. Finished changes are kept here, because
-     * late review responses can still arrive for them. So are changes that were submitted before the first Kafka record
-     * that was read.
+     * The state of two kinds of past changes, by change id:
+     *
+     * <ul>
+     *   <li>Finished changes, which can still receive late review responses.
+     *   <li>Changes that were submitted before the Kafka offset at which reading started.
+     * </ul>
      */
     private final Map<ChangeId, NotifiedStepTracker> past;
 
@@ -76,9 +79,9 @@ public final class ChangeNotificationDeriver {
     }
 
     /**
-     * Tells the cache that the Kafka topics are not being read from the beginning. The outcome of an old change may
-     * then be in the skipped records, and the change would look pending forever. To avoid this, the cache does not
-     * treat a change as pending if it is older than the first record read from the {@code outcomes} topic.
+     * Tells this cache that reading starts in the middle of the Kafka topics. A change whose outcome lies in the
+     * skipped records would look pending forever. The cache therefore assumes that a change has finished if it predates
+     * the first record read from the {@code outcomes} topic.
      */
     public void startMidLog() {
         startedMidLog = true;
@@ -98,8 +101,8 @@ public final class ChangeNotificationDeriver {
     }
 
     /**
-     * Returns the state that a change had at the given Kafka offsets. The change must have been submitted before those
-     * offsets.
+     * Returns the state that a change had just before the given Kafka offsets. Returns empty if the change is not
+     * cached or had not been submitted by then.
      */
     public Optional<NotifiedStepTracker> lifecycleBefore(ChangeId change, long[] from) {
         int proposals = LifecycleTopics.index(Topic.PROPOSALS);
@@ -139,7 +142,7 @@ public final class ChangeNotificationDeriver {
     /**
      * Updates the cached state with an event, and returns the notifications that the event produces.
      *
-     * @param frontier for each of the lane's topics, the offset that had been reached just before the event
+     * @param frontier the lane's read offset in each Kafka topic, just before this event
      */
     List<Notification> apply(VerifiedEvent verified, long[] frontier) {
         Event event = verified.event();

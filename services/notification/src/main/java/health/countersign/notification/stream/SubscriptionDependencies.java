@@ -60,9 +60,10 @@ public record SubscriptionDependencies(
     }
 
     /**
-     * Returns the start position for a cursor, {@value #NOW}, {@value #RECENT} or {@value #START}.
+     * Returns the position at which a subscription starts.
      *
-     * @throws InvalidCursorException if the string is none of these
+     * @param cursor an encoded cursor, or one of the keywords {@value #NOW}, {@value #RECENT} and {@value #START}
+     * @throws InvalidCursorException if the string is neither a valid cursor nor a keyword
      */
     SubscriptionPosition startPosition(OrganizationId subscriber, String cursor) {
         return switch (cursor) {

@@ -27,8 +27,9 @@ import java.util.Optional;
 import javax.net.ssl.SSLException;
 
 /**
- * Posts the deliveries of one subscription, with its own connection pool. It connects only to checked addresses and
- * follows no redirects. One timeout covers everything from the DNS lookup to the end of the response.
+ * HTTP client that posts the webhooks of one subscription. Each instance has its own connection pool. It connects only
+ * to IP addresses that {@link EndpointAddressFilter} allows, and follows no redirects. One timeout covers everything
+ * from the DNS lookup to the end of the response.
  */
 final class EndpointClient {
     /** The maximum number of concurrent deliveries per subscription. */
@@ -75,8 +76,9 @@ final class EndpointClient {
     }
 
     /**
-     * Connects to the checked addresses in turn. The host name is used for the Host header and certificate validation,
-     * and is not resolved again.
+     * Tries the given IP addresses in turn until a connection succeeds. The addresses have already passed {@link
+     * EndpointAddressFilter}, so the host name is not resolved again. The name is used only for the Host header and
+     * certificate validation.
      */
     private Future<HttpClientRequest> connect(URI url, List<InetAddress> addresses, Exchange exchange) {
         if (addresses.isEmpty() || exchange.isOver()) {

@@ -35,8 +35,9 @@ final class WebhookDeliveryWorker {
     private final EndpointClient client;
 
     /**
-     * The subscription commands (test, replay or resume) that have already been executed. This set keeps a command from
-     * running twice. A command is removed from the set once it has disappeared from the table that the replicas share.
+     * The subscription commands that this worker has already executed, such as test, replay or resume. An executed
+     * command stays in the replicas' shared table for a while, so this set keeps it from running twice. The set forgets
+     * a command once its row is deleted.
      */
     private final Set<String> executed = new HashSet<>();
 
@@ -93,8 +94,9 @@ final class WebhookDeliveryWorker {
     }
 
     /**
-     * Performs the periodic maintenance of the subscription. Disables it if the organization has left the consortium,
-     * and reopens failed streams. Also saves its cursor, which advances even when no notification matches the filter.
+     * Performs periodic maintenance. Disables the subscription if its organization has left the consortium, and reopens
+     * failed notification streams. Also saves the subscription's cursor, because the cursor advances even while all
+     * notifications are filtered out.
      */
     void check() {
         if (!shared.notifications().isMember(organization)) {

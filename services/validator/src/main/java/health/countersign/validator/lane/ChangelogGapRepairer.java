@@ -10,10 +10,9 @@ import java.util.OptionalLong;
 import java.util.stream.Stream;
 
 /**
- * Repairs inconsistencies in a lane's state store after it is restored from its Kafka changelog. They arise when the
- * brokers lose their last few seconds of data while the validator keeps writing. The changelog then has a gap: some
- * transactions are missing, but later ones are present. Organizations resend the lost messages. A consistent store is
- * left unchanged.
+ * Repairs a lane's state store after it is restored from a Kafka changelog that has a gap. A gap arises if the brokers
+ * lose their last few seconds of data while the validator keeps writing. This class only makes the store consistent
+ * again; the organizations resend the lost messages. A consistent store is left unchanged.
  */
 final class ChangelogGapRepairer {
     private final LaneStateMachine.Components components;
@@ -56,8 +55,8 @@ final class ChangelogGapRepairer {
     }
 
     /**
-     * Restores a lost pending change from its copy in the batch that awaits commit. The change is restored as approved,
-     * so that it cannot expire while the batch is being committed.
+     * Restores a change that is missing from the state store but is still part of the batch being committed. The change
+     * is marked as approved, so that it cannot expire before the commit finishes.
      */
     private void endorse(EndorsedChange drafted) {
         EventTimeAndPosition longAgo = new EventTimeAndPosition(Instant.EPOCH, 0);

@@ -6,15 +6,15 @@ import health.countersign.platform.settings.Default;
 import java.time.Duration;
 
 /**
- * Controls the timing and size of the validator's batches, and the frequency of ticks. A tick is a Kafka record that
- * advances a lane's clock. These settings never affect whether a change is accepted.
+ * Controls the timing and size of the validator's batches, and how often it checks idle lanes for expired proposals.
+ * These settings never affect whether a change is accepted.
  *
  * @param minInterval the minimum time between two batches of a lane; use {@link #REAL_LEDGER} for a real ledger
  * @param maxChanges the maximum number of changes in a batch, 1 to 500
- * @param tick the interval between ticks while a proposal is overdue by this machine's clock. No ticks are needed while
- *     review responses keep arriving.
- * @param idleTick the interval between ticks while no proposal seems overdue. They let proposals expire even if this
- *     machine's clock is wrong.
+ * @param tick the interval between expiry checks once the local clock shows that a proposal is overdue. These checks
+ *     are unnecessary while review responses keep arriving.
+ * @param idleTick the interval between expiry checks at other times. These checks let proposals expire even if the
+ *     local clock is wrong.
  */
 public record BatchPacingSettings(
         @Default("0ms") Duration minInterval,
@@ -22,7 +22,7 @@ public record BatchPacingSettings(
         @Default("1s") Duration tick,
         @Default("60s") Duration idleTick) {
     /**
-     * The minimum time between two batches for BigchainDB with Tendermint, which works best with few, large
+     * The value of {@code minInterval} to use with a real BigchainDB network. BigchainDB works best with few, large
      * transactions.
      */
     public static final Duration REAL_LEDGER = Duration.ofMillis(500);

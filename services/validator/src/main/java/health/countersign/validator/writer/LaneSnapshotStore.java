@@ -20,8 +20,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A local RocksDB copy of the verified lane state, up to the last commit reported to the event log. The process resumes
- * from it after a restart. If it is lost, the lanes are read again from their genesis. All methods block.
+ * Stores the verified state of each lane in a local RocksDB database, so that the validator can resume after a restart.
+ * The state covers only commits that were already reported to Kafka. If the database is lost, the validator rereads
+ * each lane from the start. All methods block.
  */
 final class LaneSnapshotStore implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LaneSnapshotStore.class);

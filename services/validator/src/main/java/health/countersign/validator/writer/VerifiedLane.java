@@ -29,8 +29,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One lane of the ledger, verified transaction by transaction. Only the transactions after the stored snapshot are held
- * in memory.
+ * Verifies one lane of the ledger, transaction by transaction, and tracks the resulting state. Older state is kept in a
+ * snapshot on disk. Only transactions newer than the snapshot are held in memory.
  */
 final class VerifiedLane {
     private static final Logger LOG = LoggerFactory.getLogger(VerifiedLane.class);
@@ -49,10 +49,10 @@ final class VerifiedLane {
     }
 
     /**
-     * Saves the lane's verified state to disk up to position {@code seq}, so that it need not be verified again after a
-     * restart. The commit at that position must already have been reported to Kafka.
+     * Saves the lane's state to disk, so that its transactions need not be verified again after a restart.
      *
-     * @param offset the Kafka offset of the event that reported this commit, or {@link LaneSnapshot#NO_OFFSET}
+     * @param seq the position of the last transaction to include; its commit event must already be in Kafka
+     * @param offset the Kafka offset of that commit event, or {@link LaneSnapshot#NO_OFFSET}
      */
     void persistUpTo(long seq, long offset) {
         List<LaneSnapshot.Step> persistable =
@@ -136,8 +136,8 @@ final class VerifiedLane {
     }
 
     /**
-     * Applies a transaction whose commit was already reported in Kafka, without verifying it again. The valid changes
-     * are taken from the given commit event. Returns the same events that originally reported the commit.
+     * Applies a transaction that was verified earlier, and returns its commit events again. Instead of repeating the
+     * verification, this method takes the list of valid changes from the Kafka event {@code reported}.
      */
     List<Event> replay(Transaction tx, BatchCommitted reported) {
         List<Proposal> changes = changes(tx, Set.copyOf(reported.changes()));

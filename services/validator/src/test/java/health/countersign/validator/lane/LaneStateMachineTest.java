@@ -62,8 +62,8 @@ class LaneStateMachineTest {
     }
 
     /**
-     * An earlier release may have stored as pending a change that the current release rejects immediately. Such a
-     * change must not block the lane.
+     * The current release immediately rejects a change that can never get enough approvals. An earlier release may have
+     * stored such a change as pending. The stored change must not block the lane.
      */
     @Test
     void anOpenChangeThatItsPartiesCannotEndorseIsRejectedWithTheNextAnswer() {
@@ -185,8 +185,8 @@ class LaneStateMachineTest {
     }
 
     /**
-     * Two changes modify the same resource, and one depends on the other. The dependency must be committed first,
-     * although it reached its quorum last.
+     * Changes A and B modify the same resource, and B depends on A. B gets its approvals first, but A must be committed
+     * without waiting for B.
      */
     @Test
     void aChangeIsNotParkedBehindOneThatNeedsIt() {

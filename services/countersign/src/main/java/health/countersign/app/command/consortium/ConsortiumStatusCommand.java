@@ -18,8 +18,8 @@ import java.util.TreeMap;
 import picocli.CommandLine.Command;
 
 /**
- * {@code countersign consortium status}: shows the consortium's members, its policies, and the proposed amendments to
- * them that still need signatures.
+ * {@code countersign consortium status}: shows the consortium's members and policies. It also lists proposed amendments
+ * that still need signatures.
  */
 @Command(
         name = "status",

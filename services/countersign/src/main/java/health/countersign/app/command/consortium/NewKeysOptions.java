@@ -43,9 +43,8 @@ final class NewKeysOptions {
     }
 
     /**
-     * Generates new keys for the organization and adds them to the consortium amendment that is being drafted. Every
-     * call generates fresh keys. Keys from earlier calls stay on disk, so that amendments drafted with them can still
-     * be signed.
+     * Generates fresh keys for the organization and adds them to a draft amendment of the consortium document.
+     * Previously generated keys stay on disk, so that earlier drafts can still be signed.
      */
     void addTo(
             AmendmentBuilder builder,

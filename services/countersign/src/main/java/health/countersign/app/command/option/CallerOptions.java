@@ -106,9 +106,9 @@ public final class CallerOptions {
     }
 
     /**
-     * Returns a supplier of access tokens for subscribing to change events. By default, the tokens are issued for the
-     * local notification service. If the user passed {@code --url}, that URL is assumed to point to one of the calling
-     * organization's own programs, and the tokens are issued for those programs.
+     * Returns a supplier of access tokens for subscribing to change events. By default, the tokens' audience is the
+     * local notification service. With {@code --url}, the audience is the calling organization's own services, because
+     * the URL is assumed to point to one of them.
      */
     public Supplier<String> streamToken() {
         return token(

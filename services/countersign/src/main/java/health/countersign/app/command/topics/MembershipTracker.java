@@ -26,9 +26,10 @@ final class MembershipTracker {
     private final Set<OrganizationId> mentioned = new HashSet<>();
 
     /**
-     * Creates a tracker that starts from a trusted epoch.
+     * Creates a tracker that starts from a known version of the consortium's membership.
      *
-     * @param baseline the epoch to start from. It is trusted even if Kafka has lost the membership changes before it.
+     * @param baseline the version to start from. The tracker trusts this version even if Kafka has lost the membership
+     *     changes that led to it.
      */
     MembershipTracker(Epoch baseline, SignatureVerifier verifier) {
         this.baseline = baseline;
@@ -62,9 +63,9 @@ final class MembershipTracker {
     }
 
     /**
-     * Returns whether the organization is a new member that has apparently never written to Kafka. Founding members
-     * never count as new. A running member reports to Kafka each epoch that it sees, so any other organization counts
-     * as new until Kafka has such a report from it.
+     * Returns whether the organization joined after the consortium was founded and has apparently never written to
+     * Kafka. A running member publishes a confirmation of each new consortium version. The organization counts as new
+     * until Kafka has such a confirmation from it.
      */
     boolean isNew(OrganizationId organization) {
         Epoch epoch = inForce();

@@ -51,8 +51,8 @@ public record PatientUpdate(
 
     /**
      * Returns the identifiers by which to search for the stored Patient. The first identifier in the HL7 v2 message is
-     * always used. Any other identifier is used only if it is a medical record number or similar, and is not a
-     * placeholder such as 000000000.
+     * always used. Further identifiers must be of a type that is unique to one patient, such as a medical record
+     * number. They are skipped if they are placeholders such as 000000000.
      */
     public List<ObjectNode> lookupIdentifiers() {
         List<ObjectNode> all = patient.identifiers();
