@@ -6,9 +6,9 @@ import java.util.List;
  * Computes the commitment, the hash that binds a change's header to its content. The hash input is the root of the
  * content's Merkle tree and the number of leaves.
  *
- * <p>A leaf's position determines which field of which resource it holds. A Merkle proof establishes that position only
- * if the size of the tree is known. Without the number of leaves, an attacker could claim a larger tree and pass off
- * one field as another.
+ * <p>Each leaf holds one field of a resource, and the leaf's position identifies the field. A Merkle proof establishes
+ * that position only if the size of the tree is known. If the hash omitted the number of leaves, an attacker could
+ * claim a larger tree and pass off one field as another.
  */
 public final class ContentCommitment {
     private ContentCommitment() {}
@@ -22,8 +22,9 @@ public final class ContentCommitment {
     }
 
     /**
-     * Computes the commitment (content hash) from a Merkle tree's leaf count and root. It is the SHA-256 of {@code
-     * [leaves, root]}, encoded with the domain separation label {@code commitment}.
+     * Computes a change's content hash from the leaf count and root of its Merkle tree. The result is the SHA-256 of a
+     * domain separation prefix followed by the JSON array {@code [leaves, root]}. {@link SigningDomain#COMMITMENT}
+     * defines the prefix.
      */
     public static Digest of(int leaves, Digest root) {
         return Digest.of(SigningDomain.COMMITMENT.bytes(List.of((long) leaves, root.hex())));

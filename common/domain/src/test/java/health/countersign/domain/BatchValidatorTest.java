@@ -205,8 +205,8 @@ class BatchValidatorTest {
     }
 
     /**
-     * The policy would let the insurer alone approve the hospital's change. The change must be rejected, because the
-     * insurer cannot read it.
+     * At least one approver must be able to read a change. Here the insurer's approval alone satisfies the policy, but
+     * the insurer cannot read the hospital's change, so the change is rejected.
      */
     @Test
     void rejectsChangeEndorsedWithoutAnyReader() {

@@ -121,9 +121,7 @@ public record FhirReadApi(LocalMember self, StoreExecutor store, FhirRequestPars
                 : response;
     }
 
-    /**
-     * Returns a FHIR reader for use during a write request. It reads back the data that the request has just written.
-     */
+    /** Returns the reader with which a write request reads back the resources that it has just stored. */
     public static FhirReader reader(SqlSession session, Caller caller, Permission permission, String baseUrl) {
         return reader(session, caller, permission, ReadAccessAndFreshness.ALL, baseUrl);
     }

@@ -88,8 +88,8 @@ public record FhirRequestParser(
     }
 
     /**
-     * Sends a response that can contain resources, with their attachments restored. Each reference to a stored file is
-     * replaced by the original attachment.
+     * Sends a response that can contain FHIR resources. Attachment data that the server moved to separate files is put
+     * back into the resources.
      */
     Future<Void> send(RoutingContext context, ApiResponse response) {
         return downloads.send(context, response);

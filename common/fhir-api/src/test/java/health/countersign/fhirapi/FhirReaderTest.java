@@ -309,7 +309,10 @@ class FhirReaderTest {
         assertThat(found.get(0).path("resourceType").asText()).isEqualTo("Patient");
     }
 
-    /** Returns the id that the test patient has at hospital-b, or an empty string if the test visit is not visible. */
+    /**
+     * Returns the test patient's id at hospital-b. Returns an empty string if {@code reader} cannot find the patient's
+     * Encounter.
+     */
     private String patientIdAtOtherHospital(FhirReader reader) {
         SearchQuery visits = new SearchQuery.Parser("Encounter", false)
                 .read(Map.of("_id", VISIT).entrySet());

@@ -59,8 +59,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests write timeouts. Kafka never responds, and the clock jumps an hour while a change is signed, so each request
- * times out immediately.
+ * Tests FHIR write requests that time out because Kafka never responds. To avoid a real wait, the test advances the
+ * clock by an hour while the server signs each change.
  */
 @Tag("campaign")
 class FhirWriteTimeoutTest {

@@ -15,9 +15,9 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
- * Determines whether enough members have signed an amendment (a new version of the consortium document). Only offline
- * recovery keys are accepted, so a stolen online key cannot amend the consortium. A majority is sufficient, so a member
- * cannot block its own removal.
+ * Determines whether enough members have signed an amendment to the consortium document. Members must sign with their
+ * offline recovery keys, so an attacker cannot use a key stolen from a running service. A majority is sufficient, so a
+ * member cannot block its own removal.
  */
 public final class AmendmentSignatureCounter {
     private final ConsortiumDocument old;
@@ -53,10 +53,9 @@ public final class AmendmentSignatureCounter {
     }
 
     /**
-     * Returns the members that signed an amendment (a new version of the consortium document) with their existing
-     * offline recovery key.
+     * Returns the members that signed an amendment to the consortium document with their offline recovery key.
      *
-     * @param before the epoch that the amendment replaces; it lists the existing keys
+     * @param before the version that is being amended; only the recovery keys listed in this version count
      */
     static Set<OrganizationId> agreeing(Epoch before, Amendment amendment, SignatureVerifier verifier) {
         return new AmendmentSignatureCounter(before, amendment, verifier).agreeing;
@@ -85,8 +84,8 @@ public final class AmendmentSignatureCounter {
     }
 
     /**
-     * Returns whether an amendment (a new version of the consortium document) is a valid successor to the given epoch.
-     * It must be well-formed and have enough signatures.
+     * Returns whether an amendment is a valid update of the consortium version {@code before}. The amendment must be
+     * well-formed and have enough signatures.
      */
     public static boolean isValid(Epoch before, Amendment amendment, SignatureVerifier verifier) {
         return AmendmentValidator.findViolation(before, amendment).isEmpty()

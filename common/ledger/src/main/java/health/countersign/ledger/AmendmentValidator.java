@@ -31,8 +31,8 @@ public final class AmendmentValidator {
     }
 
     /**
-     * Checks whether an amendment is a valid successor to the given epoch, ignoring its signatures. Returns a
-     * human-readable error, or empty if the amendment is valid.
+     * Checks whether an amendment is a valid update of the consortium version {@code before}. Signatures are not
+     * checked. Returns a human-readable error, or empty if the amendment is valid.
      */
     public static Optional<String> findViolation(Epoch before, Amendment amendment) {
         AmendmentValidator validator = new AmendmentValidator(before, amendment);
@@ -68,11 +68,14 @@ public final class AmendmentValidator {
     }
 
     /**
-     * Checks the extra rules for the first amendment to the consortium document. The purpose of that amendment is to
-     * prove that every member has upgraded to software that supports epochs.
+     * Checks the extra rules that apply the first time a consortium amends its document. Older releases cannot process
+     * amendments, so the members sign this first one to show that they have all upgraded. The rules are:
      *
-     * <p>It cannot add or modify members. It can remove members, so that a member that never upgrades cannot block it.
-     * It can change policies only if it also removes a member.
+     * <ul>
+     *   <li>The amendment must not add or modify members.
+     *   <li>It may remove members. Otherwise a member could block it by never upgrading.
+     *   <li>It may change policies only if it also removes a member.
+     * </ul>
      */
     private Optional<String> checkFirstAmendment() {
         boolean removes = next.organizations().size() < old.organizations().size();

@@ -73,8 +73,8 @@ class RunningServiceTest {
     }
 
     /**
-     * When an optional component is down, the service stays ready so that callers can still read. Its readiness
-     * response must show the outage to operators.
+     * When an optional component is down, the service must stay ready, so that it keeps serving reads. The body of the
+     * {@code /readyz} response must still report the outage.
      */
     @Test
     void staysReadyAndReportsOutageOfOptionalComponent() throws Exception {

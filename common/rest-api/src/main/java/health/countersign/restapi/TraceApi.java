@@ -23,7 +23,8 @@ record TraceApi(LocalMember self, StoreExecutor store, SubmittedChangeFinder tra
     private static final int MAX_LENGTH = 500;
 
     /**
-     * Mounts the CORS handler. Dashboards call from other origins, and a browser's preflight request carries no token.
+     * Mounts the CORS handler, so that dashboards on other origins can call this endpoint. The handler requires no
+     * authentication, because a browser's preflight request carries no token.
      */
     static void mountOpen(Router router) {
         router.route(PATH).handler(new CorsHandler());
@@ -50,8 +51,8 @@ record TraceApi(LocalMember self, StoreExecutor store, SubmittedChangeFinder tra
     }
 
     /**
-     * Returns the audit log description of a lookup. Normally the results show what was searched for. If there are
-     * none, the description includes the search string instead.
+     * Returns the text that describes a lookup in the audit log. If the lookup found cards, the audit entries already
+     * name them. Otherwise the text includes the search string, to show what the caller looked for.
      */
     private static String auditDescription(String text, SubmittedChangeFinder.TraceResult traceResult) {
         return traceResult.cards().isEmpty() ? "trace " + text : "trace";

@@ -32,8 +32,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests attachments that are too large for Kafka. The author's service starts first, so that the other services know
- * its address.
+ * Tests attachments that are too large for Kafka. The other services download them from the author's service and need
+ * its address, so the author's service starts first.
  */
 class AttachmentsIT extends MemberApiTestBase {
     private static final String OWN = "hospital-a";
@@ -254,8 +254,8 @@ class AttachmentsIT extends MemberApiTestBase {
                 .sendJsonObject(document("waiting", JsonObject.of("url", binary))));
 
         String change = accepted.getHeader("content-location").replaceFirst(".*/", "");
-        // Make sure that the reviewer has tried to review the document. A card's proposals are reviewed in order, so it
-        // is enough to wait until a later write is committed.
+        // Commit a second write to the same card. A card's proposals are reviewed in order, so this proves that the
+        // reviewer has already tried to review the document.
         assertThat(write("Observation", observation("later", "waiting")).statusCode())
                 .isEqualTo(201);
         assertThat(section(OWN, card, "medical").encode()).contains("canary").doesNotContain("DocumentReference");

@@ -299,8 +299,9 @@ final class EmbeddedConsortium {
     }
 
     /**
-     * Deletes all records from the outcomes topic, as the broker does after the retention period. Members that start
-     * later use the given retention.
+     * Deletes all records from the {@code outcomes} topic, to simulate the end of Kafka's retention period.
+     *
+     * @param retention the retention period to configure in member services that start after this call
      */
     void deleteOutcomes(Duration retention) throws Exception {
         outcomeRetention = retention;

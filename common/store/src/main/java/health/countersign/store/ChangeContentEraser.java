@@ -58,8 +58,8 @@ public record ChangeContentEraser(SqlSession session) {
                     "idempotency", "DELETE FROM idempotency WHERE key LIKE 'fhir %' AND change_id IN " + MARKED_IDS)));
 
     /**
-     * The SQL statement that schedules erased attachment files for deletion. It also removes their encryption keys from
-     * {@code loose_files}, the table of files that may be unreferenced.
+     * The SQL statement that schedules the attachment files of erased changes for deletion. It also removes the files'
+     * encryption keys from the {@code loose_files} table, which tracks the candidates for deletion.
      */
     private static final String DELETE_FILES = OrphanFileTable.expireNowSql(" FROM attachments WHERE ord IN " + MARKED);
 

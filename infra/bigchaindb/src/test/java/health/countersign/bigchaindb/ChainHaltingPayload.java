@@ -24,8 +24,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A payload that would halt a BigchainDB network permanently. Generated payloads use fresh keys and are correctly
- * signed where possible.
+ * A malformed transaction for tests, which would halt a BigchainDB network permanently. The transactions that this
+ * class generates are signed with fresh keys, and their signatures are valid where possible.
  */
 record ChainHaltingPayload(String name, Buffer content) {
     private static final long PLACEHOLDER = 4_242_424_242_424_242L;
@@ -80,8 +80,8 @@ record ChainHaltingPayload(String name, Buffer content) {
     }
 
     /**
-     * Signs a transaction and computes its id directly on the JSON string, because our own code refuses to build such a
-     * transaction.
+     * Adds the signature and the id to a transaction by editing its JSON string. These transactions are deliberately
+     * malformed, so the production code would refuse to build them.
      */
     private static ChainHaltingPayload signed(String name, SigningKey key, String body) {
         String owner = key(key).publicKey();

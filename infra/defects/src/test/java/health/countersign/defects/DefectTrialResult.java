@@ -30,8 +30,8 @@ record DefectTrialResult(NestedTestResult baseline, NestedTestResult withDefect,
     }
 
     /**
-     * Asserts that the failure is a failed assertion or a timed-out wait. A test that fails in another way catches the
-     * defect only by luck.
+     * Asserts that a test failed on an assertion or a timed-out wait. Any other exception would mean that the test
+     * detected the injected defect only by accident.
      */
     private static void assertExpectedFailure(Throwable failure) {
         assertThat(failure).isInstanceOfAny(AssertionError.class, ConditionTimeoutException.class);

@@ -16,9 +16,9 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Forwards local ports to Kubernetes Services. On its own, {@code kubectl port-forward} would stick to one of a
- * Service's pods. This class therefore goes through a proxy pod, which resolves the Service for each connection, as any
- * caller in the cluster does.
+ * Forwards local ports to Kubernetes Services. Plain {@code kubectl port-forward} picks one pod of a Service and sends
+ * every connection there. This class forwards to a proxy pod instead. The proxy resolves the Service for each
+ * connection, like any other client in the cluster.
  */
 record PortForwarder(ManagedProcess forward, Map<String, Integer> ports) implements AutoCloseable {
     private static final int FIRST_PORT = 8001;

@@ -36,8 +36,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs the demo with one patient whose strings are all canaries (unique marker values), and scans for leaks of them. It
- * then deletes one organization's database and checks that it is rebuilt.
+ * Tests that the demo leaks no patient data. The test fills one patient's record with unique marker strings, runs the
+ * demo, and scans for the markers. It also deletes one organization's database and checks that the service rebuilds the
+ * database.
  */
 @LongRunning
 class DemoIT {
@@ -88,8 +89,8 @@ class DemoIT {
         try (LocalConsortium local = ConsortiumFixtures.startLocal(files);
                 DemoSession session = new DemoSession(files)) {
             assertThat(local.addresses().services()).containsKey(HOSPITAL);
-            // Wait for the rebuilt database to fill. It has the ledger data immediately, but the contents of changes
-            // arrive later from Kafka and are reported as missing until then.
+            // Wait until the rebuild is complete. The service reads the ledger first, and reports each change's content
+            // as missing until the content arrives from Kafka.
             await().atMost(TIMEOUT)
                     .untilAsserted(() -> assertThat(cards(session.clients())).isEqualTo(before));
             assertThat(foundByBrowser(session.clients())).isNotEmpty().isEqualTo(foundByAuditor(session.clients()));
@@ -110,7 +111,10 @@ class DemoIT {
                 .text();
     }
 
-    /** Returns the invalid transactions and changes that the attacks left on the ledger, as the verifier finds them. */
+    /**
+     * Verifies the ledger and returns the invalid transactions and changes on it. The demo's simulated attacks wrote
+     * them.
+     */
     private static Set<String> foundByAuditor(ConsortiumClients clients) {
         return new LedgerLanesVerifier(clients.vertx(), clients.consortium(), clients.ledger(), Ed25519.preferred())
                 .run(stage -> {}).await().flaws().stream()

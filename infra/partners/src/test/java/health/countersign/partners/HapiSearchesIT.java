@@ -122,8 +122,8 @@ class HapiSearchesIT {
     }
 
     /**
-     * Checks that a search date without a time zone is read as UTC. The test data's 00:30 in Paris summer time falls on
-     * the previous day in UTC.
+     * Checks that a search date without a time zone is read as UTC. The test Observation is dated March 15 at
+     * 00:30+02:00, which is still March 14 in UTC.
      */
     @Test
     void aDateWithoutAZoneIsInUtc() {

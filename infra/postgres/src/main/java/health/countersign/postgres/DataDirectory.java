@@ -15,9 +15,10 @@ import java.util.Optional;
 import org.apache.commons.io.file.PathUtils;
 
 /**
- * Creates and locates a PostgreSQL server's data directory. It is named {@code data} and is inside the server's
- * directory. If this JVM runs as root, PostgreSQL runs as another user. If that user cannot access the server's
- * directory, {@code data} is a symbolic link to a directory under {@code /var/tmp}.
+ * Creates and locates a PostgreSQL server's data directory, {@code <directory>/data}.
+ *
+ * <p>If this JVM runs as root, PostgreSQL runs as another user, who may have no access to {@code directory}. In that
+ * case the files are stored under {@code /var/tmp}, and {@code data} is a symbolic link to them.
  */
 record DataDirectory(Path directory) {
     private static final Path FALLBACK_DIRECTORY = Path.of("/var/tmp");

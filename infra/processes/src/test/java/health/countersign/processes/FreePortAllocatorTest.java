@@ -9,8 +9,8 @@ import org.junit.jupiter.api.Test;
 
 class FreePortAllocatorTest {
     /**
-     * The number of ports that the other process reserves. With this many, an allocator that ignored reservations would
-     * almost certainly pick one of them.
+     * The number of ports that the test's child process reserves. The number is large, so that the test almost
+     * certainly fails if the allocator ignores reservations.
      */
     private static final int THEIRS = 1_000;
 

@@ -23,8 +23,8 @@ record SubscriptionErrorMapper(CursorCodec cursors) {
     private static final Set<String> REQUEST_POINTERS = Set.of("", "/type", "/id", "/window", "/cursor", "/filter");
 
     /**
-     * Returns the RFC 9457 problem for a subscription that failed to start. For an expired cursor, it includes the
-     * oldest cursor that is still usable.
+     * Returns the RFC 9457 problem for a subscription that failed to start. If the subscriber's cursor has expired, the
+     * problem names the oldest cursor from which the subscriber can resume.
      *
      * @param progress the position at which the subscriber wanted to start
      */

@@ -27,8 +27,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests the notification service across two amendments to the consortium document. With the second, one organization
- * joins, one leaves and one rotates its keys.
+ * Tests that the notification service keeps working while the consortium document is amended twice. The second
+ * amendment adds one organization, removes another, and rotates the keys of a third.
  */
 class AmendedIT {
     private static final OrganizationId HILLTOP = new OrganizationId("hilltop");

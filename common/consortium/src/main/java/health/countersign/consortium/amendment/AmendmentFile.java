@@ -45,7 +45,7 @@ public record AmendmentFile(
 
     /**
      * Reads several copies of one amendment file, each signed by different members, and merges their signatures. Each
-     * copy is verified by following the consortium's history from its first version.
+     * copy also contains the earlier versions of the consortium document, which are verified in order.
      */
     public static AmendmentFile read(List<Path> copies, SignatureVerifier verifier) {
         AmendmentFile all = read(copies.get(0), verifier);
@@ -100,9 +100,9 @@ public record AmendmentFile(
     }
 
     /**
-     * Returns the known service addresses and token verification keys of all organizations that are members after the
-     * amendment. A member's details are taken from the signed amendments if they appear there. Otherwise they come from
-     * {@link #introduction()}, a contact list that a single member added to this file.
+     * Returns each member's service address and token verification keys, as of this amendment. The signed amendments
+     * are the preferred source. The fallback is {@link #introduction()}, a contact list that a single member added to
+     * this file.
      */
     public List<Contact> contacts() {
         Map<OrganizationId, Contact> all = new TreeMap<>();

@@ -19,8 +19,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Signs amendments (updates of the consortium) with an organization's recovery keys, which are stored offline. It loads
- * the current and all earlier recovery keys from a directory.
+ * Signs amendments to the consortium document on behalf of one organization. Amendments are signed with recovery keys,
+ * which the organization stores offline. This class loads the current recovery key and all earlier ones from a
+ * directory.
  */
 public final class RecoveryKeySigner {
     private final OrganizationId self;
@@ -47,9 +48,9 @@ public final class RecoveryKeySigner {
     }
 
     /**
-     * Signs an amendment with this organization's offline recovery key. If the amendment replaces that key, both the
-     * old and the new key sign. If the old key is lost, only the new key signs. If the file already contains a key's
-     * signature, that key does not have to be available.
+     * Signs an amendment with this organization's offline recovery key. An amendment that rotates this key is signed
+     * with both the old and the new key, or with only the new key if the old one is lost. Signatures already in the
+     * file are kept, so the two keys can sign in separate calls.
      */
     public AmendmentFile sign(AmendmentFile file) {
         ConsortiumDocument old = file.before().document();
@@ -81,8 +82,8 @@ public final class RecoveryKeySigner {
     }
 
     /**
-     * Returns whether this organization has signed the amendment with the recovery key that the given consortium
-     * version lists for it.
+     * Returns whether this organization has signed the amendment. The signature is verified with the organization's
+     * public recovery key from {@code document}.
      */
     public boolean hasSigned(Amendment amendment, ConsortiumDocument document) {
         byte[] bytes = amendment.signedBytes();
@@ -93,9 +94,9 @@ public final class RecoveryKeySigner {
     }
 
     /**
-     * Seals the ledger transaction that switches a lane to a new epoch, that is, to a new version of the consortium
-     * document. The seal is made with the recovery key from the old version, because the ledger accepts the new keys
-     * only after this transaction is committed.
+     * Seals the ledger transaction that switches a lane to a new version of the consortium document. Until this
+     * transaction is committed, the ledger accepts only the keys listed in the old version. This method therefore signs
+     * with the organization's recovery key from the old version.
      */
     public Signature seal(Epoch before, UnsignedTransaction draft) {
         return keyFor(before.document()).orElseThrow(this::missingKeyError).sign(draft.message());
@@ -107,9 +108,9 @@ public final class RecoveryKeySigner {
     }
 
     /**
-     * Creates the error for an amendment that gives this organization a new recovery key, although that key is not in
-     * its offline key directory. This may indicate an attack: someone who has stolen the service's keys could be trying
-     * to install their own recovery key.
+     * Creates the error for an amendment that assigns an unknown recovery key to this organization. A key is unknown if
+     * it is missing from the offline key directory. This may indicate an attack: someone who has stolen the service's
+     * keys could be trying to install their own recovery key.
      */
     private FoundingException unknownKeyError() {
         return new FoundingException(("the amendment gives %s a new recovery key that is not in %s;"

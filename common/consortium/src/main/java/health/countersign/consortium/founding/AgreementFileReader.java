@@ -64,7 +64,8 @@ public final class AgreementFileReader {
 
     /**
      * Parses an approval or seal policy. If the policy is invalid, the error gives the file, the JSON pointer and the
-     * reason. Parsing it through {@link StrictObjectReader} would lose the reason.
+     * reason. This method calls the policy parser directly, because {@link StrictObjectReader} would discard the
+     * parser's error message.
      */
     private EndorsementPolicy parsePolicy(String pointer, String text) {
         try {

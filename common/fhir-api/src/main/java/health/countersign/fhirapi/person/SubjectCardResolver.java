@@ -64,8 +64,8 @@ public final class SubjectCardResolver {
     }
 
     /**
-     * Throws an "unknown patient" error if the given Patient is a different person from all Patients that were
-     * registered with {@code add}.
+     * Checks that the given Patient could be the same person as one of the Patients in the current request. Throws an
+     * "unknown patient" error otherwise.
      */
     public void requireCompatible(JsonNode patient) {
         if (!patientCandidates.isCompatible(patient)) {
@@ -98,16 +98,16 @@ public final class SubjectCardResolver {
     }
 
     /**
-     * Returns the card for a billing resource. Among a patient's linked cards, this is the one that has the referenced
-     * claim or treatment.
+     * Chooses the card on which to store a billing resource. A patient can have several linked cards. This method
+     * prefers the card that holds the referenced claim or treatment, and falls back to {@code card}.
      */
     public CardId ofBill(JsonNode resource, CardId card) {
         return cardResolver.card(resource, card);
     }
 
     /**
-     * Finds a resource's card indirectly, through a resource that it references. That resource must belong to one
-     * patient, as an Encounter does.
+     * Finds the card for a resource by following the resource's references. For example, a resource that references an
+     * Encounter gets the Encounter's card. References to shared resources, such as a Practitioner, are ignored.
      */
     public Optional<CardId> ofCare(JsonNode resource) {
         return cardResolver
@@ -203,17 +203,18 @@ public final class SubjectCardResolver {
     }
 
     /**
-     * Returns whether a subject of this type represents people, which is true for Patient and Group. Such a subject
-     * must be resolved explicitly. Otherwise a resource about a Group of several people could end up on one patient's
-     * card by default.
+     * Returns whether the resource type is Patient or Group. For a subject of these types, the resolver must find a
+     * matching patient and must not fall back to a default card. A fallback could put data about a whole Group on one
+     * patient's card.
      */
     private static boolean isPerson(String type) {
         return type.equals(PATIENT) || type.equals("Group");
     }
 
     /**
-     * Finds a resource's card when its subject is a contained resource. A contained Patient must match a known patient
-     * with certainty. Returns empty for a contained Device or Location.
+     * Finds the card for a resource whose subject is a FHIR contained resource. If the subject is a Patient, returns
+     * the card of the matching known patient, and throws if there is no clear match. Returns empty if the subject is a
+     * Device or Location.
      */
     private Optional<CardId> contained(JsonNode resource, String id) {
         JsonNode target = FieldPath.contained(resource, id).orElseThrow(() -> unknown(Stream.of("#" + id)));

@@ -8,11 +8,11 @@ import java.util.Set;
 /**
  * The planned writes of a Bundle.
  *
- * @param decisions the decision for each entry
+ * @param decisions the action chosen for each Bundle entry
  * @param writes the resources to write, by entry index
- * @param conditions the searches of conditional writes, by entry index. Each is repeated before its resource is
- *     created, and must still find no match
- * @param disclosedCards the cards whose existing data the responses reveal
+ * @param conditions the searches of conditional writes, by entry index. The server repeats each search just before the
+ *     write, and creates the resource only if there is still no match.
+ * @param disclosedCards the cards from which the response reveals existing data to the caller
  */
 public record BundlePlan(
         List<EntryDecision> decisions,

@@ -69,8 +69,7 @@ final class BundleReferenceGraph {
     }
 
     /**
-     * Returns whether an entry is a directory entry, such as a practitioner, organization or location, which belongs to
-     * no patient.
+     * Returns whether a Bundle entry is independent of any patient, such as a Practitioner, Organization or Location.
      */
     boolean isInDirectory(int index) {
         return ReferenceRules.isDirectoryData(FhirReference.of(items.get(index).path()));

@@ -51,8 +51,8 @@ final class EntryIdentityResolver {
     }
 
     /**
-     * Determines which stored resource each Bundle entry corresponds to. All entries get their ids before any is
-     * parsed, because parsing rewrites references to use those ids.
+     * Determines which stored resource each Bundle entry corresponds to. Parsing an entry rewrites its references to
+     * use the ids of other entries, so all ids are assigned before parsing starts.
      */
     void identifyAll() {
         plans.forEachUndecided(this::assignId);
@@ -155,8 +155,8 @@ final class EntryIdentityResolver {
     }
 
     /**
-     * Checks whether this server already has a Bundle entry's resource, and if so assigns the entry to that resource's
-     * card. This works even for a Patient without an identifier.
+     * Checks whether a Bundle entry's resource is already stored on a card. If so, assigns the entry to that card. Even
+     * a Patient without an identifier can be recognized.
      */
     private void recognize(EntryPlanState entryPlan) {
         if (entryPlan.known.isPresent()) {

@@ -58,10 +58,10 @@ public final class PatchToUpdateConverter {
     }
 
     /**
-     * Applies the request's patches and returns the equivalent updates.
+     * Applies the request's patches and returns the equivalent updates. A retried request patches the same resource
+     * versions as its first attempt, even if newer versions exist.
      *
-     * @param decided the stored decisions of an identical earlier request, if this is a retry. The patches are then
-     *     applied to the versions that the earlier request used, not to the current ones
+     * @param decided the first attempt's stored plan for each entry; empty if this request is not a retry
      */
     public Conversion apply(Optional<List<EntryDecision>> decided) {
         List<Entry> entries = new ArrayList<>();

@@ -122,12 +122,13 @@ final class StoredResourceMatcher {
     }
 
     /**
-     * Returns whether an imported resource can take {@code id}, which no committed resource on the card uses. It cannot
-     * in two cases:
+     * Returns whether an imported resource can be stored under {@code id}. The caller has already checked that no
+     * committed resource on the card has this id. Returns false in two cases:
      *
      * <ul>
      *   <li>A pending change uses {@code id} for a different resource.
-     *   <li>The imported resource is already stored under the fallback id {@code next}, so it would be stored twice.
+     *   <li>An earlier import stored the same resource under the fallback id {@code next}. Using {@code id} now would
+     *       create a duplicate.
      * </ul>
      */
     private boolean isFree(
@@ -161,9 +162,9 @@ final class StoredResourceMatcher {
     /**
      * Returns whether a received resource is a version of the given stored resource. Normally a likely match is enough.
      *
-     * <p>The test is stricter if this organization could overwrite another organization's data: it is allowed to write
-     * the resource type, but only others have written the stored resource. The two resources must then be equal, apart
-     * from references and {@code meta.source}.
+     * <p>A wrong match could overwrite another organization's data. This risk exists if our organization may write the
+     * resource type but has never written a version of the stored resource. In that case the two resources must be
+     * equal, apart from references and {@code meta.source}.
      */
     private boolean isSame(SourceResourceIdentity source, JsonNode sent, StoredResource stored) {
         JsonNode known = resources.tree(stored);
@@ -178,8 +179,8 @@ final class StoredResourceMatcher {
     }
 
     /**
-     * Finds the stored resource for a Bundle entry among those that older releases wrote. Those releases did not derive
-     * a resource's id from its source URL or UUID.
+     * Finds a stored resource that matches the Bundle entry but was written by an older release. Older releases did not
+     * derive resource ids from the source URL or UUID, so the normal lookup by id misses such a resource.
      */
     private Optional<StoredResource> findLegacy(CardId card, SourceResourceIdentity source, EntryPlanState entryPlan) {
         String type = entryPlan.entry.type();

@@ -34,8 +34,8 @@ final class IdempotentSubmitter {
     private final PlannedBundle bundle;
     private final FhirWriter writer;
     /**
-     * The deadlines that all changes of the Bundle share. A change can wait for referenced entries that never arrive.
-     * If each change had its own timeout, these waits would add up and a large Bundle would take too long.
+     * The deadlines for the whole Bundle. Each change of the Bundle may have to wait for a referenced resource to
+     * arrive. With a separate timeout per change, these waits would add up, and a large Bundle would take too long.
      */
     private final Deadlines deadlines;
 
@@ -79,12 +79,12 @@ final class IdempotentSubmitter {
     }
 
     /**
-     * Submits one change for each group of Bundle entries, to be committed together atomically. If an identical earlier
-     * request has already submitted the entries, that request's change is returned instead. The future fails only for
-     * an internal error.
+     * Submits one change for each group of Bundle entries. The changes are committed atomically. If an identical
+     * request has already submitted the entries, returns the existing change instead. The future fails only for an
+     * internal error.
      *
-     * @param round the number of times that the server has already resubmitted entries of this request. It is part of
-     *     the idempotency key, so that such a resubmission is not mistaken for a retry by the client.
+     * @param round how often the server itself has resubmitted entries of this request. Each round gets its own
+     *     idempotency key, so that a resubmission is not discarded as a duplicate.
      */
     Future<SubmitResult> submit(List<List<Integer>> groups, int round) {
         List<Integer> indexes = groups.stream().flatMap(List::stream).toList();
@@ -164,8 +164,8 @@ final class IdempotentSubmitter {
             return Future.succeededFuture(rollback.result);
         }
         if (failure instanceof DuplicateRequestException duplicate) {
-            // Check whether the conflicting idempotency key belongs to this Bundle. If it does not, another request is
-            // running a conditional create with the same search criteria.
+            // An idempotency key is already in use. If it is this Bundle's own key, an identical request came first.
+            // Any other key means that a different request is running the same conditional create.
             boolean sameRequest =
                     duplicate.key().equals(key.key()) || duplicate.key().equals(bundleKey.key());
             ChangeId change = duplicate.result().change();
@@ -176,9 +176,9 @@ final class IdempotentSubmitter {
     }
 
     /**
-     * Reuses the change that an identical request created. Only that request's write plan shows which Bundle entries
-     * the change contains. If this request has not loaded that plan, the method returns {@code PlanObsolete}, so that
-     * the caller starts over.
+     * Reuses the change that an earlier, identical request created. Mapping that change to Bundle entries requires the
+     * earlier request's write plan. If that plan has not been loaded, returns {@code PlanObsolete}, so that the caller
+     * starts over.
      */
     private SubmitResult join(ChangeId change) {
         return planStored ? new SubmitResult.Submitted(change) : new SubmitResult.PlanObsolete();

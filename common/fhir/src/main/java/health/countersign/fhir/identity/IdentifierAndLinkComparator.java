@@ -107,8 +107,8 @@ final class IdentifierAndLinkComparator {
 
     /**
      * Returns whether the reference points to the given Patient. Two servers can use the same id for different
-     * Patients. If both the reference and the Patient's {@code meta.source} name a server, it must therefore be the
-     * same server.
+     * Patients. The result is therefore false if the reference and the Patient's {@code meta.source} name different
+     * servers.
      */
     private static boolean refersTo(String reference, JsonNode patient, Set<String> references) {
         Matcher url = PATIENT_URL.matcher(reference);

@@ -67,8 +67,8 @@ public record FhirReference(Kind kind, Optional<String> type, String id) {
     }
 
     /**
-     * Returns whether the reference might point to another card. This requires the form {@code Type/id} with a global
-     * id, which is an id of 32 hex digits that every organization's server can resolve.
+     * Returns whether the reference might point to a resource on another card. Only a {@code Type/id} reference with a
+     * global id can do so. A global id has 32 hex digits, and every organization's server can resolve it.
      */
     public boolean mayReferToAnotherCard() {
         return isLocal() && type.isPresent() && isGlobalId(id);

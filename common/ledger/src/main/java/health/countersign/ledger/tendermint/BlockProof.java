@@ -5,11 +5,13 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Proves that a block is in the blockchain. It also provides the hash needed to prove that a transaction in the block
- * was accepted. All transactions of a block share one such proof.
+ * Proof that a block is part of the blockchain. All transactions of a block share one proof.
  *
- * @param header the header of the block
- * @param next the header of the following block, which contains the hash of this block's transaction results
+ * <p>Tendermint stores the hash of a block's transaction results in the following block. The proof includes that
+ * block's header too, so that a verifier can check whether a transaction was accepted.
+ *
+ * @param header the header of the proven block
+ * @param next the header of the following block
  * @param commit the ledger nodes' signed votes for the following block
  */
 public record BlockProof(BlockHeader header, BlockHeader next, BlockCommitVotes commit) {

@@ -48,8 +48,8 @@ public record AttachmentInliningResponseWriter(AttachmentFileService files, bool
     }
 
     /**
-     * Returns the offset in the JSON body at which copying resumes after a file reference. If an {@code _url} field is
-     * removed, the comma after it is skipped too.
+     * Returns the offset in the JSON body at which copying resumes after the given attachment field. If the field is
+     * dropped instead of being replaced with inline data, its trailing comma is skipped too.
      */
     private int resumeAt(AttachmentField reference) {
         if (!reference.inline()) {

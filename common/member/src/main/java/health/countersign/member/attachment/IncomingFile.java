@@ -9,8 +9,8 @@ import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 
 /**
- * A file that is being written to the store. Blocking. It may be closed to abort the transfer, even while a chunk is
- * being written.
+ * A file that is being written to the store in chunks. The methods block. Call {@link #close} to abort the transfer;
+ * this is safe even while another thread writes a chunk.
  */
 final class IncomingFile implements AutoCloseable {
     private final FileStore store;

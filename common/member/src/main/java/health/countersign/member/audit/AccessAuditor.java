@@ -87,8 +87,8 @@ public final class AccessAuditor {
     }
 
     /**
-     * Returns whether a reason is an emergency code, alone or with text such as {@code ETREAT: unconscious after a
-     * fall}.
+     * Returns whether the caller's stated reason for a read is an emergency code. The code may be followed by a colon
+     * and free text, as in {@code ETREAT: unconscious after a fall}.
      */
     private static boolean isEmergency(String reason) {
         int end = reason.indexOf(':');

@@ -24,16 +24,16 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Corrects claims from an organization that cannot read medical data. A patient can have several linked cards, and such
- * an organization does not know which one holds the billed entries. It also does not know the entries' ids on that
- * card. The correct card and ids are taken from the proofs (citations) that are attached to the claims.
+ * Corrects the target card and the FHIR references of claims. An organization without access to medical data cannot
+ * tell which of a patient's linked cards records the billed care, or under which resource ids. Its claims do carry
+ * proofs that the care was recorded, so this class takes the card and the ids from the proofs.
  */
 record ClaimReferenceRewriter(SqlSession session) {
     private static final String PATIENT = "Patient";
 
     /**
-     * Redirects a submission of claims to the card that holds the billed clinical entries. The FHIR references in the
-     * claims are rewritten to the ids that the entries have on that card.
+     * Returns a copy of the submission that targets the card on which the billed care is recorded. The FHIR references
+     * in the claims are rewritten to use that card's resource ids.
      */
     Submission complete(Submission claims) {
         CardId card = card(claims);
@@ -85,9 +85,9 @@ record ClaimReferenceRewriter(SqlSession session) {
     }
 
     /**
-     * Records how to rewrite FHIR references to the entries in a citation. An entry has two ids: a consortium-wide id
-     * and an id on its card. For each entry, this method maps {@code Type/consortiumWideId} to {@code Type/idOnCard} in
-     * {@code references}.
+     * Adds a mapping to {@code references} for each resource in the proof attached to a claim. A resource has a
+     * consortium-wide id and an id on its card. The mapping leads from {@code Type/consortiumWideId} to {@code
+     * Type/idOnCard}.
      */
     private static void mapReferences(CardId card, Citation citation, Map<String, String> references) {
         citation.opened().stream().map(Citation.Leaf::entry).distinct().forEach(entry -> {

@@ -32,8 +32,8 @@ public final class PatientQueryClient {
     }
 
     /**
-     * Queries all members in parallel. The future never fails: a member without a valid response is reported as
-     * unanswered.
+     * Sends the query to the given members in parallel. The future never fails. If a member sends no valid response,
+     * the result for that member is marked as unanswered.
      */
     public Future<List<PatientQueryResult>> ask(List<OrganizationId> members, PatientQuery query) {
         List<Future<PatientQueryResult>> results = members.stream()

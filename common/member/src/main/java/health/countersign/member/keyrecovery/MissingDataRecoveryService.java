@@ -192,8 +192,9 @@ public final class MissingDataRecoveryService {
     }
 
     /**
-     * Schedules this organization's response to a request for missing keys. A higher {@code rank} means a longer delay.
-     * One response is enough, so this organization stays silent if a lower-ranked organization has responded by then.
+     * Schedules this organization's response to a request for missing keys. Several organizations may have the keys,
+     * but one response is enough. Each organization therefore waits for a delay that grows with its {@code rank}, and
+     * cancels its response if another organization responds first.
      */
     private void scheduleResponse(KeyRequest request, int rank) {
         KeyRequestRecordKey requestKey = KeyRequestRecordKey.of(request);

@@ -36,15 +36,21 @@ record MissingKeyAndContentProvider(LocalMember self, SqlSession session) {
     /**
      * The response to another organization's request for missing keys or contents.
      *
-     * @param keys one Kafka record for each generation of section keys, latest first. Each record includes the content
-     *     of the change that introduced the keys, so that the receiver can verify them.
+     * @param keys the Kafka records to send: one for each version of the card section's encryption keys, newest first.
+     *     Each version was introduced by a change. The record includes that change's content, which the receiver needs
+     *     to verify the keys.
      */
     record RecoveryPayload(List<List<Event>> keys, List<Event> contents) {}
 
     /**
-     * Returns this organization's rank among the parties that can respond to a request for missing keys. Rank 0
-     * responds first. Returns empty if the requester is not entitled to read the section. Also returns empty if this
-     * organization is the requester, or is not a party that reads the section.
+     * Returns this organization's place in the order in which parties respond to a request for missing keys. Rank 0
+     * responds first. Returns empty in any of these cases:
+     *
+     * <ul>
+     *   <li>The requester is not entitled to read the card section.
+     *   <li>This organization has no read access to the card section.
+     *   <li>This organization sent the request itself.
+     * </ul>
      */
     OptionalInt responderRank(KeyRequest request) {
         List<OrganizationId> readers = new CardTable(session)
@@ -79,7 +85,8 @@ record MissingKeyAndContentProvider(LocalMember self, SqlSession session) {
     }
 
     /**
-     * Builds the response to a request. Returns empty if this organization must not respond or is missing the keys too.
+     * Builds the response to another organization's request for missing keys. Returns empty if this organization is not
+     * allowed to share the keys, or does not have them.
      */
     Optional<RecoveryPayload> respond(KeyRequest request) {
         Epoch epoch = self.epoch();

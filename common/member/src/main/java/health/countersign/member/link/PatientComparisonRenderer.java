@@ -62,9 +62,9 @@ public record PatientComparisonRenderer(SqlSession session) {
     }
 
     /**
-     * Returns the Patient entries of a card that have demographics. If there are none, returns all of the card's
-     * Patient entries. An entry without demographics may hold only a link to another card, or a user's decision on
-     * whether two cards are duplicates.
+     * Returns the card's Patient resources that have demographics, or all of its Patients if none has any. A Patient
+     * can lack demographics if it exists only to link two cards or to record a user's decision about a suspected
+     * duplicate.
      */
     private List<StoredResource> described(CardId card) {
         List<StoredResource> all = new ResourceRepository(session).ofCard(card, "Patient");

@@ -30,23 +30,24 @@ public final class StaleProposalExpiryPolicy {
     /**
      * Records that the local database has caught up with the ledger on this lane.
      *
-     * @param time the Kafka time as of which the database is complete
+     * @param time the time up to which the database is complete, according to the Kafka broker's clock
      */
     public void recordLedgerRead(int lane, Instant time) {
         ledgerReadAt.put(lane, time);
     }
 
     /**
-     * Returns whether a proposal that is not on the ledger can be treated as expired. Kafka's retention period must
-     * have elapsed since the proposal's deadline, and this service must have read the lane from the ledger after that.
+     * Returns whether a proposal that is not on the ledger can be treated as expired. The cutoff is the proposal's
+     * deadline plus Kafka's retention period. The result is true once this service has read the lane from the ledger
+     * after that cutoff.
      */
     public boolean hasEnded(int lane, Header header) {
         return isPastRetention(header, ledgerReadAt.getOrDefault(lane, Instant.EPOCH));
     }
 
     /**
-     * Returns whether a proposal is recent enough to still need an approval or refusal. It is recent if its deadline
-     * had not yet passed when this service last read the lane from the ledger.
+     * Returns whether a proposal is recent enough to still need a review. This is true unless the proposal's deadline
+     * is before this service's most recent read of the lane from the ledger.
      */
     public boolean isRecent(int lane, Header header) {
         return !header.deadline().isBefore(ledgerReadAt.getOrDefault(lane, Instant.MAX));

@@ -32,14 +32,14 @@ import java.util.function.Supplier;
  * Caches the ledger state of one lane. The state is loaded from the database, and then updated in memory as this
  * process applies transactions.
  *
- * <p>On each use, the cache is compared with the lane's latest transaction in the database. If the database session
- * just shows an older snapshot, the cache stays valid. If it shows a transaction that the cache has never seen, another
- * replica has advanced the lane, and the cache is reloaded.
+ * <p>On each use, the cache looks up the lane's latest transaction in the database. If the cache already knows that
+ * transaction, the cache is still valid, even if the database session lags behind. An unknown transaction means that
+ * another replica has advanced the lane, so the cache is reloaded.
  */
 final class LaneStateCache {
     /**
-     * Limits how many changes accumulate in memory on top of the state that was loaded from the database. Above this
-     * limit, the cache is reloaded as soon as a database read includes all of those changes.
+     * The number of changes that the cache may accumulate in memory before it is reloaded from the database. The reload
+     * is postponed until a database session can see all of the accumulated changes.
      */
     private static final int MAX_CHANGES = 2_000;
 
@@ -104,8 +104,8 @@ final class LaneStateCache {
     }
 
     /**
-     * Returns the batch of a committed transaction if the batch need not be validated again. That is the case if this
-     * organization validated it before sealing, and the lane's state has not changed since. Otherwise returns empty.
+     * Returns a committed transaction's batch from the cache, so that the caller can skip validating it again. The
+     * batch is available only if this organization validated it before sealing it and the lane has not advanced since.
      */
     synchronized Optional<Batch> validatedBatch(Transaction tx) {
         return validDraft
@@ -120,8 +120,8 @@ final class LaneStateCache {
     }
 
     /**
-     * Applies one ledger transaction to the cached lane state, unless the state that was reloaded from the store
-     * already includes it.
+     * Applies one ledger transaction to the cache. Does nothing if the cache already got the transaction by reloading
+     * from the database.
      */
     private void apply(Step step) {
         if (isLoaded() && applied.head().equals(step.from())) {
@@ -134,8 +134,8 @@ final class LaneStateCache {
     }
 
     /**
-     * The lane's state as loaded from the store, with cached lookups. Later changes are applied to a separate in-memory
-     * overlay.
+     * The lane's state at the time it was loaded from the database, with cached lookups. Changes committed after that
+     * time are held separately in memory.
      */
     private static final class StoredState implements LaneState {
         private record Key(CardId card, TouchKey touch) {}

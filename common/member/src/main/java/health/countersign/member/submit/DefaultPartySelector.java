@@ -16,9 +16,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Chooses the parties of a new card if its author names none. The parties are the author, the members that the Patient
- * references, and the members configured to share the author's cards. If the consortium has no such configuration, all
- * members are parties.
+ * Chooses the organizations that share a new card when the author specifies none. By default, these parties are the
+ * author, the author's configured partners, and any members that the Patient resource references. If the consortium
+ * configures no partners at all, every member is a party.
  */
 final class DefaultPartySelector {
 
@@ -33,9 +33,9 @@ final class DefaultPartySelector {
      *   <li>the author's partners, which are the members configured to share the author's cards
      * </ul>
      *
-     * <p>A member that the Patient references takes the place of any partner with the same roles, unless that partner
-     * is allowed to write the identity section. If the consortium configures no partners at all, every member is a
-     * party.
+     * <p>A partner is left out if the Patient references another member with the same roles. For example, a referenced
+     * laboratory replaces a partner laboratory. Partners with write access to the identity section are always included.
+     * If the consortium configures no partners at all, every member is a party.
      */
     static Parties of(Epoch epoch, OrganizationId author, List<JsonNode> resources) {
         ConsortiumDocument document = epoch.document();

@@ -13,8 +13,8 @@ import java.util.Set;
  */
 final class OutboxRetentionPolicy {
     /**
-     * How long a message stays in the outbox after its change is decided, measured in polls of the outbox. Only polls
-     * made while Kafka is available count. The value gives the brokers ample time to flush the message to disk.
+     * The number of outbox polls for which a message is retained after its change is committed, rejected or expired.
+     * Polls during a Kafka outage do not count. This wait gives the brokers ample time to flush the message to disk.
      */
     static final int RETAINED_POLLS = 24;
 

@@ -31,7 +31,8 @@ import java.util.stream.IntStream;
  * because Kafka can lose an acknowledged record, and a consumer can lose its state.
  *
  * <p>Normally each message is resent with its own backoff, and only by the replica that owns its lane. At startup and
- * after log truncation, all messages are resent at once. Recently decided proposals are then resent too:
+ * after log truncation, all messages are resent at once. This full resend also includes two kinds of recently decided
+ * proposals:
  *
  * <ul>
  *   <li>a committed proposal, so that members that missed it receive its content
@@ -101,9 +102,9 @@ public final class Retransmitter {
     }
 
     /**
-     * Cleans up the outbox if the Kafka topic for proposals has been deleted and recreated. It removes the proposals
-     * that were rejected or expired in the old topic. The validator no longer knows their outcome, so it would treat
-     * them as new if they were resent.
+     * Removes old rejected and expired proposals from the outbox if the {@code proposals} topic has been recreated. The
+     * validator has forgotten the outcomes of the proposals in the deleted topic. If they were resent, the validator
+     * would process them as new proposals.
      */
     private Future<Void> dropFailedProposalsOfDeletedTopic(Set<Integer> resendLanes) {
         if (resendLanes.isEmpty()) {

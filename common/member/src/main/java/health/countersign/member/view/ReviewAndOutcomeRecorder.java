@@ -37,8 +37,11 @@ public record ReviewAndOutcomeRecorder(
         Submitter submitter,
         LedgerCatchUpTrigger ledger) {
     /**
-     * The effects of the validator's decisions: the changes with enough approvals, the rejected or expired changes, and
-     * the resubmissions.
+     * The result of storing the validator's decisions.
+     *
+     * @param endorsed the changes that now have enough approvals
+     * @param ended the changes that were rejected or have expired
+     * @param resubmissions the new proposals that replace rejected ones
      */
     private record OutcomeEffects(List<ChangeId> endorsed, List<ChangeId> ended, List<OutboxRecord> resubmissions) {}
 
@@ -68,9 +71,11 @@ public record ReviewAndOutcomeRecorder(
     }
 
     /**
-     * Stores the validator's decisions from one Kafka poll, and resubmits proposals that failed only because of a
-     * concurrent change. Some events just report that a proposal has enough approvals. They are stored with lower
-     * priority, because clients wait only for a proposal's final outcome.
+     * Stores the validator's decisions from one Kafka poll. Resubmits any proposal that failed only because of a
+     * concurrent change.
+     *
+     * <p>Clients wait only for final outcomes. Events that merely report enough approvals are not final, so they are
+     * stored with lower priority.
      */
     public Future<Void> onOutcomes(RecordBatch poll) {
         List<Event> events = poll.events()
@@ -79,8 +84,8 @@ public record ReviewAndOutcomeRecorder(
         if (events.isEmpty()) {
             return Future.succeededFuture();
         }
-        // Check whether a proposal was rejected because of a new epoch or new parties. If so, catch up with the ledger
-        // first, because the immediate resubmission must use the new epoch or parties.
+        // A proposal can be rejected because the consortium document or the card's parties have changed. It is then
+        // resubmitted immediately and must reflect that update, so read the update from the ledger first.
         boolean overtaken = events.stream()
                 .anyMatch(event -> event instanceof ProposalRejected rejected
                         && ResubmittableProposalDetector.reportsLedgerChange(rejected.rejection()));

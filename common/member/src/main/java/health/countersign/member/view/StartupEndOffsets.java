@@ -31,8 +31,8 @@ public final class StartupEndOffsets {
     }
 
     /**
-     * Lowers the offset that the read model must reach in a lane. Call this when Kafka has lost the lane's records from
-     * offset {@code from} onward.
+     * Handles log truncation: Kafka has lost the lane's records from offset {@code from} onward. Lowers the lane's
+     * saved end offset, so that the service does not wait for the lost records.
      */
     public void onTruncated(TopicLane lane, long from) {
         remaining.ifPresent(ends -> ends.computeIfPresent(lane, (known, end) -> Math.min(end, from)));

@@ -43,8 +43,8 @@ final class MockS3Server {
     volatile UnaryOperator<Buffer> onUpload = body -> body;
 
     /**
-     * The predicate that selects which downloads are cut off halfway. It receives the value of {@link #downloads},
-     * counting from 1.
+     * Selects the downloads that the server cuts off halfway. The argument is 1 for the first download, 2 for the
+     * second, and so on.
      */
     volatile IntPredicate truncatedDownloads = download -> false;
 

@@ -97,9 +97,9 @@ class DeadlineReviewTest extends InMemoryConsortiumTestBase {
     }
 
     /**
-     * Sets the deadline of the signed proposal, and returns the insurer's approval or refusal. The test uses the
-     * insurer because it checks only the header. Editing the deadline makes the content impossible to decrypt, because
-     * the encryption authenticates the original header.
+     * Changes the proposal's deadline, and returns the insurer's approval or refusal. The deadline is in the header,
+     * and the content can be decrypted only with the original header. The insurer can still review the edited proposal,
+     * because it never decrypts the content.
      */
     private ReviewResponse response(Instant deadline) {
         return response(deadline, InMemoryConsortium.NOW);

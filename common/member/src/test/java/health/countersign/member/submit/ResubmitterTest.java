@@ -197,8 +197,8 @@ class ResubmitterTest extends InMemoryConsortiumTestBase {
     }
 
     /**
-     * A service that rebuilds a lost database reads old rejections from Kafka again. It must not resubmit those
-     * proposals, because it already resubmitted them the first time.
+     * A service that rebuilds a lost database reads old rejections from Kafka again. The service already resubmitted
+     * the rejected proposals before it lost the database, so it must not resubmit them again.
      */
     @Test
     void rebuiltReadModelResubmitsNothing() throws Exception {

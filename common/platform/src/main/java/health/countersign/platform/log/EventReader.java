@@ -94,8 +94,8 @@ public final class EventReader {
     }
 
     /**
-     * Handles log truncation, in which Kafka lost a lane's records from the given offset on. Lowers the offset that the
-     * reader must reach to count as caught up, so that it does not wait for the lost records.
+     * Handles log truncation: Kafka has lost the lane's records from offset {@code from} onward. Lowers the lane's
+     * catch-up target to that offset, so that the reader does not wait for the lost records.
      */
     void onTruncated(TopicLane lane, long from) {
         catchUpTargets.computeIfPresent(lane, (same, end) -> Math.min(end, from));

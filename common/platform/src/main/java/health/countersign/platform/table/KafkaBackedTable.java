@@ -31,8 +31,8 @@ import org.apache.kafka.common.TopicPartition;
  */
 public final class KafkaBackedTable {
     /**
-     * The Kafka transaction timeout. If a leader crashes during a transaction, readers see no newer writes for up to
-     * this long.
+     * The Kafka transaction timeout. If the leader replica crashes, its open transaction hides all later writes from
+     * consumers until this timeout aborts the transaction.
      */
     private static final int TX_TIMEOUT_MILLIS = 15_000;
 

@@ -54,8 +54,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Sample events for tests: one of each type, and events that carry a card and a sequence number so that a test can
- * trace them.
+ * Sample events for tests. This class provides one event of each type. It also creates numbered events for a card, so
+ * that a test can recognize each event when it arrives.
  */
 final class SampleEvents {
     private static final ChangeId CHANGE = new ChangeId("ab".repeat(32));

@@ -16,8 +16,8 @@ import java.util.TreeSet;
 /** Lists the setting keys that a record defines or that a file sets. An asterisk stands for a user-chosen name. */
 public final class SettingKeyLister {
     /**
-     * The word that describes a setting without a default. If the setting is in an optional group, the group's name
-     * follows, as in {@code required in store.postgres}.
+     * The label for a mandatory setting in the result of {@link #descriptions}. A setting inside an optional group is
+     * labeled with the group's name too, as in {@code required in store.postgres}.
      */
     public static final String REQUIRED = "required";
 

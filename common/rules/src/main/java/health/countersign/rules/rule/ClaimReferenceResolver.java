@@ -38,8 +38,8 @@ final class ClaimReferenceResolver {
     }
 
     /**
-     * Returns the id of the claim or invoice that a claim response or payment refers to. If it refers to an identifier
-     * that cannot be resolved, returns that identifier as a string.
+     * Returns the id of the claim or invoice that a claim response or payment refers to. The reference may use a
+     * business identifier instead of an id. If no resource has that identifier, returns the identifier itself.
      */
     static Optional<String> id(CardEntry entry, ProposedChange change, ReviewerCardView card) {
         JsonNode reference = entry.resource().path(FIELDS.getOrDefault(entry.type(), ""));

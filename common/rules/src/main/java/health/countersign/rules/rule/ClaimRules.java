@@ -23,8 +23,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Review rules for claims. They check that the billed care is committed to the card, that the claim includes proof of
- * this, and that the claim describes the care accurately.
+ * Review rules for insurance claims. The rules check three things:
+ *
+ * <ul>
+ *   <li>The billed care is recorded on the patient's card.
+ *   <li>The claim includes proof that the care was recorded.
+ *   <li>The claim describes the care accurately.
+ * </ul>
  */
 public final class ClaimRules {
     private static final String CLAIM = "Claim";
@@ -64,9 +69,9 @@ public final class ClaimRules {
     }
 
     /**
-     * Creates the rule that reports a claim that references a diagnosis or document without proof that it is on the
-     * ledger. By default, this rule is less strict than {@link #citesCare} and does not block the claim. Diagnoses and
-     * documents are only supporting information, and not every billing office can obtain proof of them.
+     * Creates the rule that a claim must prove that its referenced diagnoses and documents are on the ledger. These
+     * resources are only supporting information, and some billing offices cannot obtain the proof. By default, a
+     * violation is therefore reported but does not block the claim, unlike a violation of {@link #citesCare}.
      */
     public static ReviewRule citesSupport() {
         return claimRule(
@@ -79,9 +84,9 @@ public final class ClaimRules {
     }
 
     /**
-     * Creates the rule that reports a claim for care with the status {@code entered-in-error}. Only reviewers with read
-     * access to the clinical resource can detect this. A claim for a canceled encounter is accepted, because a
-     * cancellation may incur a fee.
+     * Creates the rule that a claim must not bill a clinical resource with the status {@code entered-in-error}. Only
+     * reviewers with read access to the resource can check this rule. Billing a canceled encounter is allowed, because
+     * a cancellation may incur a fee.
      */
     public static ReviewRule careNotWithdrawn() {
         return claimRule(
@@ -98,9 +103,9 @@ public final class ClaimRules {
     }
 
     /**
-     * Creates the rule that reports a claim for an outdated version of a clinical resource. A claim includes proof of
-     * one specific version, and the resource may have been corrected since. Only reviewers with read access to the
-     * resource can detect this.
+     * Creates the rule that a claim must bill the current version of a clinical resource. The proof attached to a claim
+     * names one version, which becomes outdated if the resource is corrected. Only reviewers with read access to the
+     * resource can check this rule.
      */
     public static ReviewRule careCurrent() {
         return claimRule(
@@ -127,8 +132,8 @@ public final class ClaimRules {
     }
 
     /**
-     * Requires that billed care belongs to an encounter that the claim lists. Otherwise the same care could be billed
-     * again with a different encounter.
+     * Requires that a claim lists the encounter in which the billed care took place. Otherwise a provider could bill
+     * the same care twice by listing a different encounter in a second claim.
      */
     public static ReviewRule sameVisit() {
         return claimRule(
@@ -202,8 +207,8 @@ public final class ClaimRules {
     }
 
     /**
-     * Returns whether the reference points to a resource outside the medical section. The claim's reviewers can read
-     * such a resource themselves, so they need no proof that it exists.
+     * Returns whether a claim may reference this resource without attaching proof that it exists. This is true for
+     * resources outside the card's medical section, because the claim's reviewers can read them directly.
      */
     private static boolean needsNoCitation(FhirReference reference, ProposedChange change, ReviewerCardView card) {
         return change.resolve(reference, card)

@@ -79,9 +79,16 @@ public final class UniquenessKeyBuilder {
     }
 
     /**
-     * Returns the resources that a claim bills, each as {@code Type/id}. These are its procedures, its billable
-     * supporting information, and either its prescription or its encounters. A claim for a prescription does not count
-     * as billing the encounter, because several prescriptions from one encounter would then look like double billing.
+     * Returns the resources that a claim bills, each as {@code Type/id}:
+     *
+     * <ul>
+     *   <li>the procedures
+     *   <li>the billable supporting information
+     *   <li>the prescription, or the encounters if the claim has no prescription
+     * </ul>
+     *
+     * <p>One encounter can lead to several prescriptions, each with its own claim. If each of these claims also billed
+     * the encounter, they would look like double billing.
      */
     private static Stream<String> billedCare(JsonNode claim, Function<FhirReference, Optional<String>> typeOf) {
         Stream<String> main = claim.has("prescription")

@@ -18,17 +18,26 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Applies random operations and compares every organization's FHIR searches with {@link ReadAccessReferenceModel} after
- * each one. The operations link and unlink cards, grant consents and emergency access, change parties, erase and
- * re-import. Run more seeds with {@code -Dmodel.seeds=100}.
+ * Checks FHIR search results against the predictions of {@link ReadAccessReferenceModel}. The test applies random
+ * operations, and runs the searches at every organization after each operation. The operations are:
+ *
+ * <ul>
+ *   <li>linking and unlinking cards
+ *   <li>granting consent or emergency access
+ *   <li>changing a card's parties
+ *   <li>erasing and re-importing data
+ * </ul>
+ *
+ * <p>Run more seeds with {@code -Dmodel.seeds=100}.
  */
 class ReadAccessReferenceModelTest extends InMemoryConsortiumTestBase {
     private static final int STEPS = 40;
     private static final Set<String> OUTDATED_COPY = Set.of("no-longer-party", "no-longer-reader");
 
     /**
-     * The codes of the warnings that tell the user that search results may be incomplete. The test tolerates a missing
-     * result only with one of these. A warning about a possible duplicate, for example, is not enough.
+     * The warning codes that mean "these search results may be incomplete". If an expected result is missing, the
+     * response must carry one of these codes, or the test fails. Other warnings, such as a possible duplicate, do not
+     * excuse a missing result.
      */
     private static final Set<String> EXPLAINS_MISSING_RESULT = Set.of(
             "no-longer-party",

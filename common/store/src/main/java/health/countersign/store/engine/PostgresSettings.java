@@ -53,7 +53,10 @@ public record PostgresSettings(
         }
     }
 
-    /** Returns the schema of the access audit log. It is separate, because it must outlive the read model's schema. */
+    /**
+     * Returns the name of the database schema for the access audit log. The log has its own schema, so that it survives
+     * when the read model's schema is dropped.
+     */
     public String auditSchema() {
         String suffix = "_reads";
         return schema.length() + suffix.length() <= MAX_NAME_LENGTH

@@ -168,8 +168,8 @@ public final class SqlSession implements AutoCloseable {
     }
 
     /**
-     * Executes a batch of statements against the access audit log. These writes are not recorded in the journal file,
-     * so the database must commit to make them durable.
+     * Executes a batch of statements against the access audit log, and requests a database commit. Other writes can be
+     * recovered from the store's journal file. Audit log writes bypass that file, so only a commit makes them durable.
      */
     public void updateAuditLog(String sql, List<Object[]> rows) {
         executeEach(sql, rows);

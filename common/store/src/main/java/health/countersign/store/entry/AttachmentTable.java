@@ -81,7 +81,8 @@ public record AttachmentTable(SqlSession session) {
     }
 
     /**
-     * Returns attachments that are due to be fetched. Those of undecided changes come first.
+     * Returns the attachments that are due for a download attempt. Attachments of pending changes come before
+     * attachments of committed changes.
      *
      * @param hasStorage whether this organization has file storage
      */
@@ -122,8 +123,8 @@ public record AttachmentTable(SqlSession session) {
     }
 
     /**
-     * Schedules another check of all committed attachment files that are marked unreadable. This repairs a bug in
-     * release 9781805c: after an interrupted read, it marked an intact file as unreadable and never served it again.
+     * Schedules another check of every committed attachment file that is marked unreadable. The mark may be wrong:
+     * release 9781805c also set it on intact files after an interrupted read, and then never served them again.
      */
     public void recheckUnreadable() {
         session.update("UPDATE attachments SET state = 'wanted' WHERE state = 'unreadable' AND EXISTS (SELECT 1 FROM"

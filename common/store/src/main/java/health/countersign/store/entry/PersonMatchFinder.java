@@ -15,10 +15,10 @@ import java.util.Set;
  */
 public record PersonMatchFinder(SqlSession session) {
     /**
-     * A person who may match the demographics that are searched for.
+     * A person found by a demographic search. One person can have several Patient resources.
      *
-     * @param patient the person's Patient that matches best
-     * @param cards the card of that Patient and the cards that are linked to it
+     * @param patient the best match among the person's Patient resources
+     * @param cards the card that holds {@code patient}, and all cards linked to that card
      */
     public record Person(StoredResource patient, PatientMatch match, Set<CardId> cards) {}
 

@@ -6,23 +6,24 @@ import health.countersign.store.engine.StoreMetadata;
 import java.util.List;
 
 /**
- * Repairs a read model that was written by a release that did not support updates to the consortium document. Such a
- * release wrongly marks the ledger transaction with the update as invalid, and also all later transactions. It skips
- * those transactions without changing any card, so the repair only has to process them again.
+ * Repairs a read model after an upgrade from an old release. Old releases did not understand ledger transactions that
+ * update the consortium document. They wrongly marked such a transaction, and all later ones, as invalid. Transactions
+ * marked invalid never modify a card, so the repair has nothing to undo and only processes them again.
  */
 public record LegacyEpochRepair(SqlSession session) {
 
     /**
-     * Records that the current release found a ledger transaction invalid, so that {@link #rewind} does not retry it.
-     * Only transactions that an earlier release rejected need a second validation.
+     * Marks a ledger transaction as confirmed invalid. {@link #rewind} retries invalid transactions, because an older
+     * release may have rejected them by mistake. The current release has rejected this transaction, so it needs no
+     * retry.
      */
     public void confirm(LedgerPosition fault) {
         new StoreMetadata(session).put(metadataKey(fault.lane()), fault.seq());
     }
 
     /**
-     * Rewinds this organization's position in a lane if an earlier release marked the lane's newest transactions as
-     * invalid. Those transactions are then read and validated again.
+     * Moves the lane's read position back, so that rejected ledger transactions are validated again. This applies only
+     * to transactions at the end of the lane that an older release marked as invalid.
      */
     public void rewind(int lane, String genesis) {
         long confirmed = new StoreMetadata(session).number(metadataKey(lane));

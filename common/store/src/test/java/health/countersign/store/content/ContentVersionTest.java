@@ -19,9 +19,9 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 /**
- * Checks that the content hash (commitment) of format version 1 never changes. If a test fails, fix the production code
- * and not the test vectors, which an independent program generated. docs/reference/protocol.md describes how to
- * introduce a version 2.
+ * Checks that version 1 of the content format always produces the same hashes. An independent program generated the
+ * expected values, so if a test fails, fix the production code. To change the format, introduce version 2 as described
+ * in docs/reference/protocol.md.
  */
 class ContentVersionTest {
     private static final JsonMapper JSON = new JsonMapper();
@@ -60,8 +60,8 @@ class ContentVersionTest {
     }
 
     /**
-     * Checks that version 1 of the change content format supports exactly the resource types that a card may hold. If
-     * the two sets of types differed, some resources could be written but never read again.
+     * Checks that the resource types allowed on a card are exactly the types that version 1 of the content format
+     * defines. Otherwise the server could store a resource in a form that it cannot read back.
      */
     @Test
     void version1HasEveryTypeThatACardHolds() throws IOException {

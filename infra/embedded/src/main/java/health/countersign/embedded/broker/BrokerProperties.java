@@ -65,9 +65,9 @@ final class BrokerProperties {
                 .set("group.min.session.timeout.ms", 1_000)
                 .set("group.consumer.min.session.timeout.ms", 1_000)
                 .set("group.consumer.min.heartbeat.interval.ms", 250)
-                // The session timeout: how long a killed broker must wait before it can register with the controller
-                // again. It is short to allow quick restarts, but long enough that a slow broker on a busy machine is
-                // not considered dead.
+                // A killed broker cannot register with the controller again until its old session times out. A short
+                // timeout therefore speeds up restarts. The timeout must still be long enough for a slow broker on a
+                // busy machine to keep its session.
                 .set("broker.session.timeout.ms", 6_000)
                 .set("broker.heartbeat.interval.ms", 500)
                 .set("metadata.max.idle.interval.ms", 5_000)

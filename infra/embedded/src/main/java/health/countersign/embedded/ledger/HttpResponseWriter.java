@@ -71,9 +71,10 @@ final class HttpResponseWriter {
     }
 
     /**
-     * Returns the error message for JSON that the parser rejected. A number that is not a 64-bit integer is reported as
-     * BigchainDB's {@code InvalidHash} error. Fractions are rejected because they have no canonical form. Larger
-     * integers are rejected because they would halt a real BigchainDB network.
+     * Returns the error message for JSON that the parser rejected.
+     *
+     * <p>The only numbers that the parser accepts are 64-bit integers. Fractions have no canonical form, and larger
+     * integers would halt a real BigchainDB network. Both are reported as BigchainDB's {@code InvalidHash} error.
      */
     private static String malformed(MalformedJsonException malformed) {
         return malformed.reason() == MalformedJsonException.Reason.NOT_AN_INT64

@@ -109,8 +109,8 @@ class BlockCommitterTest {
     @Test
     void fullMempoolRejectsOffers() {
         for (int i = 0; i < 5_000; i++) {
-            // Fill the queue with entries that have no transactions. Only their number matters, and real transactions
-            // would each need a signature.
+            // Fill the mempool with empty transaction groups. They count toward its capacity, and they avoid the cost
+            // of signing real transactions.
             assertThat(mempool.offer(new QueuedTransactionGroup(List.of(), true)))
                     .isEqualTo(Mempool.Admission.TAKEN);
         }

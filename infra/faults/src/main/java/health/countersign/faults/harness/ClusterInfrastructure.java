@@ -26,8 +26,9 @@ import java.util.function.Consumer;
 
 /**
  * The infrastructure for fault tests on a cluster: three real Kafka brokers, four real ledger nodes and a database
- * server. Only one broker and one ledger node are taken down at a time. Ledger nodes are reached through
- * fault-injecting proxies. Brokers are reached directly, because their TLS certificates contain their host names.
+ * server. The tests stop at most one broker and one ledger node at a time. Connections to ledger nodes go through
+ * fault-injecting proxies. The brokers have no proxies, because clients must connect to the host names in the brokers'
+ * TLS certificates.
  */
 final class ClusterInfrastructure {
     private ClusterInfrastructure() {}

@@ -20,7 +20,8 @@ final class FillableTmpfs {
     private final boolean mounted;
 
     /**
-     * Creates the directory and tries to mount a tmpfs on it. Without the privilege, it remains an ordinary directory.
+     * Creates the directory and tries to mount a tmpfs on it. If this process is not allowed to mount file systems, the
+     * directory remains an ordinary one.
      */
     FillableTmpfs(Path directory) throws IOException {
         this.directory = Files.createDirectories(directory);

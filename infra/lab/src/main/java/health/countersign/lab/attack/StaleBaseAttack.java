@@ -6,7 +6,10 @@ import health.countersign.lab.client.OutcomeCollector.Outcome;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 
-/** A simulated attack that corrects an Observation based on an outdated version. The correction must be refused. */
+/**
+ * A simulated attack that tries to overwrite a newer version of an Observation. It submits two corrections that are
+ * both based on the original version. The second correction must be refused.
+ */
 final class StaleBaseAttack extends Attack {
     StaleBaseAttack() {
         super(

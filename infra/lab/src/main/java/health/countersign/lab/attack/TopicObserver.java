@@ -21,8 +21,8 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Records the events on the Kafka topics, so that an attack can wait for the members' reactions. It needs only read
- * access to Kafka. Thread-safe.
+ * Records the events on the Kafka topics. Simulated attacks use this class to wait for the members' reactions. It needs
+ * only read access to Kafka. Thread-safe.
  */
 public final class TopicObserver {
     private static final Set<Topic> WATCHED =

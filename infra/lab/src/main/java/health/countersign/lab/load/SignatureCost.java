@@ -19,8 +19,8 @@ record SignatureCost(double milliseconds) {
     private static final double MILLION = 1e6;
 
     /**
-     * Times Ed25519 signing and verification, and returns the resulting CPU cost of one change. This takes a few tenths
-     * of a second.
+     * Estimates the CPU time needed to create and verify all signatures of one change. The estimate comes from an
+     * Ed25519 benchmark, which runs for a few tenths of a second.
      */
     static SignatureCost measure(double parties, int organizations) {
         Ed25519 ed25519 = Ed25519.preferred();

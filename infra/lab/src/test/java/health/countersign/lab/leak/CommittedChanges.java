@@ -48,8 +48,8 @@ public final class CommittedChanges {
     }
 
     /**
-     * Records a change from a history response if the response lists its entries. Only readers of the change's section
-     * get that list.
+     * Records one change from a card's history. Skips the change if it lists no entries, which happens when the caller
+     * has no read access to the change's section.
      */
     private void add(JsonObject change, Parties parties) {
         JsonArray entries = change.getJsonArray("entries");

@@ -18,9 +18,9 @@ import java.util.Map;
 import java.util.function.ToIntFunction;
 
 /**
- * Lists the expected response of one organization's service for each combination of caller, section and route. The list
- * is written by hand. The test compares it with the routes that the running service reports, and fails if a route is
- * missing.
+ * The access control test cases for one organization's service. Each case gives the expected response for one
+ * combination of caller, card section and HTTP route. The cases are written by hand, so the test also checks that they
+ * cover every route of the running service.
  */
 public final class MemberAccessMatrix {
     private static final String CARD = "/v1/cards/%s";
@@ -179,8 +179,8 @@ public final class MemberAccessMatrix {
     }
 
     /**
-     * Adds the cases for a card endpoint that only the organization's own users may call, with one card for each set of
-     * parties.
+     * Adds the test cases for a card endpoint that is restricted to the organization's own users. If several cards have
+     * the same parties, only one of the cards is tested.
      */
     private void expectOnCards(String suffix, HttpMethod method, ToIntFunction<Parties> status) {
         cardsByParties()
@@ -199,8 +199,8 @@ public final class MemberAccessMatrix {
     }
 
     /**
-     * Adds the test cases for the anonymized log of who read a card. Two kinds of callers may fetch this log: the
-     * services of the card's other parties, and this organization's patients. Its other users may not.
+     * Adds the test cases for the anonymized log of who read a card. Patients of this organization may fetch the log,
+     * and so may the services of the card's other parties. All other users of this organization are denied access.
      */
     private void anonymizedReads() {
         cardsByParties().forEach((parties, card) -> {
@@ -229,8 +229,8 @@ public final class MemberAccessMatrix {
      * Adds the test cases for {@code /v1/trace}, which looks up changes by id. An organization that is not a party of
      * the card gets an empty list, as if the id did not exist.
      *
-     * <p>No case looks up an id that this organization must not know. Even a failed lookup writes the id to the
-     * organization's access audit log, where the test would mistake it for a leak.
+     * <p>The cases use only ids that this organization is allowed to know. Even a failed lookup writes the id to the
+     * organization's audit log, and the test would report a confidential id in that log as a leak.
      */
     private void traces() {
         for (Change change : committedChanges.samples()) {
@@ -249,9 +249,9 @@ public final class MemberAccessMatrix {
     }
 
     /**
-     * Adds the test cases for fetching a citation by change id. A citation discloses selected fields of an entry, with
-     * proofs, and users of other organizations may request it too. The expected status is 404 if the service under test
-     * does not have the change's content.
+     * Adds the test cases for requesting a citation: selected fields of a resource, with proof that they were
+     * committed. These requests name a change id, and may also come from users of other organizations. A service that
+     * lacks the change's content must return 404.
      */
     private void changeCitations() {
         for (Change change : committedChanges.samples()) {
@@ -261,8 +261,9 @@ public final class MemberAccessMatrix {
     }
 
     /**
-     * Adds the test cases for fetching a citation by FHIR reference, such as {@code Encounter/123}. The service needs
-     * the change's content to confirm the reference, so the expected status is 409 if it does not have that content.
+     * Adds the test cases for requesting a citation: selected fields of a resource, with proof that they were
+     * committed. These requests name the resource by FHIR reference, such as {@code Encounter/123}. A service that
+     * lacks the change's content cannot check the reference and must return 409.
      */
     private void referenceCitations() {
         for (Change change : committedChanges.samples()) {
@@ -275,11 +276,11 @@ public final class MemberAccessMatrix {
     }
 
     /**
-     * Adds the test cases for listing a patient's visits. A request succeeds only if both of these conditions hold:
+     * Adds the test cases for listing a patient's visits. A request must meet both of these conditions to succeed:
      *
      * <ul>
-     *   <li>The caller may request citations, which disclose selected fields, from the medical section.
-     *   <li>The service's organization may read that section, or the caller is one of its own users.
+     *   <li>The caller must be allowed to request selected fields from the card's medical section.
+     *   <li>If the caller is from another organization, the service under test must have read access to that section.
      * </ul>
      */
     private void visits() {

@@ -74,8 +74,8 @@ final class StreamLeakCheck {
     }
 
     /**
-     * Returns whether an organization should be notified of a change. It must be a party of the card. It must also be
-     * the change's author, a reader of its section, or one of its reviewers.
+     * Returns whether an organization should be notified of a change. Only parties of the card are notified, and only
+     * if they wrote the change, review the change, or have read access to its section.
      */
     private boolean isNotified(OrganizationId listener, Change change) {
         ConsortiumDocument document = clients.consortium().document();

@@ -97,8 +97,8 @@ final class MultiHostConsortium implements AutoCloseable {
     }
 
     /**
-     * Adjusts an organization's generated settings for the test. The generated management ports may already be in use,
-     * so they are replaced with free ports that CLI commands can connect to.
+     * Adjusts an organization's generated settings for the test. The default management ports may be in use on this
+     * machine, so this method replaces them with free ports.
      */
     private void completeSettings(String id) throws IOException {
         Files.delete(settings(id, LabProgramKind.NOTIFICATION));
@@ -192,8 +192,8 @@ final class MultiHostConsortium implements AutoCloseable {
     }
 
     /**
-     * Waits until the next version of the consortium document takes effect. Only the members that never leave the
-     * consortium during the test are checked.
+     * Waits until "ward", "lab" and "hospice" use the next version of the consortium document. Other members may leave
+     * the consortium during the test, so they are not checked.
      */
     void awaitNextVersion() {
         version++;

@@ -46,10 +46,10 @@ public record ChangeEvidence(
     }
 
     /**
-     * Returns a copy that marks this change's content as erased. If the given erasure does not cover this change,
-     * returns this object unchanged.
+     * Returns a copy of this evidence with the content marked as erased. Returns this object if the erasure does not
+     * apply to this change.
      *
-     * @param erasure the most recent erasure in this change's section. An erasure is itself a change.
+     * @param erasure the most recent change that erases content in the same card section
      */
     ChangeEvidence withErasure(ChangeEvidence erasure) {
         boolean survives =

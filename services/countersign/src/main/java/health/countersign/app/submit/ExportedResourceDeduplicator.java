@@ -15,10 +15,11 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Combines the copies of a resource from several exports, such as nightly files, into one resource with several
- * versions. Otherwise, importing the files a second time would send the old copies again, and the server would take
- * them as requests to restore old versions. Like the server, this class matches copies by id, patient and clinical
- * code.
+ * Merges the copies of a resource from several exports, such as nightly files, into one resource with several versions.
+ * Like the server, this class matches copies by id, patient and clinical code.
+ *
+ * <p>Merging makes it safe to repeat an import. Without merging, the second import would resend outdated copies, and
+ * the server would restore them as the current version.
  */
 final class ExportedResourceDeduplicator {
     private final Map<String, List<SourceResource>> byName = new HashMap<>();
@@ -59,8 +60,8 @@ final class ExportedResourceDeduplicator {
     }
 
     /**
-     * Returns whether two resources are about the same patients. If neither names a patient, the result is true only
-     * for a type such as Practitioner, which never belongs to a patient.
+     * Returns whether two resources are about the same patients. Two resources without a patient match only if their
+     * type is independent of patients, such as Practitioner.
      */
     private boolean hasSameSubjects(SourceResource other, SourceResource item) {
         Set<Object> people = subjects(item);

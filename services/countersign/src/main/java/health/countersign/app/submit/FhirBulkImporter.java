@@ -26,8 +26,8 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * Runs one bulk import of FHIR files. Each resource belongs in one section of a card. It is sent through an
- * organization that is allowed to write that section. The resources of unrelated patients are sent concurrently.
+ * Runs one bulk import of FHIR files. Each resource belongs in a section of a card, and is submitted by an organization
+ * with write access to that section. The resources of unrelated patients are sent concurrently.
  */
 public final class FhirBulkImporter {
     private static final int WAIT_SECONDS = 20;

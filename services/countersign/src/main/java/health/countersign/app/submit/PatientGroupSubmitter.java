@@ -20,8 +20,8 @@ import java.util.Set;
 
 /**
  * Sends the FHIR resources of one group of related patients as a sequence of Bundles. A resource is sent before the
- * resources that reference it. It is sent through the organization that writes its card section. Use an instance from
- * one event loop only.
+ * resources that reference it. Each resource belongs in a section of a card, and is submitted by an organization with
+ * write access to that section. Use an instance from one event loop only.
  */
 final class PatientGroupSubmitter {
     private final FhirBulkImporter importRun;

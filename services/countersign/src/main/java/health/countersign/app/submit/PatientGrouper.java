@@ -27,8 +27,9 @@ final class PatientGrouper {
     }
 
     /**
-     * Returns the groups. Within a group, each resource follows the resources that it references. A shared resource
-     * such as a practitioner appears in the group of each patient.
+     * Splits the resources into groups of related patients. Within a group, a referenced resource comes before the
+     * resources that reference it. A shared resource, such as a Practitioner, appears in every group that references
+     * it.
      */
     static Collection<List<SourceResource>> groups(List<SourceResource> items) {
         PatientGrouper people = new PatientGrouper(items);
@@ -38,8 +39,8 @@ final class PatientGrouper {
     }
 
     /**
-     * Marks the patient-specific resources: Patients, resources with a subject, and resources that reference a
-     * patient-specific one.
+     * Marks the resources that belong to a patient. It starts with Patients and resources that have a subject. It then
+     * repeatedly marks any resource that references a marked resource.
      */
     private void markPersonal() {
         Map<SourceResource, List<SourceResource>> sources = new HashMap<>();
@@ -109,8 +110,8 @@ final class PatientGrouper {
             }
         }
         groups.values().forEach(placed::addAll);
-        // Find a group for each resource that no patient's data references. If all patients in the resource's file are
-        // in one group, add the resource to that group. Otherwise, put the file's leftover resources into a new group.
+        // Place the resources that are not in any group yet. If an input file's patients all belong to one group, the
+        // file's remaining resources join that group. Otherwise they form a new group.
         Map<String, Set<SourceResource>> rest = new LinkedHashMap<>();
         items.stream().filter(item -> !placed.contains(item)).forEach(item -> {
             String file = item.latest().file();

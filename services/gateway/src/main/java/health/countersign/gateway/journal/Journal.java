@@ -125,8 +125,8 @@ public final class Journal {
     }
 
     /**
-     * Returns the message that blocks the delivery of the given message, if any. This is the oldest undelivered,
-     * blocking message about the same patient.
+     * Returns the message that the given message is waiting for, if any. An undelivered message can block later
+     * messages about the same patient. If there are several blockers, the oldest is returned.
      */
     public Future<Optional<JournalEntry>> findBlocker(JournalEntry message) {
         return run(() ->

@@ -110,8 +110,8 @@ public record ClaimIntake(
     }
 
     /**
-     * Returns the insurer payments that pass the filter. It searches the payments of every patient that the given FHIR
-     * resources refer to. Each payment appears once, even if its patient has two Patient resources.
+     * Collects the patients that the given resources reference, and returns their insurer payments that pass the
+     * filter. One person can have two Patient resources, so duplicate payments are removed.
      */
     private Future<List<InsurerPaymentDecision>> payments(
             List<List<ObjectNode>> resources, Predicate<InsurerPaymentDecision> filter) {

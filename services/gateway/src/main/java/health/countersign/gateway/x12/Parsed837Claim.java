@@ -160,8 +160,8 @@ record Parsed837Claim(
     }
 
     /**
-     * Returns the segments about the claim as a whole. The segments about other payers and the service lines are left
-     * out.
+     * Returns the claim-level X12 segments. These end where the first other-payer loop (SBR) or service line (LX)
+     * begins.
      */
     Loop claimLevel() {
         return claim.before("SBR", "LX");

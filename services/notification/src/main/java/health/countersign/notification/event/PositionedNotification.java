@@ -10,10 +10,10 @@ public final class PositionedNotification {
     private final long[] lookback;
 
     /**
-     * Pairs a notification with the Kafka offsets of its lane.
+     * Pairs a notification with the Kafka offsets of its lane. Both arrays hold one offset per topic.
      *
-     * @param before for each topic, the offset up to which records had been processed just before this notification
-     * @param lookback for each topic, the offset from which a resumed subscription rereads records to rebuild its state
+     * @param before how far each topic had been processed just before this notification
+     * @param lookback where a resumed subscription starts reading. It rereads earlier records to rebuild its state.
      */
     public PositionedNotification(Notification notification, long[] before, long[] lookback) {
         this.notification = notification;

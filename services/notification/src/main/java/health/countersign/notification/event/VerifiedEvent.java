@@ -7,11 +7,11 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * A Kafka event that passed the signature and lane checks, with its position in the log.
+ * A Kafka event with its position in the log. The event's signatures are valid, and it arrived on the correct lane.
  *
  * @param time when the broker appended the event
- * @param epoch the consortium version stated in the event, if it is a proposal or an unsigned batch; otherwise the
- *     current version
+ * @param epoch the version of the consortium document that applies to the event. Proposals and unsigned batches state
+ *     their own version. All other events use the current version.
  * @param batched for a {@code BatchDrafted} event, the changes of the batch in order; otherwise empty
  */
 public record VerifiedEvent(EventPosition position, Instant time, Event event, Epoch epoch, List<ChangeId> batched) {

@@ -32,7 +32,8 @@ public record NotificationAuditLogFile(Path file) {
     /**
      * Verifies the hash chain of an audit log file, without a running service.
      *
-     * @param expectedHash the hash of a line that the file must contain; see {@link HashChainVerifier}
+     * @param expectedHash a previously noted line hash. If given, verification succeeds only if a line of the file has
+     *     this hash. See {@link HashChainVerifier}
      */
     public static HashChainVerifier.AuditVerdict audit(Path file, Optional<String> expectedHash) throws IOException {
         HashChainVerifier audit = new HashChainVerifier(expectedHash);

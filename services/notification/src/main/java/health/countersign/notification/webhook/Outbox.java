@@ -81,7 +81,8 @@ final class Outbox {
      * Takes the next webhook delivery that is due and is first in its card's queue. The delivery counts as in flight
      * until {@link #retry} or {@link #finish} is called.
      *
-     * @param withEvents if false, only test events and notices are returned
+     * @param withEvents if false, regular events are held back, and only test events and notices about the subscription
+     *     itself are returned
      */
     Optional<Delivery> next(Instant now, boolean withEvents) {
         return pollDue(others, now).or(() -> withEvents ? pollDue(events, now) : Optional.empty());

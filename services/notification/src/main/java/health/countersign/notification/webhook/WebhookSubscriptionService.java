@@ -28,8 +28,8 @@ final class WebhookSubscriptionService {
     private static final int MAX_DESCRIPTION = 200;
 
     /**
-     * The extra time to read from Kafka before the requested range when past notifications are resent. A change's
-     * events produce notifications only if its proposal has been read, and the proposal can precede the range.
+     * How much earlier than the requested start time a replay begins reading Kafka. To build the notifications for a
+     * change, the replay needs the change's proposal, which may have been published before the start time.
      */
     private static final Duration REPLAY_LOOKBACK = Duration.ofHours(1);
 
@@ -73,10 +73,11 @@ final class WebhookSubscriptionService {
     }
 
     /**
-     * Creates a webhook subscription.
+     * Creates a webhook subscription. A repeated request with the same {@code Idempotency-Key} header returns the
+     * existing subscription.
      *
-     * @param request present if the HTTP request has an Idempotency-Key. It holds that key ({@code key}) and the hash
-     *     of the body ({@code digest}). Repeating such a request returns the same subscription.
+     * @param request a JSON object with the header's value in {@code key} and the hash of the request body in {@code
+     *     digest}; empty if the header is absent
      */
     Future<SubscriptionRowStore> create(
             WebhookSubscriptionOwner subscriber, StrictObjectReader fields, Optional<JsonObject> request) {

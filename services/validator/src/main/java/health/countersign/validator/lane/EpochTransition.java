@@ -10,15 +10,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Carries the pending changes into a new epoch. Changes that are still valid stay pending, and review responses whose
- * signatures no longer verify are discarded.
+ * Revalidates a lane's pending changes when a new version of the consortium document takes effect. Valid changes stay
+ * pending. An approval or refusal is discarded if its signature fails verification with the new version's keys.
  */
 record EpochTransition(LaneStateMachine.Components components, ProposalProcessor processor, Epoch epoch) {
 
     void run(LaneOutput output) {
         components.late().retainIf(components.check()::hasValidSignature);
-        // Reject the changes that are no longer valid in the new epoch. If one of them depends on another, reject the
-        // dependency first, so that the author also resubmits the dependency first.
+        // Reject the changes that the new consortium version makes invalid. Authors resubmit changes in the order of
+        // rejection, so reject each change before the changes that depend on it.
         open().filter(change -> components.ledger().unmet(change.header()).stream()
                         .flatMap(need -> components.changes().open(need).stream())
                         .noneMatch(need -> epoch.invalidates(need.header())))
@@ -45,8 +45,9 @@ record EpochTransition(LaneStateMachine.Components components, ProposalProcessor
     }
 
     /**
-     * Re-evaluates the review responses to a pending change under the new epoch. A reviewer whose key has changed must
-     * respond again. A reviewer that has left the consortium no longer needs to respond.
+     * Re-evaluates the approvals and refusals of a pending change under the new version of the consortium document. A
+     * reviewer whose key has changed must respond again. A reviewer that has left the consortium no longer needs to
+     * respond.
      */
     private void reevaluate(PendingChange change, LaneOutput output) {
         List<ReceivedReviewResponse> valid = change.answers().stream()

@@ -63,8 +63,8 @@ final class InFlightBatchStore {
     }
 
     /**
-     * Parses the stored uncommitted batch. Returns empty if it belongs to another epoch, which can happen after the
-     * state store has lost part of its changelog.
+     * Parses the stored batch that awaits commit. Returns empty if the batch was built for a different version of the
+     * consortium document. Such a mismatch can occur after the state store has lost part of its changelog.
      */
     private static Optional<InFlightBatch> restore(Object tree, LaneTransactionBuilder transactions, String laneId) {
         try {
@@ -105,8 +105,12 @@ final class InFlightBatchStore {
     }
 
     /**
-     * Discards signatures and objections that are not for the current batch. Also discards an assembled transaction if
-     * its signatures are no longer stored.
+     * Discards stored data that does not match the current batch:
+     *
+     * <ul>
+     *   <li>all signatures and objections, if any of them belongs to another batch
+     *   <li>the assembled ledger transaction, if one of its signatures is missing from the store
+     * </ul>
      */
     void discardInconsistent() {
         Optional<BatchDraftId> position = current.map(InFlightBatch::position);

@@ -72,8 +72,8 @@ public final class LaneStateMachine {
     private BatchSignatureCollector signatureCollector;
 
     /**
-     * The consortium version under which the pending changes were last evaluated. It is not stored, so it resets on
-     * restart.
+     * The version of the consortium document against which the pending changes were last validated. This field is held
+     * only in memory, so it resets to 1 on restart.
      */
     private long evaluatedVersion = 1;
 
@@ -92,9 +92,8 @@ public final class LaneStateMachine {
      *
      * @param verifiedLane the lane's state according to the ledger. Another thread updates it, and it may lag behind
      *     the events in Kafka.
-     * @param epochs the epochs that this process has read from lane 0
-     * @throws UnsupportedTransactionException if the stored state belongs to an epoch that this process has not read
-     *     yet
+     * @param epochs the versions of the consortium document that this process has read from the ledger
+     * @throws UnsupportedTransactionException if the stored state uses a version that is not in {@code epochs} yet
      */
     public LaneStateMachine(
             Consortium consortium,
@@ -164,8 +163,9 @@ public final class LaneStateMachine {
     }
 
     /**
-     * Handles a request to start a new epoch. If a batch is still collecting signatures, it is abandoned. The new epoch
-     * may be replacing lost or stolen keys, so those signatures might never arrive or might come from an attacker.
+     * Handles a request to switch the lane to a new version of the consortium document. Any batch that is still
+     * collecting signatures is abandoned. The reason for the switch may be a lost or stolen key, so the batch's missing
+     * signatures might never arrive or might come from an attacker.
      */
     private void requestEpoch(Amendment amendment, LaneOutput output) {
         long version = components.rules().version();
@@ -183,9 +183,9 @@ public final class LaneStateMachine {
     }
 
     /**
-     * Brings the lane's state up to date with the ledger, which may hold commits that Kafka never reported. Pending
-     * changes that those commits affect are marked as committed or rejected. The lane then switches to the ledger's
-     * current epoch.
+     * Brings the lane's state up to date with the ledger. The ledger may hold transactions that were never announced in
+     * Kafka. A pending change is marked as committed if such a transaction contains it, or as rejected if the
+     * transaction makes it invalid. The lane then switches to the consortium version that is in force on the ledger.
      */
     private void syncWithLedger(LaneOutput output) {
         CommittedLane ledger = components.ledger();
@@ -209,8 +209,8 @@ public final class LaneStateMachine {
 
     /**
      * Builds the next batch, with at most {@code maxChanges} changes. A batch is built only if a change is ready and no
-     * earlier batch awaits commit. Before building, this method checks the ledger for commits that Kafka never
-     * reported, and marks the affected changes as committed or rejected.
+     * earlier batch awaits commit. The ledger may hold transactions that were never announced in Kafka, so this method
+     * first updates the pending changes from the ledger if necessary.
      */
     public LaneOutput draft(int maxChanges) {
         LaneOutput output = new LaneOutput();
@@ -240,7 +240,8 @@ public final class LaneStateMachine {
 
     /**
      * Returns whether the next batch is waiting only for this process to catch up with the ledger. Building a batch
-     * requires the current epoch and the cards' sequence numbers, and only the ledger provides them.
+     * requires the current version of the consortium document and the cards' sequence numbers, and only the ledger
+     * provides them.
      */
     public boolean awaitsLedger() {
         return isIdle()
@@ -263,8 +264,8 @@ public final class LaneStateMachine {
     }
 
     /**
-     * Publishes the uncommitted batch's most recent event again: either the request for signatures or the signed
-     * transaction. Kafka may have lost that event, or the organizations' responses to it.
+     * Republishes the latest event of the batch that awaits commit, in case Kafka lost the event or the responses to
+     * it. The event is either the request to sign the batch or the fully signed transaction.
      */
     public LaneOutput republish() {
         LaneOutput output = new LaneOutput();
@@ -281,8 +282,8 @@ public final class LaneStateMachine {
     }
 
     /**
-     * Rejects a change that waits for another change whose proposal never arrived from Kafka. Call it once that
-     * proposal can no longer be expected.
+     * Rejects the given change if it depends on a proposal that never arrived from Kafka. Call this method when the
+     * wait for the missing proposal is over.
      */
     public LaneOutput giveUp(ChangeId id) {
         LaneOutput output = new LaneOutput();

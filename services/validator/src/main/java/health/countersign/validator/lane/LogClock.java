@@ -13,8 +13,8 @@ import java.util.Optional;
  * the same times.
  *
  * <p>A record normally has two timestamps, the broker's and the sender's, and the clock advances only to the earlier
- * one. Records from earlier releases have only the broker's timestamp. A large forward jump in that timestamp is
- * trusted only after later records confirm it.
+ * one. Records from earlier releases have only the broker's timestamp. If that timestamp jumps far ahead, the clock
+ * follows only after the timestamps have stayed ahead for {@link #MAX_STEADY_GAP}.
  */
 final class LogClock {
     /**
@@ -31,8 +31,8 @@ final class LogClock {
     private final LaneStateKeyValueStore table;
     private Instant now;
     /**
-     * The timestamp of the Kafka record at which the broker's clock jumped forward. It is present only until later
-     * records confirm or refute the jump.
+     * The first record timestamp after a suspicious forward jump of the broker's clock. It is cleared once later
+     * records show whether the new time can be trusted.
      */
     private Optional<Instant> jumpStart;
 

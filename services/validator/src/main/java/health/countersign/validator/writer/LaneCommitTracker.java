@@ -16,14 +16,15 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
- * Verifies the committed transactions of one lane and tracks which of them have been reported to Kafka. Callers can
- * wait for the lane to reach a position. Confined to one Vert.x context, except that verification runs on worker
- * threads, one transaction at a time.
+ * Verifies the committed ledger transactions of one lane, and tracks which commits have been announced in Kafka.
+ * Callers can wait until the lane has been verified up to a given position.
+ *
+ * <p>Use this class from one Vert.x context only. It verifies transactions on worker threads, one at a time.
  */
 final class LaneCommitTracker {
     /**
-     * The number of published commit events that are kept in memory for republishing after a Kafka log truncation. It
-     * exceeds the number of events that one lane can lose in a truncation.
+     * The number of commit events that stay in memory after they are published. If Kafka loses recent events in a log
+     * truncation, they are republished from memory. One truncation loses fewer events per lane than this.
      */
     private static final int RETAINED_EVENTS = 1_000;
 
@@ -31,8 +32,8 @@ final class LaneCommitTracker {
     private final VerifiedLane verifiedLane;
     private final Map<String, BatchCommitted> reported = new HashMap<>();
     /**
-     * The events that report commits to Kafka. The key is a transaction's position in the lane. The value is the events
-     * for that transaction. The map holds both unpublished and recently published events.
+     * The Kafka events that announce committed ledger transactions, keyed by the transaction's position in the lane.
+     * The map holds both unpublished and recently published events.
      */
     private final NavigableMap<Long, List<Event>> events = new TreeMap<>();
 
@@ -70,8 +71,9 @@ final class LaneCommitTracker {
     }
 
     /**
-     * Returns the offset at which to resume reading the lane's partition of the {@code outcomes} topic, given the
-     * partition's offset range.
+     * Returns the offset at which to resume reading the lane's partition of the {@code outcomes} topic.
+     *
+     * @param outcomes the offsets that the partition currently holds
      */
     long startOffset(OffsetRange outcomes) {
         long last = verifiedLane.snapshot().reportedOffset();
@@ -80,9 +82,11 @@ final class LaneCommitTracker {
     }
 
     /**
-     * Returns false if the {@code outcomes} topic has been recreated since the lane's snapshot was saved to disk. All
-     * commits must then be reported again. The check looks for the event that reported the newest commit in the
-     * snapshot. The topic counts as unchanged if that event is still there or was deleted by normal retention.
+     * Returns whether the {@code outcomes} topic is still the same topic as when the lane's snapshot was saved. If the
+     * topic has been recreated, all commit events must be published again.
+     *
+     * <p>The check looks in the topic for the commit event of the snapshot's newest transaction. The topic is the same
+     * if that event is still there or was deleted by normal retention.
      */
     boolean isSameLog() {
         return sameLog;
@@ -128,8 +132,8 @@ final class LaneCommitTracker {
                 () -> {
                     verifiedLane.persistUpTo(position, offset);
                     // If a commit event in Kafka already lists the transaction's valid changes, use that list and skip
-                    // verification. Do not rely on an empty list. It means that the transaction starts an epoch, or
-                    // that the validator that published the event could not read the batch.
+                    // verification. An empty list is ambiguous, so verify in that case. Either the transaction updates
+                    // the consortium document, or the event's publisher could not read the batch.
                     return outcome == null || outcome.changes().isEmpty()
                             ? verifiedLane.verifyAndApply(tx, height)
                             : verifiedLane.replay(tx, outcome);

@@ -10,7 +10,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Opens the verified state of all lanes of a consortium from the snapshots on this process's disk. All methods block.
+ * Loads each lane's state from a snapshot on the local disk. A snapshot holds the result of verifying the lane's ledger
+ * transactions so far. All methods block.
  */
 public final class VerifiedLaneLoader implements AutoCloseable {
     private final Consortium consortium;
@@ -24,10 +25,11 @@ public final class VerifiedLaneLoader implements AutoCloseable {
     }
 
     /**
-     * Opens the stored snapshots.
+     * Opens the stored lane snapshots.
      *
-     * @param directory a directory that no other process uses; it is safe to lose
-     * @throws UncheckedIOException if it is not writable or another process holds it
+     * @param directory the snapshot directory, for use by this process only. Lost snapshots are rebuilt from the
+     *     ledger.
+     * @throws UncheckedIOException if the directory is not writable or another process is using it
      */
     public static VerifiedLaneLoader open(Consortium consortium, SignatureVerifier signatures, Path directory) {
         return new VerifiedLaneLoader(consortium, signatures, LaneSnapshotStore.open(directory));

@@ -68,8 +68,8 @@ public final class ConsortiumApiClient {
     }
 
     /**
-     * Fetches the later versions of the consortium agreement from any member's service. Verifies them against {@code
-     * founded}, the trusted first version.
+     * Fetches the amendments to the consortium document from any member's service. Verifies them in order, starting
+     * from the trusted original document in {@code founded}.
      */
     public ConsortiumHistory history(Consortium founded, URI service) {
         List<Amendment> amendments = read(amendments(service), fields -> fields.list("amendments", Amendment::of));
@@ -84,8 +84,8 @@ public final class ConsortiumApiClient {
     }
 
     /**
-     * Fetches the latest epoch from the organization's service. Falls back to the first epoch if the request or its
-     * verification fails.
+     * Fetches the latest version of the consortium document from the organization's service. Returns version 1 if the
+     * request fails or the response cannot be verified.
      */
     public Epoch latestKnownEpoch() {
         Consortium founded = founded();

@@ -69,9 +69,11 @@ final class EncapsulatedDataMapper {
     }
 
     /**
-     * Returns the data of an HL7 v2 encapsulated data (ED) value as base64. The result may have '=' padding in the
-     * middle. When a document is split across OBX segments, the later segments may contain only the data, without the
-     * other ED components.
+     * Returns the data of an HL7 v2 encapsulated data (ED) value as base64. Data that is already base64 keeps its '='
+     * padding, even in the middle.
+     *
+     * <p>A value with only one component is treated as bare data. Senders may use this form when they continue a
+     * document in further OBX segments.
      */
     private static String data(Value value) {
         List<Value> parts = value.parts();

@@ -7,8 +7,8 @@ import org.apache.commons.io.IOUtils;
 import org.apache.commons.io.function.Uncheck;
 
 /**
- * Reads a table from a classpath resource next to this class. Columns are separated by spaces; comments and the heading
- * are skipped.
+ * Reads a mapping table from a text file in this package's classpath resources. Columns are separated by spaces. The
+ * header row and lines that start with {@code #} are skipped.
  */
 final class MappingTableReader {
     private MappingTableReader() {}
