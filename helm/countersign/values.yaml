@@ -41,6 +41,8 @@ ledger:
 auth:
   audience: ""
   issuers: {}
+  # 'strict' enforces the privacy rules that earlier releases did not have. Choose it for a new installation.
+  privacy: legacy
 
 # Defaults for each organization's member service. An entry in 'organizations' can override them.
 member:

@@ -256,9 +256,22 @@ public final class Verify {
                     + responses("; refused by ", refusals)
                     + responses("; refused too late by ", late)
                     + (time == null ? "; no block time" : "; block time " + time)
-                    + (content ? "; with content" : "; without content")
+                    + audience()
+                    + (content ? "; with content" : isWithheld() ? "; content withheld" : "; without content")
                     + (erasedBy == null ? "" : "; erased by " + erasedBy)
                     + (change.erases().isEmpty() ? "" : "; erases the " + (change.erasesCard() ? "card" : "section"));
+        }
+
+        private boolean isWithheld() {
+            return change.audience() != null && erasedBy == null;
+        }
+
+        private String audience() {
+            if (change.audience() == null) {
+                return "";
+            }
+            Set<String> members = names(change.audience().get("members"), "a valid organization id");
+            return "; restricted (%s) to %s".formatted(change.audience().get("level"), String.join(", ", members));
         }
 
         private static String responses(String title, List<ReviewResponse> responses) {
@@ -833,15 +846,18 @@ public final class Verify {
             Map<String, Object> ledger,
             List<?> features,
             Set<String> contacts,
+            boolean hidesWithheld,
             List<?> signatures,
             byte[] signed) {
         static final Set<String> KNOWN_FEATURES =
-                Set.of("attachments", "consent", "erasure", "groups", "handover", "numbers");
+                Set.of("attachments", "consent", "erasure", "groups", "handover", "numbers", "restrictions");
 
         static Amendment of(Object tree) {
-            Map<String, Object> fields =
-                    new HashMap<>(fields(tree, "v", "document", "ledger", "forms", "contacts", "signatures"));
-            require(Long.valueOf(1).equals(fields.get("v")), "an amendment with v = 1");
+            Map<String, Object> fields = new HashMap<>(object(tree));
+            Map<String, Object> rest = new HashMap<>(fields);
+            boolean hidesWithheld = rest.remove("withheld", "hidden");
+            fields(rest, "v", "document", "ledger", "forms", "contacts", "signatures");
+            require(number(fields.get("v")) == (hidesWithheld ? 2 : 1), "an amendment version that matches its fields");
             List<?> features = list(fields.get("forms"));
             ascending(new HashSet<>(features.stream().map(Verify::string).toList()), features);
             List<Object> contacts = new ArrayList<>();
@@ -859,6 +875,7 @@ public final class Verify {
                     fields.get("ledger") == null ? null : chain(fields.get("ledger")),
                     features,
                     names(contacts, "a valid organization id"),
+                    hidesWithheld,
                     signatures,
                     statement("amendment", fields));
         }
@@ -904,6 +921,9 @@ public final class Verify {
                             : before.ledger != null && ledger.get("chain").equals(before.ledger.get("chain")),
                     "the same chain");
             require(features.containsAll(before.features()), "all protocol features that are already enabled");
+            require(
+                    !hidesWithheld || before.features().contains("restrictions"),
+                    "the protocol feature 'restrictions' before withheld entries are hidden");
         }
 
         private boolean isUnchanged(Document old, String field) {
@@ -1877,14 +1897,21 @@ public final class Verify {
             byte[] signature,
             Map<String, String> touches,
             List<ReviewResponse> responses) {
-        /** The fields that only a header of version 2 has. */
+        /** The fields that were added in version 2 of the header format. */
         private static final Set<String> VERSION_2_FIELDS = Set.of("handover", "readers", "group", "erasure");
+
+        /** The fields that were added in version 3 of the header format. */
+        private static final Set<String> VERSION_3_FIELDS = Set.of("audience", "restrictions");
+
+        /** The latest end of a restriction: the start of the year 10000, in milliseconds since 1970. */
+        private static final long MAX_RESTRICTION_END = 253_402_300_800_000L;
 
         static Change of(Object tree) {
             Map<String, Object> fields = fields(tree, "header", "signature", "approvals", "refusals");
             Map<String, Object> header = object(fields.get("header"));
             Map<String, Object> rest = new HashMap<>(header);
             rest.keySet().removeAll(VERSION_2_FIELDS);
+            rest.keySet().removeAll(VERSION_3_FIELDS);
             fields(
                     rest,
                     "v",
@@ -1901,6 +1928,12 @@ public final class Verify {
                     "deadline",
                     "nonce");
             Map<String, String> touches = readHeader(header);
+            if (header.containsKey("audience")) {
+                readAudience(header);
+            }
+            if (header.containsKey("restrictions")) {
+                readRestrictions(header, touches.keySet());
+            }
             String id = toHex(sha256(statement("change", header)));
             List<ReviewResponse> responses = new ArrayList<>();
             list(fields.get("approvals")).forEach(each -> responses.add(ReviewResponse.approval(id, each)));
@@ -1910,7 +1943,10 @@ public final class Verify {
 
         private static void readVersion2Fields(Map<String, Object> header) {
             long later = VERSION_2_FIELDS.stream().filter(header::containsKey).count();
-            require(number(header.get("v")) == (later > 0 ? 2 : 1), "a header version that matches its fields");
+            boolean restricts = VERSION_3_FIELDS.stream().anyMatch(header::containsKey);
+            require(
+                    number(header.get("v")) == (restricts ? 3 : later > 0 ? 2 : 1),
+                    "a header version that matches its fields");
             if (header.containsKey("handover")) {
                 Map<String, Object> handover = fields(header.get("handover"), "parties", "history");
                 require(!names(handover.get("parties"), "a valid organization id").isEmpty(), "at least one party");
@@ -1930,9 +1966,40 @@ public final class Verify {
                 Map<String, Object> erasure = fields(header.get("erasure"), "card", "others");
                 names(erasure.get("others"), "a valid organization id");
                 require(
-                        later == 1 && erasure.get("card") instanceof Boolean,
-                        "an erasure with a boolean 'card' and no handover, readers or group");
+                        later == 1 && !restricts && erasure.get("card") instanceof Boolean,
+                        "an erasure with a boolean 'card' and no other optional header field");
             }
+        }
+
+        private static void readAudience(Map<String, Object> header) {
+            Map<String, Object> audience = fields(header.get("audience"), "level", "members", "key", "index");
+            require(Set.of("R", "V").contains(string(audience.get("level"))), "the confidentiality level R or V");
+            require(
+                    names(audience.get("members"), "a valid organization id").contains(string(header.get("author"))),
+                    "an audience that includes the author");
+            hex(audience.get("key"), 32);
+            hex(audience.get("index"), 32);
+            require(header.get("section").equals("medical"), "an audience only in the medical section");
+        }
+
+        private static void readRestrictions(Map<String, Object> header, Set<String> touched) {
+            List<String> keys = new ArrayList<>();
+            for (Object each : list(header.get("restrictions"))) {
+                Map<String, Object> restriction = fields(each, "touch", "excluded", "from", "until");
+                keys.add(string(restriction.get("touch")));
+                names(restriction.get("excluded"), "a valid organization id");
+                long from = number(restriction.get("from"));
+                long until = number(restriction.get("until"));
+                require(0 <= from && from < until && until <= MAX_RESTRICTION_END, "a valid period");
+            }
+            ascending(new HashSet<>(keys), keys);
+            require(!keys.isEmpty() && touched.containsAll(keys), "restrictions on keys that the change touches");
+            require(header.get("section").equals("consent"), "restrictions only in the consent section");
+        }
+
+        /** Returns the header's {@code audience} field, or null if the change is not restricted. */
+        Map<String, Object> audience() {
+            return header.containsKey("audience") ? object(header.get("audience")) : null;
         }
 
         private static Map<String, String> readHeader(Map<String, Object> header) {
@@ -2076,6 +2143,7 @@ public final class Verify {
         private boolean usesOnlyEnabledFeatures(List<?> features) {
             return (!header.containsKey("readers") || features.contains("consent"))
                     && (group().isEmpty() || features.contains("groups"))
+                    && (number(header.get("v")) < 3 || features.contains("restrictions"))
                     && (erases().isEmpty()
                             || (features.contains("erasure") && erasesCard() == section().equals("identity")));
         }
@@ -2128,12 +2196,13 @@ public final class Verify {
          *   <li>Its signature is valid.
          *   <li>Its signer is a party of the card or, for an erasure, is listed as holding the data.
          *   <li>Its signer is not the change's author.
-         *   <li>An approval states what was reviewed: {@code content} if the signer can read the section, and otherwise
-         *       {@code header}.
+         *   <li>An approval states what was reviewed: {@code content} if the signer can read the change, and otherwise
+         *       {@code header}. Only its audience can read a restricted change.
          * </ul>
          */
         private boolean isValid(ReviewResponse response, Epoch epoch) {
-            String basis = epoch.document.reads(response.organization, section()) ? "content" : "header";
+            boolean inAudience = audience() == null || list(audience().get("members")).contains(response.organization);
+            String basis = inAudience && epoch.document.reads(response.organization, section()) ? "content" : "header";
             return (response.basis == null || response.basis.equals(basis))
                     && (includes(response.organization, epoch) || listsAsOtherHolder(response.organization))
                     && !response.organization.equals(author())

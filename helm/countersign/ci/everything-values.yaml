@@ -78,6 +78,7 @@ ledger:
   nodes: [{api: "http://bigchaindb:9984", stream: "ws://bigchaindb:9985"}]
   timeout: 20s
 auth:
+  privacy: strict
   audience: valley
   issuers:
     local: {issuer: valley-local, jwks: '{"keys": []}', organizations: [clinic, insurer]}

@@ -27,6 +27,7 @@ kafka:
 ledger:
   nodes: [{api: "http://bigchaindb:9984", stream: "ws://bigchaindb:9985"}]
 auth:
+  privacy: strict
   issuers:
     login:
       issuer: https://login.hospital-a.example/

@@ -32,6 +32,7 @@ ledger:
     - {api: "https://ledger.insurer.example", stream: "wss://ledger.insurer.example"}
 
 auth:
+  privacy: strict
   audience: hospital-a
   issuers:
     login:

@@ -38,6 +38,7 @@ ledger:
     - {api: "http://bigchaindb:9984", stream: "ws://bigchaindb:9985"}
 
 auth:
+  privacy: strict
   issuers:
     local:
       issuer: countersign-laptop

@@ -24,6 +24,9 @@ http:
   {{- end }}
 auth:
   audience: {{ include "countersign.audience" . | toJson }}
+  {{- if and (has $program.kind (list "member" "gateway")) (eq ($values.auth.privacy | default "legacy") "strict") }}
+  privacy: strict
+  {{- end }}
   issuers:
     {{- range $name, $issuer := $values.auth.issuers }}
     {{ $name }}:

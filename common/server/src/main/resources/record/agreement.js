@@ -1,11 +1,11 @@
 // What the members agreed: whose keys count, and who must approve and seal, in one version of the consortium.
 import { counts, fingerprintOf, isDocument } from './amendment.js';
-import { base58, canonical, digest, isSigned, statement } from './hashes.js';
+import { base58, canonical, digest, isAscending, isSigned, statement } from './hashes.js';
 
-const KNOWN_FORMS = ['attachments', 'consent', 'erasure', 'groups', 'handover', 'numbers'];
+const KNOWN_FORMS = ['attachments', 'consent', 'erasure', 'groups', 'handover', 'numbers', 'restrictions'];
 
 /** A policy such as `all(role:insurance, any(role:medical))` over these parties; it fails if they cannot satisfy it. */
-function resolve(text, parties, author) {
+export function resolve(text, parties, author) {
   const words = text.match(/role:[a-z0-9-]+|[a-z0-9-]+|[(),]/g);
   const unless = (holds) => { if (!holds) throw new Error(`nobody can satisfy ${text}`); };
   const next = () => {
@@ -33,8 +33,21 @@ function resolve(text, parties, author) {
   return next()[0];
 }
 
-const satisfies = (signers, policy) => (typeof policy === 'string' ? signers.includes(policy)
+export const satisfies = (signers, policy) => (typeof policy === 'string' ? signers.includes(policy)
   : policy.of.filter((part) => satisfies(signers, part)).length >= policy.need);
+
+/** The latest end of a restriction: the start of the year 10000. */
+const MAX_RESTRICTION_END = Date.UTC(10000, 0);
+
+/** @type {(header: any) => boolean} */
+const hasValidAudience = ({ audience: { level, members }, section, author }) => section === 'medical'
+  && ['R', 'V'].includes(level) && isAscending(members) && members.includes(author);
+
+/** @type {(header: {restrictions: any[], section: string, touches: any[][]}) => boolean} */
+const hasValidRestrictions = ({ restrictions, section, touches }) => section === 'consent'
+  && restrictions.length > 0 && isAscending(restrictions.map(({ touch }) => touch))
+  && restrictions.every(({ touch, excluded, from, until }) => touches.some(([key]) => key === touch)
+    && isAscending(excluded) && from >= 0 && from < until && until <= MAX_RESTRICTION_END);
 
 export class Agreement {
   /** The latest agreement; it fails if not every founder signed all of the file, or if an amendment does not count. */
@@ -98,7 +111,15 @@ export class Agreement {
   #hasAgreedForm(header) {
     const { handover, readers, group, erasure, section } = header;
     return (!handover || this.#mayHandOver(header)) && (!readers || this.forms.includes('consent')) && (!group || this.forms.includes('groups'))
-      && (!erasure || (this.forms.includes('erasure') && erasure.card === (section === 'identity')));
+      && (!erasure || (this.forms.includes('erasure') && erasure.card === (section === 'identity'))) && this.#hasValidVersion3Fields(header);
+  }
+
+  /** @param {any} header */
+  #hasValidVersion3Fields(header) {
+    const { v, audience, restrictions, erasure } = header;
+    if (audience === undefined && restrictions === undefined) return v < 3;
+    return v === 3 && this.forms.includes('restrictions') && !erasure
+      && (audience === undefined || hasValidAudience(header)) && (restrictions === undefined || hasValidRestrictions(header));
   }
 
   /** An erasure needs all other holders; any other change its section's policy, which must need a reader. */
@@ -128,7 +149,8 @@ export class Agreement {
     const approved = [];
     let honest = this.at(header.consortium) !== undefined && header.policy === terms.policy && this.#hasAgreedForm(header);
     for (const [organization, basis, remarks, by] of approvals) {
-      const fits = basis === (this.#has(organization, terms.readers) ? 'content' : 'header');
+      const inAudience = header.audience?.members.includes(organization) ?? true;
+      const fits = basis === (inAudience && this.#has(organization, terms.readers) ? 'content' : 'header');
       if (fits && await answers(organization, by, 'approval', { basis, remarks })) approved.push(organization);
       else honest = false;
     }

@@ -64,10 +64,17 @@ async function isAgreed(before, amendment) {
   return organizations.every(isContent) && before.maySeal(agreeing) && 2 * agreeing.length > before.members.size;
 }
 
+/**
+ * Whether the format version of an amendment matches its fields. Version 2 hides withheld entries, which an earlier amendment must have made possible.
+ *
+ * @type {(before: {forms: string[]}, amendment: {v: number, withheld?: string}) => boolean}
+ */
+const hasValidFormat = (before, { v, withheld }) => (withheld === undefined ? v === 1 : v === 2 && withheld === 'hidden' && before.forms.includes('restrictions'));
+
 /** Whether an amendment has a form that may follow an agreement, and enough signatures. */
 export async function counts(before, amendment) {
   const { organizations } = amendment.document;
-  return amendment.v === 1 && isDocument(amendment.document) && follows(before, amendment) && (before.amendment !== undefined || changesNothing(before, amendment))
+  return hasValidFormat(before, amendment) && isDocument(amendment.document) && follows(before, amendment) && (before.amendment !== undefined || changesNothing(before, amendment))
     && organizations.every((member) => isFresh(before, member))
     && amendment.contacts.every(([id]) => organizations.some((member) => member.id === id && hasNewKeys(before, member)))
     && isAgreed(before, amendment);

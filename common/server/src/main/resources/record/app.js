@@ -7,39 +7,50 @@ import { charter, Consortium } from './consortium.js';
 import { duplicatesPart } from './duplicates.js';
 import { el } from './element.js';
 import { askReason, Emergency } from './emergency.js';
+import { emergencyHistoryPart } from './emergency-history.js';
 import { findPart } from './find.js';
+import { guardianPatientsPart } from './guardian.js';
 import { historyPart } from './history.js';
-import { medicinesPart, newsPart, problemsPart, restPart, vaccinationsPart } from './medical.js';
+import { limitedRecordParts } from './limited-record.js';
+import { appointmentsPart, medicinesPart, newsPart, problemsPart, restPart, vaccinationsPart } from './medical.js';
 import { paperPart } from './paper.js';
 import { button, failure, link, onScreen } from './parts.js';
+import { isGuardian, isPatientOrGuardian, isScopeLimited } from './permissions.js';
 import { personPart } from './person.js';
 import { refusedPart, waitingPart } from './proposals.js';
 import { readsPart } from './reads.js';
 import { readRecord } from './record.js';
+import { restrictedEntriesPart } from './restricted-entries.js';
 import { resultsPart } from './results.js';
 import { Problem, Server } from './server.js';
+import { sharingPart } from './sharing.js';
+import { createView } from './view.js';
 import { language, others, speak, words } from './words.js';
 
 const main = document.getElementById('main');
 const top = document.getElementById('top');
 
-const care = (view) => [el('div', { class: 'columns' }, el('div', {}, medicinesPart(view), problemsPart(view)), newsPart(view)), resultsPart(view), vaccinationsPart(view)];
+const care = (view) => [el('div', { class: 'columns' }, el('div', {}, medicinesPart(view), problemsPart(view)), newsPart(view)), resultsPart(view), vaccinationsPart(view), appointmentsPart(view)];
+
+const privacy = (view) => onScreen(sharingPart(view), restrictedEntriesPart(view), consentPart(view), emergencyHistoryPart(view));
 
 /** What people look for now and then. */
-const behind = (view) => onScreen(consentPart(view), restPart(view), readsPart(view), historyPart(view));
+const behind = (view) => onScreen(privacy(view), restPart(view), readsPart(view), historyPart(view));
 
 /** What stands first, and the purpose of reading, by who looks (HL7 PurposeOfUse). */
 const ROLES = {
   clinician: { purpose: 'TREAT', parts: (view) => [care(view), waitingPart(view), claimsPart(view), refusedPart(view), behind(view)] },
   desk: { purpose: 'HPAYMT', parts: (view) => [claimsPart(view), waitingPart(view), refusedPart(view), behind(view)] },
-  patient: { purpose: 'PATRQT', parts: (view) => [care(view), onScreen(consentPart(view), readsPart(view)), waitingPart(view), claimsPart(view), refusedPart(view), onScreen(restPart(view)), onScreen(historyPart(view))] },
+  patient: { purpose: 'PATRQT', parts: (view) => [care(view), onScreen(privacy(view), readsPart(view)), waitingPart(view), claimsPart(view), refusedPart(view), onScreen(restPart(view)), onScreen(historyPart(view))] },
 };
 
 class Page {
   constructor(access, server, consortium, organization) {
     Object.assign(this, { access, server, consortium, organization });
     const isDoctor = consortium.reads(organization, 'medical');
-    this.role = ROLES[access.claims.patient ? 'patient' : isDoctor ? 'clinician' : 'desk'];
+    this.isPatient = isPatientOrGuardian(access.claims);
+    this.isLimited = isScopeLimited(access.claims);
+    this.role = ROLES[this.isPatient ? 'patient' : isDoctor ? 'clinician' : 'desk'];
     this.server.purpose = this.role.purpose;
     document.title = `${consortium.name(organization)} · Countersign`;
     addEventListener('popstate', () => this.show());
@@ -50,11 +61,13 @@ class Page {
 
   head() {
     const next = ([code, name]) => button(name, () => { speak(code); location.reload(); }, { lang: code });
+    const isStaffWithFullAccess = !this.isPatient && !this.isLimited;
     top.replaceChildren(
       el('a', { class: 'skip', href: '#main' }, words.skip),
       el('p', {}, el('img', { src: 'icon.svg', alt: '', width: 28, height: 28 }), this.consortium.name(this.organization)),
-      el('nav', {}, this.access.claims.patient ? null : [link(words.find, ''), link(words.duplicates, '?duplicates')], button(words.print, () => print()),
-        this.access.claims.patient ? null : button(words.emergency, () => askReason(this, (reason, card) => this.turn(new Emergency(this.server, reason), card))),
+      el('nav', {}, isGuardian(this.access.claims) && link(words.guardianPatients, ''), !this.isPatient && link(words.find, ''),
+        isStaffWithFullAccess && link(words.duplicates, '?duplicates'), button(words.print, () => print()),
+        isStaffWithFullAccess && button(words.emergency, () => askReason(this, (reason, card) => this.turn(new Emergency(this.server, reason), card))),
         others.map(next), button(words.signOut, () => this.access.signOut())),
       this.emergency ? el('p', { class: 'alarm', role: 'alert' }, words.emergencyOn(this.emergency.reason), ' ', button(words.emergencyEnd, () => this.turn(null))) : '',
     );
@@ -80,9 +93,14 @@ class Page {
 
   async show() {
     const query = new URLSearchParams(location.search);
-    const own = this.access.claims.patient;
+    const own = this.isPatient;
     const shown = Symbol('shown');
     this.shown = shown;
+    if (isGuardian(this.access.claims) && !query.has('card')) {
+      main.replaceChildren(guardianPatientsPart(this.server));
+      main.querySelector('h1').focus();
+      return;
+    }
     if (!own && query.has('duplicates')) {
       main.replaceChildren(duplicatesPart(this, query.getAll('duplicates').filter(Boolean)));
       main.querySelector('h1').focus();
@@ -96,9 +114,13 @@ class Page {
     const status = el('p', { class: 'quiet', role: 'status' }, words.wait);
     main.replaceChildren(status);
     const draw = (record) => { if (this.shown === shown) this.draw(record); };
+    const warn = (notice) => {
+      status.remove();
+      if (this.shown === shown) main.prepend(notice);
+    };
     try {
       const card = query.get('card') ?? await (own ? this.ownCard() : this.cardOf(query.get('patient')));
-      if (this.emergency) await this.emergency.open(card, { draw, status, isWanted: () => this.shown === shown });
+      if (this.emergency) await this.emergency.open(card, { draw, status, warn, isWanted: () => this.shown === shown });
       else draw(await readRecord(this.server, card));
     } catch (problem) {
       if (this.shown === shown) main.replaceChildren(failure(problem, () => this.show()));
@@ -107,8 +129,8 @@ class Page {
 
   draw(record) {
     const { claims } = this.access;
-    const view = { isPatient: Boolean(claims.patient), claims, server: this.server, consortium: this.consortium, record, refresh: () => this.show() };
-    const parts = record.isErased ? onScreen(readsPart(view), historyPart(view)) : this.role.parts(view);
+    const view = createView({ claims, server: this.server, consortium: this.consortium, record, refresh: () => this.show() });
+    const parts = view.isLimited ? limitedRecordParts(view) : record.isErased ? onScreen(readsPart(view), historyPart(view)) : this.role.parts(view);
     main.replaceChildren(personPart(view), ...parts.flat(Infinity).filter(Boolean), paperPart(view));
     main.querySelector('h1').focus();
     requestAnimationFrame(() => setTimeout(() => performance.mark('record'))); // when it is painted: docs/reference/performance.md

@@ -2,6 +2,7 @@
 
 import { name, remarks } from './entry.js';
 import { part, quiet, table } from './parts.js';
+import { isLocked } from './privacy-notices.js';
 import { group } from './record.js';
 import { caveat, isMistaken } from './resource.js';
 import { code, day, many, money, said } from './said.js';
@@ -52,5 +53,6 @@ export function claimsPart(view) {
   const { record } = view;
   if (!record.reads('billing')) return part(words.claims, quiet(words.failed[403]));
   return part(words.claims, table([words.care, words.date, words.billed, words.paid, words.state, words.reason], bills(record),
-    (bill) => [name(bill.claim, view), day(bill.claim.resource.created), billed(bill.claim.resource), paid(bill) || '–', state(bill), notes(bill, view)], words.noClaims));
+    (bill) => [name(bill.claim, view), day(bill.claim.resource.created), billed(bill.claim.resource), paid(bill) || '–', state(bill), notes(bill, view)],
+    isLocked(view.record) ? words.noneShown : words.noClaims));
 }

@@ -15,6 +15,8 @@ export class Consortium {
     this.document = documents.at(-1);
     /** Whether a Consent can have an effect: docs/how-to/consent.md. */
     this.enforcesConsent = Boolean(amendments.at(-1)?.forms.includes('consent')) && this.document.organizations.every(({ id }) => this.reads(id, 'consent'));
+    /** Whether patients can exclude organizations and restrict entries. */
+    this.enforcesRestrictions = this.enforcesConsent && amendments.at(-1).forms.includes('restrictions');
     /** Also those that have left: what they wrote stays. */
     this.organizations = new Map(documents.flatMap((document) => document.organizations).map((each) => [each.id, each]));
   }

@@ -1,6 +1,7 @@
 // In an emergency whoever looks says why. The service then does not wait for its record of reads, the patient is told,
 // and a card of other organizations is fetched: docs/how-to/consent.md, "In an emergency".
 
+import { EMERGENCY_PURPOSE } from './consent-terms.js';
 import { DemographicsFields } from './demographics.js';
 import { el } from './element.js';
 import { button, dialog, quiet } from './parts.js';
@@ -8,8 +9,6 @@ import { readRecord } from './record.js';
 import { Problem, sleep } from './server.js';
 import { words } from './words.js';
 
-/** HL7's code for emergency treatment. */
-export const CODE = 'ETREAT';
 const LONGEST = 180;
 const PATIENCE_MILLIS = 90_000;
 /** Pauses grow between these, since each look at a card that is partly there is a row in the record of reads. */
@@ -21,6 +20,12 @@ const plain = (text) => text.normalize('NFC').replace(/[^\x20-\x7e\xa0-\xff]/g, 
 /** The id of a card in what somebody typed or scanned: alone, or in the link of any organization's page. */
 export const cardIn = (text) => text.replace(/\s/g, '').toLowerCase().match(/(?:^|[?&]card=)([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})(?:$|[&#])/)?.[1];
 
+/** Returns why the service refused an emergency request, or nothing if the request failed for another reason. */
+const refusal = ({ status, code }) => (code === 'sharing-restricted' ? words.emergencyRestricted : words.emergencyRefusals[status]);
+
+const refusalNotice = (problem) => el('div', { class: 'alarm', role: 'alert' },
+  el('p', {}, words.emergencyNotGranted, ' ', refusal(problem) ?? problem.message), problem.detail && el('p', { lang: 'en' }, problem.detail));
+
 /** Asks all organizations for the patient. @return her card; if there is none, `status` says why */
 async function findCard({ server, consortium }, demographics, reason, status) {
   const warn = (...text) => status.replaceChildren(el('p', { class: 'alarm', role: 'alert' }, ...text));
@@ -30,7 +35,7 @@ async function findCard({ server, consortium }, demographics, reason, status) {
     if (outcome === 'match') return card;
     warn(words.queryOutcomes[outcome], unanswered.length > 0 && ` ${words.queryUnanswered(consortium.names(unanswered))}`);
   } catch (problem) {
-    warn(words.queryFailed, ' ', problem.detail ? el('span', { lang: 'en' }, problem.detail) : problem.message);
+    warn(words.queryFailed, ' ', refusal(problem) && `${refusal(problem)} `, problem.detail ? el('span', { lang: 'en' }, problem.detail) : problem.message);
   }
   return undefined;
 }
@@ -68,7 +73,7 @@ export function askReason(view, begin) {
 }
 
 /** What the emergency's consent will bring, and is not here yet. */
-const AWAITED = ['no-longer-party', 'no-longer-reader', 'history-not-shared', 'content-waiting', 'content-unavailable'];
+const AWAITED = ['emergency-ended', 'no-longer-party', 'no-longer-reader', 'history-not-shared', 'content-waiting', 'content-unavailable'];
 
 /** The emergency also opens the linked cards, which arrive one by one. */
 const AWAITED_LINKS = ['linked-card-unavailable', 'card-unread'];
@@ -85,21 +90,25 @@ export class Emergency {
   constructor(server, reason) {
     this.#server = server;
     this.reason = reason;
-    this.purpose = `${CODE}: ${plain(reason)}`;
+    this.purpose = `${EMERGENCY_PURPOSE}: ${plain(reason)}`;
   }
 
   /**
    * Draws at once what this organization has of a card, whatever becomes of the request, and again when the rest is there.
    *
    * @param status the element that says what is going on until there is something to draw
+   * @param warn shows a notice above the record or instead of it
    */
-  async open(card, { draw, status, isWanted }) {
+  async open(card, { draw, status, warn, isWanted }) {
     const asking = this.#ask(card);
     let record = await this.#read(card);
     if (record) draw(record);
-    if (record && !lacks(record)) return;
     status.textContent = words.emergencyAsking;
     const problem = await asking;
+    if (problem && (refusal(problem) || (record && lacks(record)))) {
+      warn(refusalNotice(problem));
+      return;
+    }
     if (problem && !record) throw problem.status === 404 ? Object.assign(problem, { message: words.emergencyRefused }) : problem;
     if (problem) return;
     for (let waited = 0; (!record || lacks(record)) && waited < PATIENCE_MILLIS && isWanted();) {

@@ -1,9 +1,11 @@
 // One entry of a record: what it says, who recorded it, what others remarked, and all of it on demand.
 
 import { correctMistake } from './change.js';
+import { confidentiality } from './consent-terms.js';
 import { el } from './element.js';
 import { history } from './history.js';
 import { button, dialog } from './parts.js';
+import { mayCorrect } from './permissions.js';
 import { checkEntry } from './proof.js';
 import { group } from './record.js';
 import { detail } from './resource.js';
@@ -23,7 +25,8 @@ export function source(entry, view) {
 }
 
 /** A name that opens all that an entry says. */
-export const name = (entry, view, text = view.record.title(entry)) => el('button', { type: 'button', class: 'name', onclick: () => open(entry, view) }, text);
+export const name = (entry, view, text = view.record.title(entry)) => [el('button', { type: 'button', class: 'name', onclick: () => open(entry, view) }, text),
+  confidentiality(entry.resource) && [' ', el('span', { class: 'label' }, words.levels[confidentiality(entry.resource)])]];
 
 /** An entry in a list. */
 export const item = (entry, view) => [name(entry, view), el('div', {}, detail(entry.resource)), source(entry, view)];
@@ -42,6 +45,6 @@ function open(entry, view) {
     checkEntry(entry, view),
     older,
     el('p', { class: 'buttons' },
-      !view.isPatient && entry.author === view.record.organization && view.record.isOwn(entry.card) && correctMistake(entry, view),
+      mayCorrect(view.claims) && entry.author === view.record.organization && view.record.isOwn(entry.card) && correctMistake(entry, view),
       button(words.close, () => box.close(), { autofocus: true })));
 }

@@ -105,7 +105,7 @@ export function findPart(view, last, remember) {
         found.missing.length ? el('p', { class: 'alarm' }, `${words.notCompleteSearch}: ${gaps(found.missing).join('; ')}.`) : null,
         quiet(found.people.length ? words.foundSome(found.people.length) : words.nobody),
         el('ul', {}, found.people.map(row)),
-        found.people.length > 1 ? joining(view, found.people.map(([patient]) => [patient, described(patient)]), begin) : null,
+        found.people.length > 1 && !view.isLimited ? joining(view, found.people.map(([patient]) => [patient, described(patient)]), begin) : null,
         found.isCut ? quiet(words.tooMany) : null].filter(Boolean));
     } catch (problem) {
       results.replaceChildren(failure(problem, begin));

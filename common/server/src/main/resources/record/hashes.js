@@ -51,6 +51,17 @@ export const sha3 = (text) => Uint8Array.from(sha3Hex(text).match(/../g), (pair)
 /** The lane of a card. */
 export const laneOf = (card, lanes) => Number(BigInt(`0x${hex(sha256(utf8(card)).slice(0, 8))}`) % BigInt(lanes));
 
+/**
+ * The hash of a Merkle leaf. A masked leaf consists only of that hash, in hexadecimal.
+ *
+ * @type {(leaf: string[]) => number[]}
+ */
+const leafHash = ([random, value]) => {
+  if (value !== undefined) return sha256(join([0], bytes(random), bytes(value)));
+  if (!/^[0-9a-f]{64}$/.test(random)) throw new Error('A masked leaf must be a SHA-256 hash');
+  return Array.from(random.match(/../g) ?? [], (pair) => parseInt(pair, 16));
+};
+
 /** What a header commits to that has these leaves, pairs of random and value (RFC 6962). */
 export const commitment = (leaves) => {
   const root = (hashes) => {
@@ -58,7 +69,7 @@ export const commitment = (leaves) => {
     const split = 2 ** Math.floor(Math.log2(hashes.length - 1));
     return sha256(join([1], root(hashes.slice(0, split)), root(hashes.slice(split))));
   };
-  return digest('commitment', [leaves.length, hex(root(leaves.map(([random, value]) => sha256(join([0], bytes(random), bytes(value))))))]);
+  return digest('commitment', [leaves.length, hex(root(leaves.map(leafHash)))]);
 };
 
 const keys = new Map();

@@ -11,7 +11,7 @@ import { words } from './words.js';
 const MEDICINES = ['MedicationRequest', 'MedicationStatement'];
 const NEWS = [...MEDICINES, 'Condition', 'Procedure', 'Immunization', 'DiagnosticReport'];
 /** These have a place of their own, or say nothing by themselves. */
-const PLACED = new Set(['Patient', 'AllergyIntolerance', 'Observation', 'Claim', 'ExplanationOfBenefit', 'ClaimResponse', 'PaymentNotice', 'Immunization', 'Condition', 'Consent', 'Provenance', 'Medication', 'Practitioner', 'PractitionerRole', 'Organization', 'Location', ...MEDICINES]);
+const PLACED = new Set(['Patient', 'Appointment', 'AllergyIntolerance', 'Observation', 'Claim', 'ExplanationOfBenefit', 'ClaimResponse', 'PaymentNotice', 'Immunization', 'Condition', 'Consent', 'Provenance', 'Medication', 'Practitioner', 'PractitionerRole', 'Organization', 'Location', ...MEDICINES]);
 
 /** Nobody may overlook what stands today. */
 const MOST_TODAY = 100;
@@ -36,13 +36,19 @@ export function news(record) {
 
 export function newsPart(view) {
   const { last, before, entries } = news(view.record);
-  return part(words.fresh, quiet(last ? words.lastVisit(day(when(last.resource)), before && day(before)) : words.noVisit),
-    list(entries, (each) => item(each, view), words.noFresh, 8));
+  const isIncomplete = mayLackEntries(view.record);
+  return part(words.fresh, last ? quiet(words.lastVisit(day(when(last.resource)), before && day(before))) : !isIncomplete && quiet(words.noVisit),
+    list(entries, (each) => item(each, view), isIncomplete ? words.noneShown : words.noFresh, 8));
 }
 
 export const vaccinationsPart = (view) => {
   const all = view.record.of('Immunization');
   return all.length > 0 && part(words.vaccinations, list(all, (each) => item(each, view), '', 5));
+};
+
+export const appointmentsPart = (view) => {
+  const all = view.record.of('Appointment');
+  return (all.length > 0 || view.isLimited) && part(words.appointments, list(all, (each) => item(each, view), words.noneShown, 5));
 };
 
 /** Whatever else there is, by kind: nothing on a card is out of reach. */

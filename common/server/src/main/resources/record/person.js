@@ -1,10 +1,12 @@
 // Who this is, and what nobody may overlook: allergies, and whether the record is complete.
 
 import { correctContact } from './change.js';
-import { emergencies } from './consent.js';
 import { el } from './element.js';
+import { emergencyNotices } from './emergency-history.js';
 import { name } from './entry.js';
 import { button, quiet } from './parts.js';
+import { mayCorrect, mayRead } from './permissions.js';
+import { isLocked, PRIVACY_FLAGS, privacyNotices } from './privacy-notices.js';
 import { checkRecord } from './proof.js';
 import { group, isErased } from './record.js';
 import { caveat, isCurrent, title } from './resource.js';
@@ -33,13 +35,15 @@ export function gaps(codes) {
 }
 
 /** Of these nothing is missing, or a line of its own says what. */
-const TOLD_APART = ['reader-only', 'erased', ...IDENTITY_FLAGS];
+const TOLD_APART = ['reader-only', 'erased', ...IDENTITY_FLAGS, ...PRIVACY_FLAGS];
 /** These are as the organizations or the patient want it: no operator can help. */
 const MEANT = ['history-not-shared', 'no-longer-party', 'no-longer-reader'];
 
 /** A red line if a part could be taken for the whole. What broke the ledger's rules is not missing: it never counted. */
 function incomplete(record) {
-  const codes = record.flags.filter((each) => !each.transaction && !TOLD_APART.includes(each.code)).map((each) => each.code);
+  // The notice of a lock already explains why the entries of other organizations are absent.
+  const explained = isLocked(record) ? [...TOLD_APART, ...MEANT] : TOLD_APART;
+  const codes = record.flags.filter((each) => !each.transaction && !explained.includes(each.code)).map((each) => each.code);
   const missing = gaps(codes);
   const broken = record.flags.filter((each) => each.transaction).length;
   return [
@@ -72,6 +76,7 @@ const noAllergies = (record, past) => (mayLackEntries(record)
 /** Also those that the others have not confirmed: an allergy is better known too early. */
 function allergies(view) {
   const { record } = view;
+  if (!mayRead(view.claims, 'AllergyIntolerance')) return null;
   if (!record.reads('medical')) return quiet(words.medicalClosed);
   const waiting = record.unconfirmed.filter((each) => each.type === 'AllergyIntolerance');
   const all = record.of('AllergyIntolerance').filter((each) => !waiting.some((newer) => newer.id === each.id));
@@ -94,7 +99,7 @@ function contact(view, entry) {
     [words.address, many(resource.address).map(address)],
     [words.numbers, view.record.of('Patient').flatMap((each) => each.resource.identifier ?? []).map((each) => [each.type?.text, each.value].filter(Boolean).join(' '))],
   ].map(([what, texts]) => [what, [...new Set(texts)].join('; ')]).filter(([, text]) => text);
-  const writes = !view.isPatient && view.consortium.writes(view.record.organization, 'identity') && view.record.entries.includes(entry) && view.record.isOwn(entry.card);
+  const writes = mayCorrect(view.claims) && view.consortium.writes(view.record.organization, 'identity') && view.record.entries.includes(entry) && view.record.isOwn(entry.card);
   return el('details', {}, el('summary', {}, words.contact),
     el('dl', {}, said.map(([what, text]) => el('div', {}, el('dt', {}, what), el('dd', {}, text)))),
     writes && button(words.correct, () => correctContact(entry, view)));
@@ -104,10 +109,10 @@ export function personPart(view) {
   const { record } = view;
   const entry = record.patient;
   const patient = entry?.resource ?? {};
-  const heading = record.isErased ? words.erased : called(patient) || words.nameless;
+  const heading = record.isErased ? words.erased : called(patient) || (isLocked(record) ? words.lockedRecord : words.nameless);
   return el('section', { class: 'person', 'aria-label': heading }, el('h1', { tabindex: '-1' }, heading),
     record.reads('identity') ? el('p', {}, life(patient)) : quiet(words.identityClosed),
-    emergencies(view), identityWarnings(view), incomplete(record), erased(record), !record.isErased && [readsOnly(record), allergies(view)], undecided(view), entry && contact(view, entry),
+    emergencyNotices(view), privacyNotices(view), identityWarnings(view), incomplete(record), erased(record), !record.isErased && [readsOnly(record), allergies(view)], undecided(view), entry && contact(view, entry),
     (record.entries.length > 0 || record.flags.some((each) => each.code === 'erased')) && checkRecord(view),
     quiet(words.shares(view.consortium.names(record.parties)), record.readers.length > 0 && `. ${words.readByConsent(view.consortium.names(record.readers))}`));
 }

@@ -2,6 +2,7 @@
 
 import { el } from './element.js';
 import { button, failure, quiet } from './parts.js';
+import { ProofDisclosureTracker } from './proof-disclosure.js';
 import { words } from './words.js';
 
 /** Longer records are checked only when somebody asks for it. */
@@ -41,23 +42,28 @@ function check(text, begin, soon = false) {
 const verdict = (ok, text) => el('p', { class: ok ? 'right' : 'alarm', role: ok ? 'status' : 'alert' }, `${ok ? '✓' : '✕'} ${text}`);
 
 export const checkEntry = (entry, view) => check(words.check, async () => {
-  const steps = await (await checker()).verify(entry.card, entry, asker(view));
+  const disclosure = new ProofDisclosureTracker(view);
+  const steps = await (await checker()).verify(entry.card, entry, disclosure.ask);
+  if (disclosure.cannotCheck(entry)) return [el('p', { class: 'notice' }, words.notDisclosed(1))];
   return [verdict(isRight(steps), isRight(steps) ? words.right : words.wrong), shown(steps, view.consortium)];
 });
 
 const gap = (view) => ({ entry, section, author }) => el('li', {}, [entry, words.sections[section], view.consortium.name(author)].filter(Boolean).join(', '));
 
-/** What was found to be missing on these cards. */
-function missing(found, view) {
+/**
+ * Reports the changes that are missing on these cards. A partial view cannot prove that none is missing. It also does not
+ * count the changes that were not shared, because a guardian must not learn that entries are hidden.
+ */
+function missing(found, view, isPartial = false) {
   const [hidden, newer, wrong, faults] = ['hidden', 'newer', 'wrong', 'faults'].map((kind) => found.flatMap((each) => each[kind]));
   const [gaps, closed] = ['gaps', 'closed'].map((kind) => found.reduce((sum, each) => sum + (each[kind] ?? 0), 0));
   const lacks = hidden.length + gaps;
   return [
     lacks && [verdict(false, words.missing(lacks)), el('ul', {}, hidden.map(gap(view)), gaps > 0 && el('li', {}, words.withheld(gaps)))],
     wrong.length && [verdict(false, words.neverCounted(wrong.length)), el('ul', {}, wrong.map((each) => el('li', {}, view.record.title(each))))],
-    !lacks && !wrong.length && verdict(true, words.nothingMissing),
+    !isPartial && !lacks && !wrong.length && verdict(true, view.record.cardsWithFlag('entries-withheld').length ? words.nothingElseMissing : words.nothingMissing),
     newer.length && el('p', { class: 'notice' }, words.newer(newer.length), ' ', button(words.reload, () => view.refresh())),
-    closed && quiet(words.notShared(closed)),
+    !isPartial && closed && quiet(words.notShared(closed)),
     faults.length && quiet(words.faults(faults.length)),
   ].flat().filter(Boolean);
 }
@@ -83,8 +89,8 @@ const checkMissing = (cards, view) => check(words.checkMissing, async (progress)
 });
 
 /** What a good result does not tell: others' cards are on the lane, too, so patients do not read it. */
-const unknown = (view, numbered, others, marks) => el('details', {}, el('summary', {}, others.length ? words.unseen : words.unseenNewest),
-  others.length > 0 && [quiet(view.isPatient ? words.unseenByPatients : words.unseenYet), !view.isPatient && checkMissing(others, view)],
+const unknown = (view, numbered, others, isPartial, marks) => el('details', {}, el('summary', {}, others.length || isPartial ? words.unseen : words.unseenNewest),
+  isPartial ? quiet(words.unseenInPartialView) : others.length > 0 && [quiet(view.isPatient ? words.unseenByPatients : words.unseenYet), !view.isPatient && checkMissing(others, view)],
   numbered.length > 0 && heads(words.lastChange, numbered),
   quiet(words.elsewhere, ' ', el('code', {}, marks[0])),
   marks.length > 1 && quiet(words.amended(marks.length), ' ', el('code', {}, marks.at(-1))));
@@ -93,22 +99,26 @@ const unknown = (view, numbered, others, marks) => el('details', {}, el('summary
 export const checkRecord = (view) => check(words.checkAll, async (progress) => {
   const { verifyAll, fingerprints } = await checker();
   const { cards, entries } = view.record;
+  const disclosure = new ProofDisclosureTracker(view);
   const [results, erased, numbered, others] = [[], [], [], []];
   for (const card of cards) {
-    const found = await verifyAll(card, entries.filter((each) => each.card === card.card), asker(view), (done) => progress(results.length + done, entries.length));
+    const found = await verifyAll(card, entries.filter((each) => each.card === card.card), disclosure.ask,
+      (done) => progress(results.length + done, entries.length), disclosure.isPartial);
     results.push(...found.checked);
     erased.push(found.erased);
     if (found.missing) numbered.push(found.missing);
     else others.push(card);
   }
-  const wrong = results.filter(({ steps }) => !isRight(steps));
+  const checked = results.filter(({ entry }) => !disclosure.cannotCheck(entry));
+  const wrong = checked.filter(({ steps }) => !isRight(steps));
   // That nothing is missing is said only if it is known of all cards.
   const tells = !others.length || numbered.some((each) => each.gaps || each.hidden.length);
   return [
-    results.length > 0 && verdict(!wrong.length, wrong.length ? words.someWrong(wrong.length, results.length) : words.allRight(results.length)),
+    checked.length > 0 && verdict(!wrong.length, wrong.length ? words.someWrong(wrong.length, checked.length) : words.allRight(checked.length)),
+    checked.length < results.length && el('p', { class: 'notice' }, words.notDisclosed(results.length - checked.length)),
     wrong.length ? el('ul', {}, wrong.map(({ entry, steps }) => el('li', {}, el('strong', {}, view.record.title(entry)), shown(steps, view.consortium)))) : null,
     ...erasures(erased, view),
-    ...tells ? missing(numbered, view) : [],
-    unknown(view, numbered, others, await fingerprints(asker(view))),
+    ...tells ? missing(numbered, view, disclosure.isPartial) : [],
+    unknown(view, numbered, others, disclosure.isPartial, await fingerprints(asker(view))),
   ].filter(Boolean);
 }, view.record.entries.length <= SHORT);

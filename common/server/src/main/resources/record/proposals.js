@@ -5,6 +5,7 @@ import { answerRefusal } from './edit.js';
 import { el } from './element.js';
 import { erasureOf } from './history.js';
 import { button, failure, later, list, part } from './parts.js';
+import { mayCorrect } from './permissions.js';
 import { detail } from './resource.js';
 import { day, time } from './said.js';
 import { words } from './words.js';
@@ -35,7 +36,7 @@ export function waitingPart(view) {
     el('strong', {}, view.record.title(entry)), el('div', {}, detail(entry.resource)),
     el('div', { class: 'state' }, where(entry, view)),
     el('small', {}, words.recordedBy(view.consortium.name(entry.author), entry.at && time(entry.at))),
-    !view.isPatient && entry.author === organization && entry.state !== 'endorsed' && withdraw(entry.version, view),
+    mayCorrect(view.claims) && entry.author === organization && entry.state !== 'endorsed' && withdraw(entry.version, view),
   ]));
   part$.id = 'waiting';
   return part$;

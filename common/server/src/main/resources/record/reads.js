@@ -1,9 +1,10 @@
-// Who has read the record, by person and purpose; for a patient also at other organizations, which give no names.
+// Who has read or changed the record, by person and purpose; for a patient also at other organizations, which give no names.
 
-import { everNamed } from './consent.js';
 import { el } from './element.js';
 import { later, part, quiet, table } from './parts.js';
+import { group } from './record.js';
 import { time } from './said.js';
+import { oncePerView } from './view.js';
 import { words } from './words.js';
 
 /** The most that one organization is asked for at once. */
@@ -20,30 +21,39 @@ function purpose(text) {
 export function readers(reads) {
   const rows = new Map();
   for (const each of reads) {
-    const key = JSON.stringify([each.organization, each.subject, each.reason]);
+    const key = JSON.stringify([each.organization, each.subject, each.actor, each.reason]);
     const row = rows.get(key) ?? { ...each, times: 0 };
     rows.set(key, { ...row, times: row.times + 1, at: Math.max(row.at, each.at) });
   }
   return [...rows.values()].sort((one, other) => other.at - one.at);
 }
 
-const readersTable = (reads, who) => table([words.reader, words.times, words.last, words.purpose], readers(reads),
-  (each) => [who(each), String(each.times), time(each.at), purpose(each.reason)], words.noReads, 10);
+/** Entries of earlier releases have no action. They are all reads. */
+const isRead = ({ action = 'read' }) => ['read', 'emergency'].includes(action);
 
-const here = (view) => part(words.reads, later(
-  () => Promise.all(view.record.cards.map((card) => view.server.ask(`/v1/cards/${card.card}/reads`))),
-  (answers) => readersTable(answers.flatMap((each) => each.reads), (each) => `${each.subject}, ${view.consortium.name(each.organization)}`),
-));
+/** Marks what the patient or a guardian did. */
+const marked = (who, { actor }) => (words.actors[actor] ? `${who} (${words.actors[actor]})` : who);
 
-const holders = (card, view) => [...card.parties, ...view.consortium.enforcesConsent ? everNamed(card, view) : []];
+const readersTable = (entries, who) => table([words.reader, words.times, words.last, words.purpose], readers(entries.filter(isRead)),
+  (each) => [marked(who(each), each), String(each.times), time(each.at), purpose(each.reason)], words.noReads, 10);
+
+const writersTable = (entries, who) => table([words.reader, words.action, words.when], entries.filter((each) => !isRead(each)).sort((one, other) => other.at - one.at),
+  (each) => [marked(who(each), each), words.actions[each.action] ?? each.action, time(each.at)], words.noReads, 10);
+
+const localLog = oncePerView(async (view) => (await Promise.all(view.record.cards.map((card) => view.server.ask(`/v1/cards/${card.card}/reads`))))
+  .flatMap((each) => each.reads));
+
+function here(view) {
+  const who = (each) => `${view.isPatient && each.subject === view.claims.sub ? words.you : each.subject}, ${view.consortium.name(each.organization)}`;
+  return [
+    part(words.reads, later(() => localLog(view), (entries) => readersTable(entries, who))),
+    part(words.writes, later(() => localLog(view), (entries) => writersTable(entries, who))),
+  ];
+}
 
 /** What one organization tells: each answers for itself, so that nobody waits for one that is away. */
-function at(view, organization) {
-  const cards = view.record.cards.filter((each) => holders(each, view).includes(organization));
-  const ask = (card) => view.server.ask(`/v1/cards/${card.card}/reads/${organization}?limit=${MOST}`).catch((problem) => {
-    if (problem.status === 404 && !card.parties.includes(organization)) return { reads: [], earlier: 0 }; // its Consent never had an effect
-    throw problem;
-  });
+function at(view, organization, cards) {
+  const ask = (card) => view.server.ask(`/v1/cards/${card}/reads/${organization}?limit=${MOST}&writes=true`);
   const silent = (problem) => {
     throw problem.status === 502 ? Object.assign(problem, { message: words.noAnswer(view.consortium.name(organization)), detail: '' }) : problem;
   };
@@ -51,12 +61,17 @@ function at(view, organization) {
   return later(() => Promise.all(cards.map(ask)).catch(silent), (answers) => {
     const earlier = answers.reduce((sum, each) => sum + each.earlier, 0);
     const reads = answers.flatMap((each) => each.reads).map((each) => ({ ...each, reason: each.purpose }));
-    return [readersTable(reads, who), earlier ? quiet(words.earlierReads(earlier)) : ''].flat();
+    return [readersTable(reads, who), reads.every(isRead) ? [] : writersTable(reads, who), earlier ? quiet(words.earlierReads(earlier)) : ''].flat();
   });
 }
 
-const elsewhere = (view) => part(words.readsElsewhere, ...[...new Set(view.record.cards.flatMap((card) => holders(card, view)))]
-  .filter((each) => each !== view.record.organization)
-  .flatMap((each) => [el('h3', {}, view.consortium.name(each)), at(view, each)]));
+/** The other organizations that ever held one of the cards, each with the cards that it held. */
+async function otherHolders({ record, server }) {
+  const held = await Promise.all(record.cards.map(async ({ card }) => (await server.ask(`/v1/cards/${card}/holders`)).holders.map((holder) => ({ ...holder, card }))));
+  return group(held.flat().filter((each) => each.organization !== record.organization), (each) => each.organization);
+}
 
-export const readsPart = (view) => (view.isPatient ? [here(view), elsewhere(view)] : here(view));
+const elsewhere = (view) => part(words.readsElsewhere, quiet(words.readsElsewhereHint), later(() => otherHolders(view), (holders) => [...holders]
+  .flatMap(([organization, held]) => [el('h3', {}, view.consortium.name(organization)), at(view, organization, held.map((each) => each.card))])));
+
+export const readsPart = (view) => (view.isPatient ? [...here(view), elsewhere(view)] : here(view));

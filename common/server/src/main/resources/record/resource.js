@@ -1,12 +1,12 @@
 // What a resource is called, when it was, and what else a reader wants to know at a glance.
 
-import { address, called, code, concept, day, dose, many, money, said } from './said.js';
+import { address, called, code, concept, day, dose, many, money, said, time } from './said.js';
 import { words } from './words.js';
 
 /** When it happened, in the order in which FHIR's types say it; a text that sorts. */
 export const when = (resource) => resource.effectiveDateTime ?? resource.effectivePeriod?.start ?? resource.effectiveInstant ?? resource.onsetDateTime
   ?? resource.onsetPeriod?.start ?? resource.authoredOn
-  ?? resource.occurrenceDateTime ?? resource.performedDateTime ?? resource.performedPeriod?.start ?? resource.period?.start ?? resource.started
+  ?? resource.occurrenceDateTime ?? resource.performedDateTime ?? resource.performedPeriod?.start ?? resource.period?.start ?? resource.started ?? resource.start
   ?? resource.recordedDate ?? resource.created ?? resource.date ?? resource.issued ?? resource.dateTime ?? '';
 
 const kind = (resource) => words.entries[resource.resourceType] ?? resource.resourceType;
@@ -23,6 +23,7 @@ export function title(resource) {
   return (resource.resourceType === 'Patient' && called(resource))
     || coded(resource, what) || said(many((contained ?? resource).ingredient).map((each) => [each.itemCodeableConcept, each.strength]))
     || resource.medicationReference?.display || named(resource.type) || named(resource.category)
+    || (resource.resourceType === 'Appointment' && (resource.description || named(resource.serviceType)))
     || (typeof resource.name === 'string' && resource.name) || kind(resource);
 }
 
@@ -61,6 +62,7 @@ export function detail(resource) {
     Observation: () => [value(resource) || said(resource.dataAbsentReason), day(when(resource))],
     AllergyIntolerance: () => [said(many(resource.reaction).flatMap((each) => many(each.manifestation))), resource.criticality && `${words.fields.criticality}: ${said(resource.criticality)}`],
     Patient: () => [day(resource.birthDate), said(resource.telecom), many(resource.address).map(address).join('; ')],
+    Appointment: () => [resource.start && time(resource.start)],
     Claim: () => [money(resource.total), day(resource.created)],
     ExplanationOfBenefit: () => [money(resource.payment?.amount), day(resource.created)],
     PaymentNotice: () => [money(resource.amount), day(resource.created)],

@@ -17,6 +17,9 @@ export function day(text) {
 
 export const time = (at) => moment(at, { dateStyle: 'medium', timeStyle: 'short' });
 
+/** Formats a FHIR dateTime, with its time of day if it has one. */
+export const dayOrTime = (text) => (String(text).includes('T') ? time(text) : day(text));
+
 const formats = new Map();
 
 /** One for each form: a browser takes as long to make it as to write a thousand numbers with it. */

@@ -14,6 +14,8 @@ export class Problem extends Error {
   constructor(status, body) {
     super(words.failed[status] ?? (status ? words.failed.other : words.failed.away));
     this.status = status;
+    /** The error code of the REST API, such as `sharing-restricted`. */
+    this.code = body?.code;
     /** What the service says of it, in English. */
     this.detail = body?.detail ?? body?.issue?.map((each) => each.diagnostics ?? each.details?.text).join(' ') ?? '';
     this.isPassing = body?.retryable === true;

@@ -28,9 +28,10 @@ const isGroup = (group, own) => Array.isArray(group) && group.length >= 2 && gro
 const isPair = (tree, flag) => typeof tree?.[flag] === 'boolean' && Object.keys(tree).length === 2;
 
 /** Whether a header has the form that its `v` says: docs/reference/pack-format.md, "Verifying a lane". */
-function isHeader({ v, commitment, handover, readers, group, erasure }) {
+function isHeader({ v, commitment, handover, readers, group, erasure, audience, restrictions }) {
   const additions = [handover, readers, group, erasure].filter((each) => each !== undefined).length;
-  return v === (additions ? 2 : 1) && (handover === undefined || (isPair(handover, 'history') && isSome(handover.parties)))
+  const version = audience !== undefined || restrictions !== undefined ? 3 : additions ? 2 : 1;
+  return v === version && (handover === undefined || (isPair(handover, 'history') && isSome(handover.parties)))
     && (readers === undefined || isSome(readers)) && (group === undefined || isGroup(group, commitment))
     && (erasure === undefined || (additions === 1 && isPair(erasure, 'card') && isAscending(erasure.others)));
 }

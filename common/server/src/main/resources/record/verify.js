@@ -29,7 +29,10 @@ function entries(leaves, header) {
   const found = new Map();
   if (!leaves.length || commitment(leaves) !== header.commitment) return found;
   const text = ([, value]) => new TextDecoder().decode(bytes(value));
-  for (let at = 0; at < leaves.length; at += 7) found.set(`${text(leaves[at + 1])}/${text(leaves[at + 2])}`, JSON.parse(text(leaves[at])));
+  for (let at = 0; at < leaves.length; at += 7) {
+    const isMasked = leaves.slice(at, at + 7).some((leaf) => leaf.length < 2);
+    if (!isMasked) found.set(`${text(leaves[at + 1])}/${text(leaves[at + 2])}`, JSON.parse(text(leaves[at])));
+  }
   return found;
 }
 
@@ -59,13 +62,13 @@ async function proven(card, proof, latest) {
     }));
   }
   const changes = new Map();
-  for (const { change: id, transaction, leaves } of proof.changes) {
+  for (const { change: id, transaction, leaves, maskedLeaves } of proof.changes) {
     changes.set(id, await or(FAILED, async () => {
       const { agreement, lane, sealed, changes: batch, judge } = transactions.get(transaction);
       const { header, place, number, together } = batch.get(id);
       if (header.card !== card || lane !== laneOf(card, agreement.lanes.length)) return FAILED;
       if (agreement.forms.includes('numbers') !== (number !== undefined)) return FAILED;
-      return { header, agreement, place, number, together, sealed, entries: entries(leaves, header), ...await judge(id) };
+      return { header, agreement, place, number, together, sealed, entries: entries(maskedLeaves ?? leaves, header), ...await judge(id) };
     }));
   }
   return changes;
@@ -167,28 +170,73 @@ function erasures(shown, changes) {
   };
 }
 
-/** The latest changes of each entry of a card that should be shown, and those that the service should open and does not. */
-function expected({ card, sections, organization }, standing, opened) {
+/**
+ * Whether the patient currently excludes an organization from a card, or has opted out of sharing it.
+ *
+ * @type {(organization: string, headers: {touches: string[][], restrictions?: any[]}[]) => boolean}
+ */
+function isExcluded(organization, headers) {
+  const current = new Map();
+  for (const { touches, restrictions = [] } of headers) {
+    touches.forEach(([key]) => current.delete(key));
+    restrictions.forEach((restriction) => current.set(restriction.touch, restriction));
+  }
+  const now = Date.now();
+  return [...current.values()].some(({ excluded, from, until }) => from <= now && now < until && (!excluded.length || excluded.includes(organization)));
+}
+
+/**
+ * Whether the service reports that its emergency access has ended. The ledger cannot confirm this, except that the
+ * organization must not be a party.
+ *
+ * @type {(shown: {organization: string, flags?: {code: string}[]}, last: any) => boolean}
+ */
+const hasEmergencyEnded = ({ organization, flags = [] }, last) => flags.some(({ code }) => code === 'emergency-ended')
+  && last !== undefined && !last.agreement.names(last.header.handover?.parties ?? last.header.parties, organization);
+
+/** @type {(values: (string | null)[]) => Map<string | null, number>} */
+const occurrences = (values) => values.reduce((counts, value) => counts.set(value, (counts.get(value) ?? 0) + 1), new Map());
+
+/**
+ * The latest changes of each entry of a card that should be shown, and those that the service should open and does not.
+ * A service may withhold a restricted change even from some users of its audience, such as guardians. The service of a
+ * locked card withholds the changes of all other authors. In a partial view, the service may withhold any change.
+ * `replaced` counts, for each change, the keys whose current version is withheld.
+ */
+function expected(shown, standing, opened, agreement, isPartial = false) {
+  const { card, sections, organization } = shown;
   const changes = [...standing].filter(([, { header }]) => header.card === card);
   const opening = changes.flatMap(([, { header: { handover, readers } }], at) => (handover || readers?.includes(organization) ? [{ handover, readers, at }] : []));
   const isErased = erasedBy(changes);
+  const isLocked = isExcluded(organization, changes.map(([, { header }]) => header)) || hasEmergencyEnded(shown, changes.at(-1)?.[1]);
   const latest = new Map();
+  const lastOpened = new Map();
   let closed = 0;
   changes.forEach(([change, each], at) => {
-    const { section, author } = each.header;
+    const { section, author, audience, touches } = each.header;
     if (!sections[section].readable || each.header.erasure || isErased(each.header)) return;
     const names = [...opened.get(change)?.entries.keys() ?? []];
     names.forEach((entry) => latest.set(entry, { change, section, author, entry }));
-    if (names.length) return;
-    if (isOwed(organization, each, opening.filter((later) => later.at >= at))) latest.set(change, { change, section, author });
+    if (names.length) touches.forEach(([key]) => lastOpened.delete(key));
+    else if (audience || isPartial || (isLocked && author !== organization)) {
+      touches.forEach(([key, base]) => lastOpened.set(key, lastOpened.get(key) ?? base));
+      if (!audience || agreement.amendment.withheld !== 'hidden') closed++;
+    } else if (isOwed(organization, each, opening.filter((later) => later.at >= at))) latest.set(change, { change, section, author });
     else closed++;
   });
-  return { latest, closed };
+  return { latest, closed, replaced: occurrences([...lastOpened.values()]) };
 }
 
-/** What is expected and was not shown: the service hides it, or it came since. */
-async function lacking(shown, latest, standing, ask) {
-  const without = (entries) => [...latest.values()].filter((each) => entries.get(each.entry)?.version !== each.change);
+/**
+ * What is expected and was not shown: the service hides it, or it came since. A header does not reveal which entries of
+ * an earlier change it replaces. A change may therefore lack as many entries as withheld changes have replaced.
+ */
+async function lacking(shown, { latest, replaced }, standing, ask) {
+  const without = (entries) => {
+    const absent = [...latest.values()].filter((each) => entries.get(each.entry)?.version !== each.change);
+    const counts = occurrences(absent.map(({ change }) => change));
+    return absent.filter(({ change, entry }) => !entry || counts.get(change) > (replaced.get(change) ?? 0));
+  };
   const missing = without(shownIn(shown));
   if (!missing.length) return { hidden: [], newer: [] };
   const [before, now] = [shownIn(shown), shownIn(await ask(`/v1/cards/${shown.card}`))];
@@ -203,19 +251,22 @@ async function lacking(shown, latest, standing, ask) {
  *
  * @param shown what `/v1/cards/{card}` answered
  * @param progress is told how many entries are checked
+ * @param isPartial whether the user may see only some entries, like a guardian or a user with limited scopes. A change
+ *     that the service does not open then counts as not shared, so the result cannot prove that nothing is missing.
  * @return `checked`: `{entry, steps}` for each, in their order; `missing`: what `complete` gives, with `gaps`, how many
  *     changes the service withholds altogether, and with the last change as `head`; nothing if numbers cannot tell;
  *     `erased`: how many erasures are `signed`, the sections whose erasure is `invented`, and erased entries that are `kept`
  */
-export async function verifyAll(shown, all, ask, progress = () => {}) {
-  const changes = await record(shown.card, ask, await agreed(ask), (some) => progress(all.filter((entry) => some.has(entry.version)).length));
+export async function verifyAll(shown, all, ask, progress = () => {}, isPartial = false) {
+  const agreement = await agreed(ask);
+  const changes = await record(shown.card, ask, agreement, (some) => progress(all.filter((entry) => some.has(entry.version)).length));
   const checked = all.map((entry) => ({ entry, steps: steps(entry, changes.get(entry.version) ?? FAILED) }));
   const erased = erasures(shown, changes);
   const numbered = byNumbers(changes);
   if (!numbered) return { checked, erased };
   const { standing, gaps, head } = numbered;
-  const { latest, closed } = expected(shown, standing, changes);
-  return { checked, erased, missing: { ...await lacking(shown, latest, standing, ask), closed, gaps, wrong: [], faults: [], head } };
+  const due = expected(shown, standing, changes, agreement, isPartial);
+  return { checked, erased, missing: { ...await lacking(shown, due, standing, ask), closed: due.closed, gaps, wrong: [], faults: [], head } };
 }
 
 /**
@@ -239,11 +290,11 @@ export async function complete(shown, ask, progress = () => {}) {
     progress(lane.length);
     next = part.next;
   }
-  const { latest, closed } = expected(shown, lane.standing, await record(card, ask, agreement, () => {}));
+  const due = expected(shown, lane.standing, await record(card, ask, agreement, () => {}), agreement);
   return {
-    ...await lacking(shown, latest, lane.standing, ask),
-    closed,
-    wrong: [...shownIn(shown)].filter(([name, entry]) => !lane.standing.has(entry.version) || !latest.has(name)).map(([, entry]) => entry),
+    ...await lacking(shown, due, lane.standing, ask),
+    closed: due.closed,
+    wrong: [...shownIn(shown)].filter(([name, entry]) => !lane.standing.has(entry.version) || !due.latest.has(name)).map(([, entry]) => entry),
     faults: lane.faults,
     head: lane.head,
   };

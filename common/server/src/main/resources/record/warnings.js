@@ -27,17 +27,17 @@ export const mayLackEntries = (record) => record.flags
 /**
  * Returns one warning for each identity flag of the record. No warning names the other person.
  *
- * @param {{record: PatientRecord, isPatient: boolean}} view
+ * @param {{record: PatientRecord, isPatient: boolean, isLimited: boolean}} view
  * @returns {HTMLElement[]}
  */
-export function identityWarnings({ record, isPatient }) {
+export function identityWarnings({ record, isPatient, isLimited }) {
   /** @type {Record<string, string>} */
   const sentences = words.identityWarnings;
   return IDENTITY_FLAGS.flatMap((code) => {
     const cards = record.cardsWithFlag(code);
     if (cards.length === 0) return [];
     const query = new URLSearchParams(cards.map((/** @type {string} */ card) => ['duplicates', card]));
-    const action = isPatient ? words.askStaff : link(words.reviewRecords, `?${query}`);
+    const action = isPatient || isLimited ? words.askStaff : link(words.reviewRecords, `?${query}`);
     return el('p', { class: 'alarm warning', role: 'alert' }, sentences[code], ' ', REVIEWABLE.includes(code) && action);
   });
 }

@@ -3,7 +3,9 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { mistaken, replace } from './change.js';
 import { bills, paid, state } from './claims.js';
-import { consentCards, consentsOf, effect, grantsConsent } from './consent.js';
+import { consentCards } from './consent-dialog.js';
+import { consentsOf } from './consent-terms.js';
+import { effect } from './consent.js';
 import { queryPatient } from './demographics.js';
 import { differences, story } from './difference.js';
 import { compare } from './duplicates.js';
@@ -11,6 +13,7 @@ import { corrected, values } from './edit.js';
 import { cardIn, lacks } from './emergency.js';
 import { date, linkedOthers, people, searches } from './find.js';
 import { news, rest } from './medical.js';
+import { mayWriteConsents } from './permissions.js';
 import { age, gaps } from './person.js';
 import { readers } from './reads.js';
 import { Record } from './record.js';
@@ -220,7 +223,7 @@ test('a Consent says what it does, and only the service says that it is enforced
 
 test('a patient is offered consents only if her token can write them', () => {
   const scopes = ['patient/*.read patient/Consent.cu', 'patient/*.cruds', 'patient/*.write', 'patient/*.read', 'patient/Consent.rs', 'patient/Observation.cu', undefined];
-  assert.deepEqual(scopes.map((scope) => grantsConsent({ scope })), [true, true, true, false, false, false, false]);
+  assert.deepEqual(scopes.map((scope) => mayWriteConsents({ patient: 'p1', scope })), [true, true, true, false, false, false, false]);
 });
 
 test('a card is named by its id or by the link on paper', () => {

@@ -19,6 +19,8 @@ import java.util.stream.Stream;
  *     order
  * @param contacts the service address and token verification keys of each member that is new or has new keys, sorted by
  *     organization
+ * @param hidesWithheld whether services must not tell their users that restricted entries of a card are withheld from
+ *     them; an amendment that sets this has format version 2
  * @param signatures the members' signatures over all other fields; a member that rotates its recovery key signs with
  *     both the old and the new key
  */
@@ -27,7 +29,11 @@ public record Amendment(
         Optional<BlockchainTrustAnchor> chain,
         List<String> features,
         List<Contact> contacts,
+        boolean hidesWithheld,
         List<MemberSignature> signatures) {
+
+    private static final String WITHHELD = "withheld";
+    private static final String HIDDEN = "hidden";
     private static final Comparator<MemberSignature> ORDER = Comparator.comparing(MemberSignature::organization)
             .thenComparing(each -> each.signature().base64());
 
@@ -36,6 +42,16 @@ public record Amendment(
         contacts = List.copyOf(contacts);
         signatures = List.copyOf(signatures);
         JsonTrees.ascending(contacts.stream().map(Contact::organization).toList(), "contacts");
+    }
+
+    /** Creates an amendment under which users are told that entries are withheld. */
+    public Amendment(
+            ConsortiumDocument document,
+            Optional<BlockchainTrustAnchor> chain,
+            List<String> features,
+            List<Contact> contacts,
+            List<MemberSignature> signatures) {
+        this(document, chain, features, contacts, false, signatures);
     }
 
     /**
@@ -85,6 +101,7 @@ public record Amendment(
                 chain,
                 features,
                 contacts,
+                hidesWithheld,
                 replacements.stream().distinct().sorted(ORDER).toList());
     }
 
@@ -95,13 +112,23 @@ public record Amendment(
 
     /** Returns the JSON tree that is stored in files, in the event log and on the ledger. */
     public Map<String, Object> tree() {
-        return JsonTrees.object(
-                "v", 1L,
-                "document", document.tree(),
-                "ledger", chain.map(BlockchainTrustAnchor::tree).orElse(null),
-                "forms", List.<Object>copyOf(features),
-                "contacts", JsonTrees.list(contacts, Contact::tree),
-                "signatures", JsonTrees.list(signatures, MemberSignature::tree));
+        Map<String, Object> tree = JsonTrees.object(
+                "v",
+                hidesWithheld ? 2L : 1L,
+                "document",
+                document.tree(),
+                "ledger",
+                chain.map(BlockchainTrustAnchor::tree).orElse(null),
+                "forms",
+                List.<Object>copyOf(features),
+                "contacts",
+                JsonTrees.list(contacts, Contact::tree),
+                "signatures",
+                JsonTrees.list(signatures, MemberSignature::tree));
+        if (hidesWithheld) {
+            tree.put(WITHHELD, HIDDEN);
+        }
+        return tree;
     }
 
     /**
@@ -110,7 +137,11 @@ public record Amendment(
      */
     public static Amendment of(Object tree) {
         Amendment amendment = StrictObjectReader.readRoot(tree, fields -> {
-            fields.constant("v", 1L);
+            boolean hidesWithheld = fields.has(WITHHELD);
+            fields.constant("v", hidesWithheld ? 2L : 1L);
+            if (hidesWithheld) {
+                fields.constant(WITHHELD, HIDDEN);
+            }
             return new Amendment(
                     fields.object("document", ConsortiumDocument::of),
                     fields.raw("ledger") == null
@@ -118,6 +149,7 @@ public record Amendment(
                             : Optional.of(fields.object("ledger", BlockchainTrustAnchor::of)),
                     fields.list("forms", form -> Objects.requireNonNull((String) form)),
                     fields.list("contacts", Contact::of),
+                    hidesWithheld,
                     fields.list("signatures", MemberSignature::of));
         });
         if (!CanonicalJson.text(amendment.tree()).equals(CanonicalJson.text(tree))) {

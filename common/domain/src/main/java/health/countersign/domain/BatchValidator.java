@@ -173,12 +173,13 @@ public final class BatchValidator {
     }
 
     /**
-     * Returns whether the change uses only protocol features that the consortium has enabled. Three features are
-     * checked: read access through a patient's consent, groups of changes, and erasure.
+     * Returns whether the change uses only protocol features that the consortium has enabled. Four features are
+     * checked: read access through a patient's consent, groups of changes, restrictions, and erasure.
      */
     public boolean usesEnabledFeatures(Header header) {
         return (header.readers().isEmpty() || epoch.allows(ProtocolFeature.CONSENT))
                 && (header.group().isEmpty() || epoch.allows(ProtocolFeature.GROUPS))
+                && (header.extensions().version() < 3 || epoch.allows(ProtocolFeature.RESTRICTIONS))
                 && header.erasure().stream()
                         .allMatch(erasure -> epoch.allows(ProtocolFeature.ERASURE)
                                 && erasure.wholeCard() == (header.section() == Section.IDENTITY));
@@ -253,11 +254,11 @@ public final class BatchValidator {
     /**
      * Returns whether an approval or refusal of the change is valid. Its organization must be allowed to review the
      * change, and its signature must verify. An approval must also state the correct review scope: {@code content} if
-     * the organization can read the section, and {@code header} otherwise.
+     * the organization can read the change, and {@code header} otherwise.
      */
     public boolean isValidResponse(ReviewResponse response, Header header) {
         OrganizationId organization = response.organization();
-        boolean reader = document.reads(organization, header.section());
+        boolean reader = document.reads(organization, header.section()) && !header.isWithheldFrom(organization);
         boolean basisFits = response.fold(
                 approval -> approval.basis() == (reader ? ReviewScope.CONTENT : ReviewScope.HEADER), refusal -> true);
         return basisFits && epoch.mayRespond(header, organization) && hasValidSignature(response, header.consortium());

@@ -107,6 +107,11 @@ public final class Epoch {
         return features().contains(feature.wire());
     }
 
+    /** Returns whether services tell their users that restricted entries of a card are withheld from them. */
+    public boolean announcesWithheldEntries() {
+        return amendment.filter(Amendment::hidesWithheld).isEmpty();
+    }
+
     /** Returns the members, in ascending order. */
     public List<OrganizationId> members() {
         return members;
@@ -277,6 +282,7 @@ public final class Epoch {
      *   <li>The author has a new key or is no longer allowed to write to the section.
      *   <li>The section's approval policy is different or can no longer be satisfied.
      *   <li>A party has gained or lost read access to the section.
+     *   <li>The change is restricted, and an organization in its audience has left or has a new encryption key.
      *   <li>Section keys that the change creates would now have to be wrapped for different recipients.
      * </ul>
      */
@@ -287,6 +293,7 @@ public final class Epoch {
                         || !document.writes(header.author(), header.section())
                         || !policy(header.section()).equals(origin.policy(header.section()))
                         || !canApprove(header)
+                        || !restrictedAudience(header).equals(origin.restrictedAudience(header))
                         || (header.createsKeys()
                                 && !audience(header.section(), addressees(header))
                                         .equals(origin.audience(header.section(), addressees(header))))
@@ -302,6 +309,12 @@ public final class Epoch {
      */
     public Optional<PublicKey> approvalKey(OrganizationId organization) {
         return document.organization(organization).map(member -> member.keys().approval());
+    }
+
+    private Map<OrganizationId, PublicKey> restrictedAudience(Header header) {
+        return header.audience()
+                .map(restricted -> audience(header.section(), Parties.of(restricted.members())))
+                .orElse(Map.of());
     }
 
     private Optional<EndorsementPolicy> policy(Section section) {

@@ -135,6 +135,9 @@ public sealed interface Event {
      */
     record KeysGiven(Wrap index, Wrap section) implements Event {}
 
+    /** The key of a committed restricted change, encrypted for an organization that requested the change. */
+    record RestrictedKeyGiven(ChangeId change, Wrap key) implements Event {}
+
     /**
      * An organization sends the encrypted content of a committed change to readers that are missing that content. The
      * readers can verify the content against the hash in the change's header.

@@ -18,6 +18,7 @@ import health.countersign.domain.Event.ProposalEndorsed;
 import health.countersign.domain.Event.ProposalExpired;
 import health.countersign.domain.Event.ProposalRejected;
 import health.countersign.domain.Event.ProposalSubmitted;
+import health.countersign.domain.Event.RestrictedKeyGiven;
 import health.countersign.domain.Event.Ticked;
 import health.countersign.domain.Event.TimeAsked;
 import health.countersign.domain.Event.TransactionAssembled;
@@ -182,6 +183,13 @@ public final class EventSerializer {
                             "section",
                             event.section().tree()),
                     fields -> new KeysGiven(fields.object("index", Wrap::of), fields.object("section", Wrap::of))),
+            new EventType<>(
+                    "restricted-key-given",
+                    RestrictedKeyGiven.class,
+                    event -> JsonTrees.object(
+                            "change", event.change().hex(), "key", event.key().tree()),
+                    fields -> new RestrictedKeyGiven(
+                            fields.value("change", ChangeId::new), fields.object("key", Wrap::of))),
             new EventType<>(
                     "content-given",
                     ContentGiven.class,

@@ -23,7 +23,7 @@ import java.util.Set;
  * @param deadline the end of the review period, with millisecond precision. An approval or refusal is accepted only if
  *     Kafka appends it no later than this time
  * @param nonce 128 random bits, so that proposing the same content twice creates two changes
- * @param extensions the optional fields that were added in version 2 of the header format
+ * @param extensions the optional fields that were added in later versions of the header format
  */
 public record Header(
         ConsortiumVersion consortium,
@@ -68,7 +68,26 @@ public record Header(
             throw new IllegalArgumentException(
                     "a change that is part of an atomic group must appear in the group's list of changes");
         }
+        requireValidRestrictions(section, author, touches, extensions);
         deadline = Instant.ofEpochMilli(deadline.toEpochMilli());
+    }
+
+    private static void requireValidRestrictions(
+            Section section, OrganizationId author, List<Touch> touches, HeaderExtensions extensions) {
+        if (extensions
+                .audience()
+                .filter(audience ->
+                        section != Section.MEDICAL || !audience.members().contains(author))
+                .isPresent()) {
+            throw new IllegalArgumentException(
+                    "a restricted change must write the medical section, and its audience must include its author");
+        }
+        if (!extensions.restrictions().stream()
+                .allMatch(restriction -> section == Section.CONSENT
+                        && touches.stream().map(Touch::key).anyMatch(restriction.touch()::equals))) {
+            throw new IllegalArgumentException(
+                    "a restriction must belong to an entry that the change writes to the consent section");
+        }
     }
 
     /** Returns a copy of this header that refers to different encrypted content. */
@@ -103,6 +122,27 @@ public record Header(
 
     public Optional<ErasureScope> erasure() {
         return extensions.erasure();
+    }
+
+    public Optional<RestrictedAudience> audience() {
+        return extensions.audience();
+    }
+
+    public List<SharingRestriction> restrictions() {
+        return extensions.restrictions();
+    }
+
+    /** Returns whether this is a restricted change whose audience does not include the given organization. */
+    public boolean isWithheldFrom(OrganizationId organization) {
+        return audience()
+                .filter(audience -> !audience.members().contains(organization))
+                .isPresent();
+    }
+
+    /** Returns the touches of entries and facts, without the touch of the section's keys. */
+    public List<Touch> contentTouches() {
+        TouchKey keys = TouchKey.structural(card, TouchKey.keys(section));
+        return touches.stream().filter(touch -> !touch.key().equals(keys)).toList();
     }
 
     /**
@@ -192,17 +232,28 @@ public record Header(
      */
     public Map<String, Object> boundTree() {
         Map<String, Object> tree = JsonTrees.object(
-                "v", extensions.isEmpty() ? 1L : 2L,
-                "consortium", consortium.tree(),
-                "card", card.value(),
-                "section", section.wire(),
-                "author", author.value(),
-                "parties", parties.tree(),
-                "touches", JsonTrees.list(touches, Touch::tree),
-                "requires", JsonTrees.list(requires, ChangeId::hex),
-                "policy", policy,
-                "deadline", deadline.toEpochMilli(),
-                "nonce", nonce.hex());
+                "v",
+                extensions.version(),
+                "consortium",
+                consortium.tree(),
+                "card",
+                card.value(),
+                "section",
+                section.wire(),
+                "author",
+                author.value(),
+                "parties",
+                parties.tree(),
+                "touches",
+                JsonTrees.list(touches, Touch::tree),
+                "requires",
+                JsonTrees.list(requires, ChangeId::hex),
+                "policy",
+                policy,
+                "deadline",
+                deadline.toEpochMilli(),
+                "nonce",
+                nonce.hex());
         extensions.addTo(tree);
         return tree;
     }
@@ -211,7 +262,7 @@ public record Header(
     public static Header of(Object tree) {
         return StrictObjectReader.readRoot(tree, fields -> {
             HeaderExtensions extensions = HeaderExtensions.readFrom(fields);
-            fields.constant("v", extensions.isEmpty() ? 1L : 2L);
+            fields.constant("v", extensions.version());
             return new Header(
                     fields.object("consortium", ConsortiumVersion::of),
                     fields.value("card", CardId::new),

@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * The optional header fields that were added in version 2 of the format. Each is allowed only if its {@link
+ * The optional header fields that were added in versions 2 and 3 of the format. Each is allowed only if its {@link
  * ProtocolFeature} is enabled.
  *
  * @param handover the new parties of the card, if the change replaces them
@@ -16,9 +16,16 @@ import java.util.function.Function;
  * @param group the content hashes (commitments) of all changes that must be committed together, including this one, in
  *     order; empty if there is no such group
  * @param erasure the data to delete, if the change is an erasure; an erasure has no other extension
+ * @param audience the only organizations that may read the change, if its entries are restricted (version 3)
+ * @param restrictions the restrictions that the Consents of the change impose, sorted by touch key (version 3)
  */
 public record HeaderExtensions(
-        Optional<Handover> handover, List<OrganizationId> readers, List<Digest> group, Optional<ErasureScope> erasure) {
+        Optional<Handover> handover,
+        List<OrganizationId> readers,
+        List<Digest> group,
+        Optional<ErasureScope> erasure,
+        Optional<RestrictedAudience> audience,
+        List<SharingRestriction> restrictions) {
 
     /** The extensions of a header that has no optional fields, as in version 1 of the header format. */
     public static final HeaderExtensions NONE =
@@ -31,27 +38,45 @@ public record HeaderExtensions(
     private static final String READERS = "readers";
     private static final String GROUP = "group";
     private static final String ERASURE = "erasure";
+    private static final String AUDIENCE = "audience";
+    private static final String RESTRICTIONS = "restrictions";
 
     public HeaderExtensions {
         readers = JsonTrees.ascending(readers, READERS);
         group = List.copyOf(group);
+        restrictions = List.copyOf(restrictions);
+        JsonTrees.ascending(restrictions.stream().map(SharingRestriction::touch).toList(), RESTRICTIONS);
         if (group.size() == 1 || group.size() > MAX_GROUP || Set.copyOf(group).size() < group.size()) {
             throw new InvalidChangeException(
                     "a group of changes that are committed together must have 2 to " + MAX_GROUP + " distinct changes");
         }
-        if (erasure.isPresent() && (handover.isPresent() || !readers.isEmpty() || !group.isEmpty())) {
+        boolean restricts = audience.isPresent() || !restrictions.isEmpty();
+        if (erasure.isPresent() && (handover.isPresent() || !readers.isEmpty() || !group.isEmpty() || restricts)) {
             throw new IllegalArgumentException(
                     "a change that erases data must do nothing else: it cannot also change the card's parties, add"
-                            + " readers or be part of an atomic group");
+                            + " readers, restrict access or be part of an atomic group");
         }
+    }
+
+    /** Creates the extensions of a header that has no fields of version 3. */
+    public HeaderExtensions(
+            Optional<Handover> handover,
+            List<OrganizationId> readers,
+            List<Digest> group,
+            Optional<ErasureScope> erasure) {
+        this(handover, readers, group, erasure, Optional.empty(), List.of());
     }
 
     public static HeaderExtensions of(ErasureScope erasure) {
         return new HeaderExtensions(Optional.empty(), List.of(), List.of(), Optional.of(erasure));
     }
 
-    public boolean isEmpty() {
-        return equals(NONE);
+    /** Returns the lowest version of the header format that has all of these fields. */
+    public long version() {
+        if (audience.isPresent() || !restrictions.isEmpty()) {
+            return 3;
+        }
+        return equals(NONE) ? 1 : 2;
     }
 
     void addTo(Map<String, Object> header) {
@@ -63,22 +88,28 @@ public record HeaderExtensions(
             header.put(GROUP, JsonTrees.list(group, Digest::hex));
         }
         erasure.ifPresent(scope -> header.put(ERASURE, scope.tree()));
+        audience.ifPresent(restricted -> header.put(AUDIENCE, restricted.tree()));
+        if (!restrictions.isEmpty()) {
+            header.put(RESTRICTIONS, JsonTrees.list(restrictions, SharingRestriction::tree));
+        }
     }
 
     static HeaderExtensions readFrom(StrictObjectReader header) {
         return new HeaderExtensions(
                 header.optionalObject(HANDOVER, Handover::of),
-                nonEmptyList(header, READERS, OrganizationId::new),
-                nonEmptyList(header, GROUP, Digest::new),
-                header.optionalObject(ERASURE, ErasureScope::of));
+                nonEmptyList(header, READERS, item -> new OrganizationId((String) item)),
+                nonEmptyList(header, GROUP, item -> new Digest((String) item)),
+                header.optionalObject(ERASURE, ErasureScope::of),
+                header.optionalObject(AUDIENCE, RestrictedAudience::of),
+                nonEmptyList(header, RESTRICTIONS, SharingRestriction::of));
     }
 
     /**
      * Reads an optional list, and rejects a list that is present but empty. An empty list must be omitted, so that each
      * header has only one encoding.
      */
-    private static <T> List<T> nonEmptyList(StrictObjectReader header, String name, Function<String, T> reader) {
-        List<T> items = header.has(name) ? header.values(name, reader) : List.of();
+    private static <T> List<T> nonEmptyList(StrictObjectReader header, String name, Function<Object, T> reader) {
+        List<T> items = header.has(name) ? header.list(name, reader) : List.of();
         if (header.has(name) && items.isEmpty()) {
             throw header.malformed(name, "'" + name + "' must not be an empty list");
         }

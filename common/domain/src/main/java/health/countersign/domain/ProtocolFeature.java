@@ -26,7 +26,12 @@ public enum ProtocolFeature {
      * Numbers the changes of each card consecutively on the ledger; see {@link CardSequenceNumber}. Once this feature
      * is enabled, every change must have a number.
      */
-    NUMBERS;
+    NUMBERS,
+    /**
+     * Allows a patient's restrictions on sharing a card, and entries that only some organizations can read. See {@link
+     * SharingRestriction} and {@link RestrictedAudience}.
+     */
+    RESTRICTIONS;
 
     private final String wire = name().toLowerCase(Locale.ROOT);
 

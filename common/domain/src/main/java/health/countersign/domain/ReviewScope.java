@@ -6,7 +6,7 @@ import java.util.Locale;
 public enum ReviewScope {
     /** The organization read the content and checked it against its rules. */
     CONTENT,
-    /** The organization cannot read the section and checked only the header. */
+    /** The organization cannot read the change and checked only the header. */
     HEADER;
 
     private final String wire = name().toLowerCase(Locale.ROOT);

@@ -1,5 +1,6 @@
 package health.countersign.domain;
 
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
@@ -28,7 +29,14 @@ public record Wrap(
          */
         INDEX,
         /** The key from which the content encryption keys are derived. */
-        SECTION;
+        SECTION,
+        /** The additional key of one restricted change. See {@link RestrictedAudience}. */
+        RESTRICTED;
+
+        /** Returns the purposes of the keys that every reader of a section gets. */
+        public static List<Purpose> ofSection() {
+            return List.of(INDEX, SECTION);
+        }
 
         public String wire() {
             return name().toLowerCase(Locale.ROOT);

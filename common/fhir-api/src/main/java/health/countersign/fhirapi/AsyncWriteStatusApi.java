@@ -8,6 +8,7 @@ import health.countersign.fhirapi.response.FhirResponseBuilder;
 import health.countersign.fhirapi.response.ResultBundleBuilder;
 import health.countersign.fhirapi.write.ChangeOutcome;
 import health.countersign.fhirapi.write.FhirWriter;
+import health.countersign.member.access.ResourceAccessPolicy;
 import health.countersign.member.api.RequestParameterParser;
 import health.countersign.member.audit.AccessAuditor;
 import health.countersign.member.runtime.StoreExecutor;
@@ -20,6 +21,7 @@ import health.countersign.platform.http.PurposeOfUseParser;
 import health.countersign.rules.resource.ResourceSectionTable;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.LinkedCardFinder;
+import health.countersign.store.entry.ResourceRepository;
 import health.countersign.store.proposal.ProposalTable;
 import health.countersign.store.proposal.StoredProposal;
 import io.vertx.core.Future;
@@ -54,16 +56,25 @@ record AsyncWriteStatusApi(
 
     /**
      * Responds with 404 if the caller's token is limited to one patient and the change is on another patient's card.
+     * Also responds with 404 if the change is restricted and must not be announced.
      */
     private static void requireVisible(SqlSession session, Caller caller, ChangeId change) {
-        Optional<Set<CardId>> own = caller.patient()
-                .filter(patient -> !hasStaffScope(caller))
-                .map(new LinkedCardFinder(session)::ofPatient);
+        Optional<Set<CardId>> own = Optional.of(caller.patients())
+                .filter(patients -> (caller.isGuardian() || !patients.isEmpty()) && !hasStaffScope(caller))
+                .map(new LinkedCardFinder(session)::ofPatients);
         if (own.isPresent()
                 && new ProposalTable(session)
                         .summary(change)
                         .filter(summary -> own.get().contains(summary.card()))
                         .isEmpty()) {
+            throw Problems.notFound();
+        }
+        ResourceAccessPolicy access =
+                ResourceAccessPolicy.of(new ResourceRepository(session), caller, SmartScopeOperation.READ);
+        if (new ProposalTable(session)
+                .find(change)
+                .filter(proposal -> access.conceals(proposal.header()))
+                .isPresent()) {
             throw Problems.notFound();
         }
     }

@@ -125,8 +125,8 @@ record AttachmentExtractor(StoreExecutor store, AttachmentFileService files, Bin
                         || text.contains(AttachmentReference.URL)
                         || (!bundled.isEmpty() && !text.isEmpty()))
                 && Stream.of(SmartScopeOperation.CREATE, SmartScopeOperation.UPDATE)
-                        .anyMatch(permission ->
-                                bundle.sender().caller().access(permission, entry.type()) != FhirPermissionExtent.NONE);
+                        .anyMatch(permission -> bundle.sender().caller().partialAccess(permission, entry.type())
+                                != FhirPermissionExtent.NONE);
     }
 
     /**

@@ -3,7 +3,9 @@ package health.countersign.fhirapi;
 import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.domain.CardId;
 import health.countersign.domain.Digest;
-import health.countersign.fhirapi.search.ResourceAccessPolicy;
+import health.countersign.domain.OrganizationId;
+import health.countersign.member.access.AuthoredEntry;
+import health.countersign.member.access.ResourceAccessPolicy;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.auth.FhirPermissionExtent;
 import health.countersign.platform.auth.SmartScopeOperation;
@@ -14,6 +16,7 @@ import health.countersign.store.entry.AttachmentTable;
 import health.countersign.store.entry.EntryTable;
 import health.countersign.store.entry.FileDeletionCandidateTable;
 import health.countersign.store.entry.ResourceRepository;
+import health.countersign.store.proposal.ProposalTable;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -48,10 +51,16 @@ record BinaryLookup(SqlSession session, Caller caller) {
     Optional<Binary> find(Digest file) {
         ResourceAccessPolicy access =
                 ResourceAccessPolicy.of(new ResourceRepository(session), caller, SmartScopeOperation.READ);
-        for (AttachmentTable.Row row : new AttachmentTable(session).committed(file)) {
+        List<AttachmentTable.Row> rows = new AttachmentTable(session).committed(file);
+        for (AttachmentTable.Row row : rows) {
             EntryTable.EntryVersion entry =
                     new EntryTable(session).of(row.change()).get(row.position());
-            if (access.allows(entry.type(), row.card()) || access.allows(TYPE, row.card())) {
+            OrganizationId author = new ProposalTable(session)
+                    .summary(row.change())
+                    .orElseThrow()
+                    .author();
+            AuthoredEntry holder = new AuthoredEntry(row.card(), entry.type(), entry.id(), author, entry.body());
+            if (access.allows(holder) || (access.allows(TYPE, row.card()) && access.isVisible(holder))) {
                 return Optional.of(
                         new Binary(row.attachment(), contentType(entry, row.attachment()), List.of(row.card())));
             }
@@ -59,7 +68,8 @@ record BinaryLookup(SqlSession session, Caller caller) {
         return new FileDeletionCandidateTable(session)
                 .findUpload(file)
                 .filter(upload -> upload.sender().equals(caller.subject())
-                        || caller.access(SmartScopeOperation.READ, TYPE) == FhirPermissionExtent.ALL)
+                        || (rows.isEmpty()
+                                && caller.access(SmartScopeOperation.READ, TYPE) == FhirPermissionExtent.ALL))
                 .map(upload -> new Binary(upload.attachment(), upload.contentType(), List.of()));
     }
 

@@ -7,6 +7,7 @@ import health.countersign.domain.Section;
 import health.countersign.fhir.search.SearchParamType;
 import health.countersign.fhir.search.SearchParameter;
 import health.countersign.fhir.search.SearchParameterRegistry;
+import health.countersign.fhirapi.audit.AuditEventRenderer;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.platform.auth.SmartConfiguration;
 import health.countersign.rules.resource.ResourceSectionTable;
@@ -111,6 +112,7 @@ record CapabilityStatementBuilder(LocalMember self, ResourceValidationLevel vali
                 resources.add(resource(type, interactions));
             }
         });
+        resources.add(auditEvent());
         ArrayNode bundles = rest.putArray("interaction");
         bundles.addObject().put("code", "batch");
         bundles.addObject().put("code", "transaction").put("documentation", "A transaction is limited to one patient.");
@@ -122,6 +124,22 @@ record CapabilityStatementBuilder(LocalMember self, ResourceValidationLevel vali
         Stream.of("read", "create")
                 .forEach(code -> binaryInteractions.addObject().put("code", code));
         return statement;
+    }
+
+    private static ObjectNode auditEvent() {
+        ObjectNode resource = JsonNodeFactory.instance
+                .objectNode()
+                .put("type", AuditEventRenderer.TYPE)
+                .put("documentation", "This organization's audit log. Requires audit:read or an AuditEvent scope.");
+        ArrayNode interactions = resource.putArray("interaction");
+        Stream.of("read", "search-type")
+                .forEach(code -> interactions.addObject().put("code", code));
+        ArrayNode parameters = resource.putArray("searchParam");
+        parameter(parameters, "agent", SearchParamType.REFERENCE);
+        parameter(parameters, "altid", SearchParamType.TOKEN);
+        parameter(parameters, "date", SearchParamType.DATE);
+        parameter(parameters, "patient", SearchParamType.REFERENCE);
+        return resource;
     }
 
     private static ObjectNode security(Optional<SmartConfiguration> smart) {

@@ -81,6 +81,7 @@ public final class FhirApi {
         BinaryUploadService uploads = new BinaryUploadService(member.self(), store, member.files());
         AttachmentExtractor attachments = new AttachmentExtractor(store, member.files(), uploads);
         new AsyncWriteStatusApi(store, requests, writer, auditor).mount(router);
+        new AuditEventApi(store, requests, auditor).mount(router);
         new FhirOperationsApi(store, requests, read, validation).mount(router);
         // Rejects unsupported interactions. This route must come after the routes of supported $operations, and before
         // the generic routes for types and ids. Otherwise the generic routes would mistake the name of an unsupported

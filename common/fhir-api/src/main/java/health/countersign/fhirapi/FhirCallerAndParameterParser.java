@@ -74,10 +74,19 @@ public record FhirCallerAndParameterParser(
                 RequestParameterParser.parameter(context, "card", "a card id", CardId::new),
                 Optional.ofNullable(request.getParam("reason")).orElse(""),
                 isLenient(context),
-                RequestParameterParser.registration(context));
+                RequestParameterParser.registration(context),
+                originalSender(request));
     }
 
-    private static void requireJsonAccepted(HttpServerRequest request) {
+    private static Optional<String> originalSender(HttpServerRequest request) {
+        Optional<String> sender = Optional.ofNullable(request.getHeader("x-original-sender"));
+        if (sender.filter(text -> !text.matches("[ -~]{1,200}")).isPresent()) {
+            throw Problems.malformed("X-Original-Sender must consist of 1 to 200 printable ASCII characters.");
+        }
+        return sender;
+    }
+
+    static void requireJsonAccepted(HttpServerRequest request) {
         String format = request.getParam("_format");
         String accept = format == null ? request.getHeader("accept") : format;
         String formats = accept == null ? "json" : accept.toLowerCase(Locale.ROOT);

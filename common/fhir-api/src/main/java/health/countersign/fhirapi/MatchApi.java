@@ -6,6 +6,7 @@ import health.countersign.fhirapi.response.FhirResponseBuilder;
 import health.countersign.fhirapi.search.MatchRequest;
 import health.countersign.fhirapi.search.MatchSearch;
 import health.countersign.fhirapi.search.OrganizationDataVisibility;
+import health.countersign.member.access.ResourceAccessPolicy;
 import health.countersign.member.api.ReadModelReadyGate;
 import health.countersign.member.audit.AccessAuditor;
 import health.countersign.member.identity.LocalMember;
@@ -15,6 +16,7 @@ import health.countersign.platform.auth.FhirPermissionExtent;
 import health.countersign.platform.auth.SmartScopeOperation;
 import health.countersign.platform.http.Problems;
 import health.countersign.platform.http.PurposeOfUseParser;
+import health.countersign.store.entry.ResourceRepository;
 import io.vertx.ext.web.RoutingContext;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,8 +41,11 @@ record MatchApi(LocalMember self, StoreExecutor store, FhirCallerAndParameterPar
         String baseUrl = requests.baseUrl(context);
         Optional<String> purpose = PurposeOfUseParser.of(context.request());
         store.compute(() -> parse(BundleRequest.parseJson(body.get()), query))
-                .compose(request ->
-                        store.read(session -> new MatchSearch(session, searchVisibility, baseUrl).run(request)))
+                .compose(request -> store.read(session -> {
+                    ResourceAccessPolicy access = ResourceAccessPolicy.of(
+                            new ResourceRepository(session), caller, SmartScopeOperation.SEARCH);
+                    return new MatchSearch(session, access, searchVisibility, baseUrl).run(request);
+                }))
                 .compose(page -> auditor.record(
                                 caller, page.cards(), FhirReadAndSearchApi.AUDIT_PREFIX + page.auditText(), purpose)
                         .map(page))

@@ -7,8 +7,6 @@ import health.countersign.platform.auth.Caller;
 import health.countersign.platform.auth.FhirPermissionExtent;
 import health.countersign.platform.auth.SmartScopeOperation;
 import health.countersign.rules.resource.FhirJsonCodec;
-import java.util.Comparator;
-import java.util.stream.Stream;
 
 /**
  * Removes a resource's content from the response to a write if the caller is not allowed to read that resource. The
@@ -38,16 +36,16 @@ record WriteResponseFilter(Caller caller) {
      * the result is false if the token can write Observations for all patients but read them for only one.
      */
     private boolean mayRead(String type) {
-        FhirPermissionExtent read = widest(type, SmartScopeOperation.READ, SmartScopeOperation.SEARCH);
-        return read != FhirPermissionExtent.NONE
-                && read.compareTo(widest(type, SmartScopeOperation.CREATE, SmartScopeOperation.UPDATE)) >= 0;
+        FhirPermissionExtent read =
+                wider(caller.access(SmartScopeOperation.READ, type), caller.access(SmartScopeOperation.SEARCH, type));
+        FhirPermissionExtent write = wider(
+                caller.partialAccess(SmartScopeOperation.CREATE, type),
+                caller.partialAccess(SmartScopeOperation.UPDATE, type));
+        return read != FhirPermissionExtent.NONE && read.compareTo(write) >= 0;
     }
 
-    private FhirPermissionExtent widest(String type, SmartScopeOperation... permissions) {
-        return Stream.of(permissions)
-                .map(permission -> caller.access(permission, type))
-                .max(Comparator.naturalOrder())
-                .orElseThrow();
+    private static FhirPermissionExtent wider(FhirPermissionExtent one, FhirPermissionExtent other) {
+        return one.compareTo(other) >= 0 ? one : other;
     }
 
     /**

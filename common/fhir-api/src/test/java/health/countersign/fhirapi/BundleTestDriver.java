@@ -62,20 +62,46 @@ public final class BundleTestDriver implements AutoCloseable {
     /** Returns a default sender of the given organization. */
     Sender sender(String organization) {
         Caller caller = new Caller(consortium.member(organization).self().id(), SCOPES, "feed");
-        return new Sender(caller, BASE, Optional.empty(), 0, Optional.empty(), "", false, ErasedDataCheckMode.EXISTING);
+        return new Sender(
+                caller,
+                BASE,
+                Optional.empty(),
+                0,
+                Optional.empty(),
+                "",
+                false,
+                ErasedDataCheckMode.EXISTING,
+                Optional.empty());
     }
 
     /** Returns a request sender that acts for the given organization, with a token that has only the given scopes. */
     public Sender sender(String organization, String... scopes) {
         Sender defaultSender = sender(organization);
         Caller caller = new Caller(defaultSender.caller().organization(), Set.of(scopes), "feed");
-        return new Sender(caller, BASE, Optional.empty(), 0, Optional.empty(), "", false, ErasedDataCheckMode.EXISTING);
+        return new Sender(
+                caller,
+                BASE,
+                Optional.empty(),
+                0,
+                Optional.empty(),
+                "",
+                false,
+                ErasedDataCheckMode.EXISTING,
+                Optional.empty());
     }
 
     /** Returns a sender for file imports, whose resources are accepted without FHIR validation. */
     public Sender fileSender(String organization, Optional<CardId> card) {
         return new Sender(
-                sender(organization).caller(), BASE, Optional.empty(), 0, card, "", true, ErasedDataCheckMode.EXISTING);
+                sender(organization).caller(),
+                BASE,
+                Optional.empty(),
+                0,
+                card,
+                "",
+                true,
+                ErasedDataCheckMode.EXISTING,
+                Optional.empty());
     }
 
     List<String> send(String organization, List<ObjectNode> entries) {
@@ -101,7 +127,7 @@ public final class BundleTestDriver implements AutoCloseable {
             results.put(
                     index, placement.response().map(BundleTestDriver::describe).orElse("same"));
         }
-        ChangePartitioner.of(plan.writes()).forEach(group -> {
+        ChangePartitioner.of(plan.writes(), true).forEach(group -> {
             String outcome = write(
                     organization,
                     RequestedResourceWrite.submission(

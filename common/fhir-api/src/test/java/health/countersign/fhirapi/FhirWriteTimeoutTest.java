@@ -24,6 +24,7 @@ import health.countersign.member.view.ProposalStatusRenderer;
 import health.countersign.platform.auth.AuthSettings;
 import health.countersign.platform.auth.Authenticator;
 import health.countersign.platform.auth.LocalTokenIssuer;
+import health.countersign.platform.auth.PrivacyMode;
 import health.countersign.platform.auth.SingleIssuerSettingsFactory;
 import health.countersign.platform.http.BearerAuthHandler;
 import health.countersign.platform.http.HttpServerFactory;
@@ -113,7 +114,8 @@ class FhirWriteTimeoutTest {
         };
         StoreExecutor store = new StoreExecutor(vertx, HOSPITAL.value(), node.database());
         ChangeUpdateNotifier waiters = new ChangeUpdateNotifier(vertx, () -> Future.succeededFuture(outages));
-        ProposalSigner signer = new ProposalSigner(node.self(), new ParsedEntryCache(), signing, () -> Instant.EPOCH);
+        ProposalSigner signer = new ProposalSigner(
+                node.self(), new ParsedEntryCache(), node.signer().labels(), signing, () -> Instant.EPOCH);
         Submitter submitter = new Submitter(vertx, store, signer, log, waiters, () -> 0);
         SubmissionComponents pipeline = new SubmissionComponents(
                 ClaimCitationCollector.of(vertx, node.self(), store, Optional.empty(), ""), submitter);
@@ -126,7 +128,8 @@ class FhirWriteTimeoutTest {
                         this::now,
                         new ProposalStatusRenderer(node.self(), new FindingCatalog(Map.of())),
                         new AttachmentFileService(vertx, store, Optional.empty(), this::now),
-                        new AccessAuditor(store, this::now)),
+                        new AccessAuditor(store, this::now),
+                        PrivacyMode.STRICT),
                 Settings.of(FhirSettings.class, Map.of()));
     }
 

@@ -6,6 +6,7 @@ import health.countersign.domain.ConsortiumDocument;
 import health.countersign.domain.ConsortiumVersion;
 import health.countersign.domain.Epoch;
 import health.countersign.domain.Organization;
+import health.countersign.domain.ProtocolFeature;
 import health.countersign.domain.PublicKey;
 import java.util.HashSet;
 import java.util.List;
@@ -42,6 +43,7 @@ public final class AmendmentContentValidator {
         return validator
                 .checkSuccession()
                 .or(validator::checkImmutableFields)
+                .or(validator::checkWithheldEntries)
                 .or(validator::checkFirstAmendment)
                 .or(validator::checkMembers)
                 .or(validator::checkLimits);
@@ -68,6 +70,17 @@ public final class AmendmentContentValidator {
                 .or(() -> unless(
                         amendment.features().containsAll(before.features()),
                         "an enabled protocol feature cannot be disabled"));
+    }
+
+    /**
+     * An older release cannot parse an amendment that hides withheld entries, and would treat it as a fault in the
+     * ledger. An earlier amendment must therefore have enabled the feature, at which such a release stops.
+     */
+    private Optional<String> checkWithheldEntries() {
+        return unless(
+                !amendment.hidesWithheld() || before.allows(ProtocolFeature.RESTRICTIONS),
+                "withheld entries can be hidden only after an earlier amendment has enabled the protocol feature"
+                        + " 'restrictions'");
     }
 
     /**

@@ -230,7 +230,7 @@ public final class LedgerVerifier {
     private static boolean usesLaterFeature(Batch batch) {
         return !batch.numbers().isEmpty()
                 || batch.changes().stream()
-                        .anyMatch(change -> !change.header().extensions().isEmpty());
+                        .anyMatch(change -> change.header().extensions().version() > 1);
     }
 
     /**

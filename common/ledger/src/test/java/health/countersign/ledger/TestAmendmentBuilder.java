@@ -37,6 +37,7 @@ public final class TestAmendmentBuilder {
     private EndorsementPolicy sealPolicy;
     private Optional<BlockchainTrustAnchor> chain;
     private List<String> features = ProtocolFeature.supportedNames();
+    private boolean hidesWithheld;
 
     TestAmendmentBuilder(TestEpoch before) {
         this.before = before;
@@ -102,6 +103,11 @@ public final class TestAmendmentBuilder {
         return this;
     }
 
+    public TestAmendmentBuilder hidingWithheld() {
+        hidesWithheld = true;
+        return this;
+    }
+
     public TestAmendmentBuilder onChain(BlockchainTrustAnchor next) {
         chain = Optional.of(next);
         return this;
@@ -117,7 +123,7 @@ public final class TestAmendmentBuilder {
                 sealPolicy,
                 old.ledger(),
                 Map.of());
-        return new Amendment(document, chain, features, contacts, List.of());
+        return new Amendment(document, chain, features, contacts, hidesWithheld, List.of());
     }
 
     /**

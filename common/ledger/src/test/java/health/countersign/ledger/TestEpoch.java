@@ -281,7 +281,9 @@ public final class TestEpoch {
         Header header = proposal.header();
         List<ReviewFinding> remarks = List.of(findings);
         ReviewScope basis =
-                context.document().reads(organization, header.section()) ? ReviewScope.CONTENT : ReviewScope.HEADER;
+                context.document().reads(organization, header.section()) && !header.isWithheldFrom(organization)
+                        ? ReviewScope.CONTENT
+                        : ReviewScope.HEADER;
         byte[] bytes = Approval.signedBytes(header.consortium(), proposal.id(), organization, basis, remarks);
         return new Approval(
                 proposal.id(),

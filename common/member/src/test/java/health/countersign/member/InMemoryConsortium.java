@@ -34,8 +34,10 @@ import health.countersign.member.reviewer.Reviewer;
 import health.countersign.member.reviewer.StaleProposalExpiryPolicy;
 import health.countersign.member.submit.ProposalSigner;
 import health.countersign.member.submit.Resubmitter;
+import health.countersign.member.submit.SecurityLabelPolicy;
 import health.countersign.member.submit.Submission;
 import health.countersign.member.view.ChangeApplier;
+import health.countersign.platform.auth.PrivacyMode;
 import health.countersign.platform.log.EventCodec;
 import health.countersign.rules.RuleSet;
 import health.countersign.rules.RuleSettings;
@@ -191,7 +193,12 @@ public final class InMemoryConsortium implements AutoCloseable {
         MemberNode node = new MemberNode(
                 self,
                 Database.open(stores.apply(id)),
-                new ProposalSigner(self, resources, InstantSource.fixed(NOW), () -> Instant.EPOCH),
+                new ProposalSigner(
+                        self,
+                        resources,
+                        new SecurityLabelPolicy(rules, PrivacyMode.STRICT),
+                        InstantSource.fixed(NOW),
+                        () -> Instant.EPOCH),
                 new Reviewer(
                         self,
                         rules,

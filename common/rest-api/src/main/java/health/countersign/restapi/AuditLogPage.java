@@ -5,7 +5,10 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.CardId;
 import health.countersign.member.api.RequestParameterParser;
+import health.countersign.member.audit.AuditEntryReadPolicy;
+import health.countersign.platform.auth.Caller;
 import health.countersign.platform.http.ApiResponse;
+import health.countersign.platform.http.BearerAuthHandler;
 import health.countersign.store.audit.AuditLogTable;
 import health.countersign.store.audit.AuditLogTable.LoggedAccess;
 import health.countersign.store.engine.SqlSession;
@@ -16,13 +19,14 @@ import java.util.function.Function;
 /**
  * A page of a card's access audit log: the entries after a sequence number, in the order in which they were recorded.
  */
-record AuditLogPage(long after, int limit) {
+record AuditLogPage(Caller caller, long after, int limit) {
     /** The page size if the request has no {@code limit}. */
     private static final int DEFAULT_LIMIT = 10_000;
 
     static AuditLogPage of(RoutingContext context) {
         boolean hasLimit = context.request().getParam("limit") != null;
         return new AuditLogPage(
+                BearerAuthHandler.caller(context),
                 RequestParameterParser.afterNumber(context),
                 hasLimit ? RequestParameterParser.limit(context) : DEFAULT_LIMIT);
     }
@@ -33,12 +37,11 @@ record AuditLogPage(long after, int limit) {
      * @param forPatient whether a patient will see the page; if so, text that could name other patients is redacted
      */
     ApiResponse read(SqlSession session, CardId card, boolean forPatient) {
+        AuditEntryReadPolicy policy = new AuditEntryReadPolicy(session, caller, forPatient);
         return page(
                 new AuditLogTable(session).of(card, after, limit),
                 "/v1/cards/%s/reads".formatted(card.value()),
-                loggedAccess -> row(
-                        loggedAccess,
-                        forPatient ? PatientAuditLogRedactor.redact(loggedAccess.event()) : loggedAccess.event()));
+                loggedAccess -> row(loggedAccess, policy.redact(loggedAccess.event())));
     }
 
     /**
@@ -75,7 +78,9 @@ record AuditLogPage(long after, int limit) {
                 .put("at", accessEvent.at())
                 .put("organization", accessEvent.organization().value())
                 .put("subject", accessEvent.subject())
-                .put("what", accessEvent.what());
+                .put("what", accessEvent.what())
+                .put("action", accessEvent.action().wire());
+        accessEvent.actor().ifPresent(actor -> node.put("actor", actor.wire()));
         accessEvent.reason().ifPresent(reason -> node.put("reason", reason));
         return node.put("number", loggedAccess.position().length())
                 .put("hash", loggedAccess.position().head());

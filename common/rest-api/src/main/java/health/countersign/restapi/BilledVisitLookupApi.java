@@ -7,6 +7,7 @@ import health.countersign.domain.Section;
 import health.countersign.member.api.ApiScopes;
 import health.countersign.member.api.RequestParameterParser;
 import health.countersign.member.audit.AccessAuditor;
+import health.countersign.member.card.PeerDisclosurePolicy;
 import health.countersign.member.citation.BillableVisit;
 import health.countersign.member.citation.BillableVisitFinder;
 import health.countersign.member.citation.BillableVisitQuery;
@@ -18,6 +19,7 @@ import health.countersign.platform.http.ApiResponse;
 import health.countersign.platform.http.BearerAuthHandler;
 import health.countersign.platform.http.Problems;
 import health.countersign.platform.http.PurposeOfUseParser;
+import health.countersign.platform.operations.WallClock;
 import health.countersign.store.engine.SqlSession;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.ext.web.Router;
@@ -60,6 +62,11 @@ record BilledVisitLookupApi(
     private boolean canSearchLocally(SqlSession session, CardId card, OrganizationId requester) {
         if (!self.shares(session, card, requester)) {
             throw Problems.notFound();
+        }
+        if (!requester.equals(self.id())
+                && new PeerDisclosurePolicy(self, session, WallClock.system().instant())
+                        .isRestrictedFor(card, requester)) {
+            throw PeerDisclosurePolicy.restricted();
         }
         if (!self.document().reads(requester, Section.MEDICAL)
                 && !self.document().writes(requester, Section.BILLING)) {

@@ -2,59 +2,112 @@ package health.countersign.restapi;
 
 import health.countersign.domain.CardId;
 import health.countersign.domain.OrganizationId;
+import health.countersign.member.access.ResourceAccessPolicy;
 import health.countersign.member.api.ApiScopes;
 import health.countersign.member.view.CardJsonRenderer;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.auth.FhirPermissionExtent;
+import health.countersign.platform.auth.SmartScope;
 import health.countersign.platform.auth.SmartScopeOperation;
 import health.countersign.platform.http.BearerAuthHandler;
 import health.countersign.platform.http.Problems;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.LinkedCardFinder;
+import health.countersign.store.entry.ResourceRepository;
 import io.vertx.ext.web.RoutingContext;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Decides who may read cards. The organization's staff may read all of them, and patients only their own. */
+/**
+ * Decides who may read cards. The organization's staff may read all of them, and patients and guardians only their own.
+ */
 record CardReadPolicy(Caller caller) {
-    private static final String EVERY_TYPE = "*";
 
-    /** Returns the policy for the caller. Rejects callers that are neither staff nor patients. */
+    /** Returns the policy for the caller. Rejects tokens that cannot read all resource types. */
     static CardReadPolicy of(RoutingContext context, OrganizationId self) {
         Caller caller = BearerAuthHandler.caller(context);
         boolean patient = caller.organization().equals(self)
                 && !caller.hasScope(ApiScopes.READ)
-                && caller.access(SmartScopeOperation.READ, EVERY_TYPE) == FhirPermissionExtent.PATIENT;
+                && caller.access(SmartScopeOperation.READ, SmartScope.ANY) == FhirPermissionExtent.PATIENT;
         return new CardReadPolicy(patient ? caller : BearerAuthHandler.ownCaller(context, ApiScopes.READ, self));
+    }
+
+    /**
+     * Returns the policy for a route that filters its response with {@link #entries}. Such a route also accepts a token
+     * that can search only some resources.
+     */
+    static CardReadPolicy ofFilteredRoute(RoutingContext context, OrganizationId self) {
+        Caller caller = BearerAuthHandler.caller(context);
+        return caller.resourceScopes(SmartScopeOperation.SEARCH).isEmpty()
+                ? of(context, self)
+                : new CardReadPolicy(BearerAuthHandler.ownCaller(caller, self));
+    }
+
+    /** Returns the policy for a filtered route that patients and guardians cannot use. */
+    static CardReadPolicy ofFilteredStaffRoute(RoutingContext context, OrganizationId self) {
+        return new CardReadPolicy(BearerAuthHandler.caller(context)).readsAllCards()
+                ? ofFilteredRoute(context, self)
+                : new CardReadPolicy(BearerAuthHandler.ownCaller(context, ApiScopes.READ, self));
+    }
+
+    /** Returns the policy for single entries. Listing a card's entries is a search, like {@code $everything}. */
+    ResourceAccessPolicy entries(SqlSession session) {
+        return ResourceAccessPolicy.of(new ResourceRepository(session), caller, permission());
     }
 
     /**
      * Checks that the caller is allowed to read the card. If a patient requests another person's card, fails with 404.
      */
     void require(SqlSession session, CardId card) {
-        if (isPatient() && !ownCards(session).contains(card)) {
+        if (!readsAllCards() && !ownCards(session).contains(card)) {
             throw Problems.notFound();
         }
     }
 
     /** Returns a page of the cards that this caller may read, ordered by id. */
     List<CardId> page(SqlSession session, CardJsonRenderer cards, Optional<CardId> after, int limit) {
-        return isPatient()
-                ? ownCards(session).stream()
+        ResourceAccessPolicy access = entries(session);
+        return readsAllCards()
+                ? cards.page(access, after, limit)
+                : access.ownCards().stream()
                         .filter(card ->
                                 after.map(last -> last.compareTo(card) < 0).orElse(true))
+                        .filter(access::lists)
                         .sorted()
                         .limit(limit)
-                        .toList()
-                : cards.page(session, after, limit);
+                        .toList();
     }
 
     boolean isPatient() {
         return !caller.hasScope(ApiScopes.READ);
     }
 
+    /**
+     * Returns whether the token reaches the cards of all patients. A token that names a patient stays limited to that
+     * patient, even if it also has scopes such as {@code user/Practitioner.rs}.
+     */
+    private boolean readsAllCards() {
+        return caller.hasScope(ApiScopes.READ) || (caller.patients().isEmpty() && !caller.isGuardian());
+    }
+
+    private SmartScopeOperation permission() {
+        return caller.access(SmartScopeOperation.READ, SmartScope.ANY) == FhirPermissionExtent.PATIENT
+                        && caller.access(SmartScopeOperation.SEARCH, SmartScope.ANY) == FhirPermissionExtent.NONE
+                ? SmartScopeOperation.READ
+                : SmartScopeOperation.SEARCH;
+    }
+
     private Set<CardId> ownCards(SqlSession session) {
-        return new LinkedCardFinder(session).ofPatient(caller.patient().orElseThrow());
+        return new LinkedCardFinder(session).ofPatients(caller.patients());
+    }
+
+    /** Throws a 403 problem unless the caller may search for any patient. */
+    void requirePatientSearch() {
+        if (!readsAllCards()
+                || caller.partialAccess(SmartScopeOperation.SEARCH, "Patient") != FhirPermissionExtent.ALL) {
+            throw Problems.forbidden(
+                    "A search for a patient requires the scope cards:read, or a scope to search Patients.");
+        }
     }
 }

@@ -43,7 +43,7 @@ record ChangeStatusLookupApi(
             throw Problems.malformed("The search value must be an id or a business identifier, on one line of at most "
                     + MAX_LENGTH + " characters.");
         }
-        store.read(session -> tracer.of(session, text))
+        store.read(session -> tracer.of(new CardReadPolicy(caller).entries(session), text))
                 .compose(traceResult -> auditor.record(
                                 caller, traceResult.cards(), auditDescription(text, traceResult), purpose)
                         .map(traceResult))

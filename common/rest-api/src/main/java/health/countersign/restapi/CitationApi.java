@@ -11,12 +11,14 @@ import health.countersign.fhir.value.FhirReference;
 import health.countersign.member.api.ApiScopes;
 import health.countersign.member.api.RequestParameterParser;
 import health.countersign.member.audit.AccessAuditor;
+import health.countersign.member.citation.BilledVisitCheck;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.runtime.ChangeUpdateNotifier;
 import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.member.view.CitationProofIssuer;
 import health.countersign.member.view.CitedContentCache;
 import health.countersign.platform.auth.Caller;
+import health.countersign.platform.auth.PrivacyMode;
 import health.countersign.platform.http.ApiResponse;
 import health.countersign.platform.http.BearerAuthHandler;
 import health.countersign.platform.http.ProblemException;
@@ -33,6 +35,7 @@ import java.time.InstantSource;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * The endpoints at which other parties of a card request citations. A citation consists of selected fields of an entry,
@@ -45,7 +48,8 @@ record CitationApi(
         ChangeUpdateNotifier waiters,
         InstantSource clock,
         AccessAuditor auditor,
-        CitedContentCache contents) {
+        CitedContentCache contents,
+        PrivacyMode privacy) {
     /**
      * The reason for access that the audit log records if a request does not state one. This default applies only to
      * organizations that are allowed to write insurance claims.
@@ -101,14 +105,21 @@ record CitationApi(
         Function<SqlSession, CitationResult> query = session -> {
             Optional<EntryVersion> billed = visit.map(
                     named -> new CitationProofIssuer(self, session, contents).find(card, caller.organization(), named));
-            return new CitationResult(citing.apply(session), billed.map(EntryVersion::name));
+            Citation citation = citing.apply(session);
+            if (privacy == PrivacyMode.STRICT) {
+                new BilledVisitCheck(self, session).require(caller.organization(), citation, billed);
+            }
+            return new CitationResult(citation, billed.map(EntryVersion::name));
         };
         Optional<String> reason = RequestParameterParser.reason(context)
                 .or(() -> PurposeOfUseParser.of(context.request()))
                 .or(() -> defaultReason(caller.organization()));
+        Supplier<Future<Void>> auditRefusal = () -> auditor.record(caller, card, "no citation of " + wanted, reason);
         cite(card, query, clock.millis() + RequestParameterParser.waitMillis(context))
-                .recover(failure -> AccessAuditor.auditFailure(
-                        failure, 409, () -> auditor.record(caller, card, "no citation of " + wanted, reason)))
+                .recover(failure -> AccessAuditor.auditFailure(failure, 409, auditRefusal))
+                .recover(failure -> BilledVisitCheck.isRefusal(failure)
+                        ? AccessAuditor.auditFailure(failure, 403, auditRefusal)
+                        : Future.failedFuture(failure))
                 .compose(citationResult -> auditor.record(caller, card, citationResult.what(), reason)
                         .map(citationResult))
                 .compose(citationResult -> ApiResponse.json(

@@ -6,29 +6,36 @@ import health.countersign.domain.OrganizationId;
 import health.countersign.domain.ProtocolFeature;
 import health.countersign.domain.Section;
 import health.countersign.domain.StrictObjectReader;
-import health.countersign.member.api.ApiScopes;
 import health.countersign.member.api.RequestParameterParser;
 import health.countersign.member.audit.AccessAuditor;
+import health.countersign.member.card.PeerDisclosurePolicy;
 import health.countersign.member.emergency.EmergencyAccessGrant;
+import health.countersign.member.emergency.EmergencyRateLimit;
+import health.countersign.member.emergency.EmergencyReason;
 import health.countersign.member.emergency.RemoteEmergencyAccessClient;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.runtime.StoreExecutor;
+import health.countersign.member.submit.ErasedDataCheckMode;
 import health.countersign.member.submit.ProposalEligibilityCheck;
 import health.countersign.member.submit.Submitter;
 import health.countersign.platform.auth.Caller;
+import health.countersign.platform.auth.PrivacyMode;
 import health.countersign.platform.http.ApiResponse;
 import health.countersign.platform.http.BearerAuthHandler;
 import health.countersign.platform.http.JsonBodyParser;
 import health.countersign.platform.http.ProblemException;
 import health.countersign.platform.http.Problems;
 import health.countersign.rules.resource.PermittingConsent;
+import health.countersign.store.audit.EmergencyRequestLog;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.LinkedCardFinder;
 import health.countersign.store.ledger.CardTable;
+import health.countersign.store.proposal.AutoResubmissionTable;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -44,43 +51,87 @@ record EmergencyApi(
         Submitter submitter,
         InstantSource clock,
         RemoteEmergencyAccessClient remote,
-        AccessAuditor auditor) {
-
-    private static final int MAX_REASON_LENGTH = 190;
+        AccessAuditor auditor,
+        EmergencyCallerPolicy callers) {
 
     void mount(Router router) {
         router.post("/v1/cards/:card/emergency").handler(this::open);
     }
 
     private void open(RoutingContext context) {
-        boolean own = BearerAuthHandler.caller(context).organization().equals(self.id());
-        Caller caller = BearerAuthHandler.caller(context, own ? ApiScopes.READ : ApiScopes.EMERGENCY);
+        Caller caller = callers.require(context);
         CardId card = RequestParameterParser.card(context);
-        if (!self.document().reads(caller.organization(), Section.MEDICAL)) {
-            throw Problems.forbidden(
-                    "Only organizations with read access to the medical section may request emergency access.");
+        boolean strict = callers.isStrictFor(caller);
+        if (strict) {
+            BearerAuthHandler.requirePerson(context);
         }
         JsonBodyParser.fields(context)
-                .map(fields -> new EmergencyAccessGrant(caller.organization(), reason(fields), clock.instant()))
-                .compose(emergency -> store.read(session -> writers(session, card, own))
-                        .compose(writers -> auditor.record(
-                                        caller, card, "emergency", Optional.of("ETREAT: " + emergency.reason()))
-                                .compose(v -> writers.contains(self.id())
-                                        ? write(card, emergency)
-                                        : remote.ask(writers, card, emergency.reason()))))
+                .map(fields -> new EmergencyAccessGrant(caller.organization(), reason(fields, strict), clock.instant()))
+                .compose(emergency -> admit(context, caller, card, emergency)
+                        .compose(writers -> writers.contains(self.id())
+                                ? write(card, emergency)
+                                : remote.ask(writers, card, emergency.reason())))
                 .compose(response -> ApiResponse.json(202, response.toBuffer()).send(context))
                 .onFailure(context::fail);
     }
 
-    private static String reason(StrictObjectReader fields) {
+    private static String reason(StrictObjectReader fields, boolean strict) {
         String reason = fields.string("reason").strip();
         fields.end();
-        if (reason.isEmpty()
-                || reason.length() > MAX_REASON_LENGTH
-                || reason.chars().anyMatch(Character::isISOControl)) {
-            throw fields.malformed("reason", "'reason' must be one line of 1 to " + MAX_REASON_LENGTH + " characters");
+        if (!EmergencyReason.isOneLine(reason)) {
+            throw fields.malformed(
+                    "reason", "'reason' must be one line of 1 to " + EmergencyReason.MAX_LENGTH + " characters");
+        }
+        if (strict && !EmergencyReason.hasWords(reason)) {
+            throw fields.malformed(
+                    "reason", "'reason' must describe the emergency in words, such as 'unconscious after a fall'");
         }
         return reason;
+    }
+
+    /**
+     * Checks and audits a request, and returns the organizations that can grant it. The rate limit is checked again
+     * once the request is in the audit log, so that concurrent requests cannot exceed the limit together.
+     */
+    private Future<List<OrganizationId>> admit(
+            RoutingContext context, Caller caller, CardId card, EmergencyAccessGrant emergency) {
+        Optional<String> purpose = Optional.of(EmergencyReason.PURPOSE_PREFIX + emergency.reason());
+        return store.read(session -> writers(session, card, caller))
+                .recover(failure -> AccessAuditor.auditFailure(
+                        failure, 403, () -> auditor.record(caller, card, "refused emergency", purpose)))
+                .compose(writers -> requireWithinLimit(context, caller, card)
+                        .compose(v -> auditor.record(caller, card, EmergencyRequestLog.REQUEST, purpose))
+                        .compose(v -> requireWithinLimit(context, caller, card))
+                        .map(writers));
+    }
+
+    /** Applies the limit per person to this organization's users, and the limit per organization to other members. */
+    private Future<Void> requireWithinLimit(RoutingContext context, Caller caller, CardId card) {
+        if (callers.privacy() != PrivacyMode.STRICT) {
+            return Future.succeededFuture();
+        }
+        boolean isOwn = callers.isOwn(caller);
+        return store.read(session -> {
+                    EmergencyRateLimit limit = new EmergencyRateLimit(
+                            new EmergencyRequestLog(session, caller.organization()), clock.instant());
+                    return isOwn ? limit.delay(caller.subject(), card) : limit.organizationDelay(card);
+                })
+                .compose(delay -> delay.isEmpty()
+                        ? Future.succeededFuture()
+                        : Future.failedFuture(tooManyEmergencies(context, isOwn, delay.get())));
+    }
+
+    private static ProblemException tooManyEmergencies(RoutingContext context, boolean isOwn, Duration delay) {
+        long seconds = delay.toSeconds() + 1;
+        context.response().putHeader("retry-after", Long.toString(seconds));
+        String detail = isOwn
+                ? ("You have requested emergency access to %d cards within one hour, which is the limit. Ask a"
+                                + " colleague to request it, or try again in %d seconds.")
+                        .formatted(EmergencyRateLimit.MAX_CARDS, seconds)
+                : ("Your organization has asked this party for emergency access to %d cards within one hour, which"
+                                + " is the limit. Ask another party, or try again in %d seconds.")
+                        .formatted(EmergencyRateLimit.MAX_CARDS_PER_ORGANIZATION, seconds);
+        return new ProblemException(429, "too-many-emergencies", "Too many emergencies", detail).asRetryable();
     }
 
     /**
@@ -90,14 +141,14 @@ record EmergencyApi(
      * <p>A request is forwarded at most once. If it was forwarded here and this organization cannot grant access, it
      * fails with 404.
      */
-    private List<OrganizationId> writers(SqlSession session, CardId card, boolean own) {
+    private List<OrganizationId> writers(SqlSession session, CardId card, Caller caller) {
         Epoch epoch = self.epoch();
         List<OrganizationId> writers = new CardTable(session)
                 .parties(card)
                 .map(parties -> epoch.members(parties).stream()
                         .filter(party -> epoch.document().writes(party, Section.CONSENT))
                         .toList())
-                .filter(all -> own || all.contains(self.id()))
+                .filter(all -> callers.isOwn(caller) || all.contains(self.id()))
                 .orElseThrow(Problems::notFound);
         ProposalEligibilityCheck.require(epoch, ProtocolFeature.CONSENT);
         ProposalEligibilityCheck.requireNotErased(session, card);
@@ -110,17 +161,27 @@ record EmergencyApi(
                             + " enforce Consents. To enable enforcement, give every member read access to"
                             + " the consent section.");
         }
+        PeerDisclosurePolicy disclosure = new PeerDisclosurePolicy(self, session, clock.instant());
+        if (disclosure.isRestrictedFor(card, caller.organization())) {
+            throw PeerDisclosurePolicy.restricted();
+        }
         return writers;
     }
 
     private Future<JsonObject> write(CardId card, EmergencyAccessGrant emergency) {
         return store.read(session -> new LinkedCardFinder(session)
                         .patient(card)
+                        .map(patient -> emergency.submissions(self, session, card, patient.id()))
                         .orElseThrow(() ->
                                 Problems.unavailable("This service does not have the Patient resource of this card,"
                                         + " which it needs to grant emergency access. Try again later.")))
-                .map(patient -> emergency.submission(card, patient.id()))
-                .compose(submitter::enqueue)
+                .compose(group -> submitter.enqueue(
+                        group,
+                        ErasedDataCheckMode.NEW,
+                        (session, last) ->
+                                new AutoResubmissionTable(session).add(last.change(), EmergencyAccessGrant.VALIDITY),
+                        Submitter.TIMEOUT_MILLIS,
+                        Submitter.TIMEOUT_MILLIS))
                 .map(outboxRecord -> EmergencyAccessGrant.response(card, outboxRecord.change(), emergency.until()));
     }
 }

@@ -3,9 +3,10 @@ package health.countersign.restapi;
 import health.countersign.domain.Epoch;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Section;
-import health.countersign.member.api.ApiScopes;
 import health.countersign.member.api.ReadModelReadyGate;
 import health.countersign.member.audit.AccessAuditor;
+import health.countersign.member.card.PeerDisclosurePolicy;
+import health.countersign.member.emergency.EmergencyReason;
 import health.countersign.member.emergency.PatientQuery;
 import health.countersign.member.emergency.PatientQueryClient;
 import health.countersign.member.emergency.PatientQueryResult;
@@ -13,10 +14,8 @@ import health.countersign.member.identity.LocalMember;
 import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.http.ApiResponse;
-import health.countersign.platform.http.BearerAuthHandler;
 import health.countersign.platform.http.JsonBodyParser;
 import health.countersign.platform.http.ProblemException;
-import health.countersign.platform.http.Problems;
 import io.vertx.core.Future;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
@@ -45,6 +44,8 @@ final class EmergencyPatientSearchApi {
     private final StoreExecutor store;
     private final PatientQueryClient client;
     private final AccessAuditor auditor;
+    private final InstantSource clock;
+    private final EmergencyCallerPolicy callers;
     private final QueryRateLimiter organizations;
     private final QueryRateLimiter users;
 
@@ -53,11 +54,14 @@ final class EmergencyPatientSearchApi {
             StoreExecutor store,
             PatientQueryClient client,
             AccessAuditor auditor,
-            InstantSource clock) {
+            InstantSource clock,
+            EmergencyCallerPolicy callers) {
         this.self = self;
         this.store = store;
         this.client = client;
         this.auditor = auditor;
+        this.clock = clock;
+        this.callers = callers;
         this.organizations = new QueryRateLimiter(MAX_QUERIES_PER_ORGANIZATION, WINDOW, clock);
         this.users = new QueryRateLimiter(MAX_QUERIES_PER_USER, WINDOW, clock);
     }
@@ -67,12 +71,8 @@ final class EmergencyPatientSearchApi {
     }
 
     private void query(RoutingContext context) {
-        boolean own = BearerAuthHandler.caller(context).organization().equals(self.id());
-        Caller caller = BearerAuthHandler.caller(context, own ? ApiScopes.READ : ApiScopes.EMERGENCY);
-        if (!self.document().reads(caller.organization(), Section.MEDICAL)) {
-            throw Problems.forbidden(
-                    "Only organizations with read access to the medical section may send patient queries.");
-        }
+        Caller caller = callers.require(context);
+        boolean own = callers.isOwn(caller);
         JsonBodyParser.requireJson(context);
         PatientQuery query = PatientQuery.parse(JsonBodyParser.bytes(context));
         Optional<Duration> wait = own
@@ -81,16 +81,21 @@ final class EmergencyPatientSearchApi {
         if (wait.isPresent()) {
             throw tooManyQueries(context, wait.get());
         }
-        search(query, own ? otherRegistrars() : List.of(), ReadModelReadyGate.isBehind(context))
+        search(query, caller, ReadModelReadyGate.isBehind(context))
                 .compose(result -> auditor.record(
-                                caller, result.cards(), "patient query", Optional.of("ETREAT: " + query.reason()))
+                                caller,
+                                result.cards(),
+                                "patient query",
+                                Optional.of(EmergencyReason.PURPOSE_PREFIX + query.reason()))
                         .map(own ? result.toClinician() : result.toService()))
                 .compose(response -> ApiResponse.json(200, response.toBuffer()).send(context))
                 .onFailure(context::fail);
     }
 
-    private Future<PatientQueryResult> search(PatientQuery query, List<OrganizationId> members, boolean behind) {
-        return store.read(query::run)
+    private Future<PatientQueryResult> search(PatientQuery query, Caller caller, boolean behind) {
+        List<OrganizationId> members = callers.isOwn(caller) ? otherRegistrars() : List.of();
+        return store.read(session ->
+                        query.run(new PeerDisclosurePolicy(self, session, clock.instant()), caller.organization()))
                 .compose(local -> client.ask(members, query).map(remote -> {
                     List<PatientQueryResult> results = new ArrayList<>(List.of(local));
                     results.addAll(remote);

@@ -4,11 +4,13 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
+import health.countersign.domain.ReviewResponse;
 import health.countersign.domain.Section;
 import health.countersign.domain.StrictObjectReader;
 import health.countersign.member.api.ApiScopes;
 import health.countersign.member.api.RequestParameterParser;
 import health.countersign.member.audit.AccessAuditor;
+import health.countersign.member.audit.WriteAuditor;
 import health.countersign.member.erasure.ErasureProposalAndResponseSigner;
 import health.countersign.member.erasure.LinkedCardErasureService;
 import health.countersign.member.identity.LocalMember;
@@ -21,6 +23,7 @@ import health.countersign.platform.http.ApiResponse;
 import health.countersign.platform.http.BearerAuthHandler;
 import health.countersign.platform.http.JsonBodyParser;
 import health.countersign.platform.http.PurposeOfUseParser;
+import health.countersign.store.audit.AuditAction;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.proposal.ProposalTable;
 import io.vertx.core.Future;
@@ -34,7 +37,6 @@ import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * The endpoints with which users request the erasure of patient data, list pending erasure requests, and approve or
@@ -57,15 +59,19 @@ record ErasureApi(
     private void propose(RoutingContext context) {
         Caller caller = BearerAuthHandler.ownCaller(context, ApiScopes.ERASE, self.id());
         CardId card = RequestParameterParser.card(context);
-        Optional<String> purpose = PurposeOfUseParser.of(context.request());
+        WriteAuditor writes = auditor.forWrites(caller, PurposeOfUseParser.of(context.request()));
         JsonBodyParser.fields(context)
                 .map(ErasureApi::section)
-                .compose(section -> store.write(
-                        session -> new LinkedCardErasureService(self, session).propose(card, section, clock.instant())))
+                .compose(section -> store.write(session -> {
+                    LinkedCardErasureService.ErasureProposals proposed =
+                            new LinkedCardErasureService(self, session).propose(card, section, clock.instant());
+                    proposed.erasures()
+                            .forEach(erasure -> writes.recordChange(
+                                    session, erasure.card(), AuditAction.ERASURE, erasure.change()));
+                    return proposed;
+                }))
                 .compose(erasureProposals -> Future.all(erasureProposals.erasures().stream()
-                                .flatMap(erasure -> Stream.of(
-                                        submitter.send(erasure),
-                                        auditor.record(caller, erasure.card(), "erasure " + erasure.change(), purpose)))
+                                .map(submitter::send)
                                 .toList())
                         .compose(all -> accepted(erasureProposals).send(context)))
                 .onFailure(context::fail);
@@ -123,16 +129,21 @@ record ErasureApi(
     private void respond(RoutingContext context) {
         Caller caller = BearerAuthHandler.ownCaller(context, ApiScopes.ERASE, self.id());
         ChangeId change = RequestParameterParser.change(context);
-        Optional<String> purpose = PurposeOfUseParser.of(context.request());
+        WriteAuditor writes = auditor.forWrites(caller, PurposeOfUseParser.of(context.request()));
         JsonBodyParser.fields(context)
                 .map(this::keepUntil)
-                .compose(keepUntil -> store.write(session -> Map.entry(
-                        new ErasureProposalAndResponseSigner(self, session).respond(change, keepUntil),
-                        new ProposalTable(session).summary(change).orElseThrow().card())))
-                .compose(given -> Future.all(
-                        submitter.send(given.getKey(), given.getValue()),
-                        auditor.record(caller, given.getValue(), "answer to erasure " + change, purpose)))
-                .compose(both -> context.response().setStatusCode(204).end())
+                .compose(keepUntil -> store.write(session -> {
+                    ReviewResponse response =
+                            new ErasureProposalAndResponseSigner(self, session).respond(change, keepUntil);
+                    CardId card = new ProposalTable(session)
+                            .summary(change)
+                            .orElseThrow()
+                            .card();
+                    writes.record(session, card, "answer to erasure " + change);
+                    return Map.entry(response, card);
+                }))
+                .compose(given -> submitter.send(given.getKey(), given.getValue()))
+                .compose(v -> context.response().setStatusCode(204).end())
                 .onFailure(context::fail);
     }
 

@@ -36,7 +36,8 @@ public record MemberApiRouter(
 
     /** Returns the OpenAPI document of all REST endpoints. */
     public static ObjectNode document() {
-        return OpenApiLoader.load(MemberApiRouter.class, "schemas.yaml", "reports.yaml", "consortium.yaml");
+        return OpenApiLoader.load(
+                MemberApiRouter.class, "schemas.yaml", "reports.yaml", "consortium.yaml", "emergencies.yaml");
     }
 
     /** Mounts the OpenAPI document and the page that displays it. */
@@ -67,14 +68,20 @@ public record MemberApiRouter(
                 .mount(router);
         new ChangeStatusLookupApi(self, store, new SubmittedChangeFinder(self, reports), auditor).mount(router);
         new PatientAccessLogApi(self, store, remote.reads(), auditor).mount(router);
-        new CitationApi(self, store, waiters, clock, auditor, new CitedContentCache()).mount(router);
+        new CitationApi(self, store, waiters, clock, auditor, new CitedContentCache(), context.privacy()).mount(router);
+        new MessageReadApi(self, store, clock, auditor).mount(router);
         new BilledVisitLookupApi(self, store, pipeline.citations(), auditor).mount(router);
         proofApi().mount(router);
         amendmentApi().mount(router);
         new AmendmentActivationApi(self, store, amendments).mount(router);
         new ErasureApi(self, store, pipeline.submitter(), clock, reports, auditor).mount(router);
-        new EmergencyApi(self, store, pipeline.submitter(), clock, remote.emergencies(), auditor).mount(router);
-        new EmergencyPatientSearchApi(self, store, remote.patientQueries(), auditor, clock).mount(router);
+        EmergencyCallerPolicy callers = new EmergencyCallerPolicy(self, context.privacy());
+        new EmergencyApi(self, store, pipeline.submitter(), clock, remote.emergencies(), auditor, callers)
+                .mount(router);
+        new EmergencyPatientSearchApi(self, store, remote.patientQueries(), auditor, clock, callers).mount(router);
+        new CardEmergenciesApi(self, store, clock, auditor).mount(router);
+        new EmergencyReviewApi(self, store, auditor).mount(router);
+        new OwnCopyErasureApi(self, store, clock, auditor).mount(router);
         new PossibleDuplicatesApi(self, store, pipeline.submitter(), auditor).mount(router);
         new PeerAttachmentDownloadApi(self, store, context.files()).mount(router);
     }

@@ -1,10 +1,15 @@
 package health.countersign.restapi;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.CardId;
 import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Parties;
 import health.countersign.member.api.ApiScopes;
 import health.countersign.member.api.RequestParameterParser;
 import health.countersign.member.audit.AccessAuditor;
+import health.countersign.member.audit.CardHolderFinder;
 import health.countersign.member.audit.RedactedAccessLogPage;
 import health.countersign.member.audit.RemoteAuditLogClient;
 import health.countersign.member.identity.LocalMember;
@@ -26,20 +31,47 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The endpoint at which patients can see who has read their card. Each organization has its own audit log, so a request
- * names the organization to query. The patient calls their own organization's service, which forwards the request to
- * the named organization.
+ * The endpoints that show patients who has held and who has accessed their card. Each organization has its own audit
+ * log, so a request names the organization to query. The patient calls their own organization's service, which forwards
+ * the request to the named organization.
  */
 record PatientAccessLogApi(LocalMember self, StoreExecutor store, RemoteAuditLogClient remote, AccessAuditor auditor) {
     private static final Logger LOG = LoggerFactory.getLogger(PatientAccessLogApi.class);
 
     void mount(Router router) {
         router.get("/v1/cards/:card/reads/:organization").handler(this::reads);
+        router.get("/v1/cards/:card/holders").handler(this::holders);
+    }
+
+    private void holders(RoutingContext context) {
+        CardReadPolicy reader = CardReadPolicy.of(context, self.id());
+        CardId card = RequestParameterParser.card(context);
+        Optional<String> purpose = PurposeOfUseParser.of(context.request());
+        store.read(session -> {
+                    reader.require(session, card);
+                    return holders(session, card);
+                })
+                .compose(body -> auditor.record(reader.caller(), card, "holders", purpose)
+                        .map(body))
+                .compose(body -> ReadApi.json(body).send(context))
+                .onFailure(context::fail);
+    }
+
+    private ObjectNode holders(SqlSession session, CardId card) {
+        Parties parties = self.visibleParties(session, card).orElseThrow(Problems::notFound);
+        ObjectNode body = JsonNodeFactory.instance.objectNode();
+        ArrayNode holders = body.putArray("holders");
+        new CardHolderFinder(self, session)
+                .of(card)
+                .forEach(holder -> holders.addObject()
+                        .put("organization", holder.value())
+                        .put("party", self.epoch().isParty(parties, holder)));
+        return body;
     }
 
     private void reads(RoutingContext context) {
         RedactedAccessLogPage.Page page = new RedactedAccessLogPage.Page(
-                RequestParameterParser.earlier(context), RequestParameterParser.limit(context));
+                RequestParameterParser.earlier(context), RequestParameterParser.limit(context), withWrites(context));
         Caller caller = BearerAuthHandler.caller(context);
         Optional<CardReadPolicy> patient = patient(context, caller);
         CardId card = RequestParameterParser.card(context);
@@ -52,7 +84,9 @@ record PatientAccessLogApi(LocalMember self, StoreExecutor store, RemoteAuditLog
         store.check(session -> {
                     patient.ifPresent(reader -> reader.require(session, card));
                     requireParty(session, card, caller.organization());
-                    requireParty(session, card, service);
+                    if (!new CardHolderFinder(self, session).of(card).contains(service)) {
+                        throw Problems.notFound();
+                    }
                 })
                 .compose(v ->
                         local ? readLocal(card, page) : Future.succeededFuture(Optional.<RedactedAccessLogPage>empty()))
@@ -61,6 +95,14 @@ record PatientAccessLogApi(LocalMember self, StoreExecutor store, RemoteAuditLog
                                 v -> own.map(Future::succeededFuture).orElseGet(() -> readRemote(service, card, page))))
                 .compose(reads -> response(card, service, page, reads).send(context))
                 .onFailure(context::fail);
+    }
+
+    private static boolean withWrites(RoutingContext context) {
+        String writes = context.request().getParam("writes", "false");
+        if (!writes.matches("true|false")) {
+            throw Problems.malformed("The parameter 'writes' must be true or false.");
+        }
+        return writes.equals("true");
     }
 
     /**
@@ -83,8 +125,7 @@ record PatientAccessLogApi(LocalMember self, StoreExecutor store, RemoteAuditLog
     }
 
     /**
-     * Fails with 404 unless the given organization shares the card or has had read access to it. When one organization
-     * requests a card's audit log from another, both must pass this check.
+     * Fails with 404 unless the organization that requests the audit log shares the card or has had read access to it.
      */
     private void requireParty(SqlSession session, CardId card, OrganizationId organization) {
         boolean hasRead = self.visibleParties(session, card).isPresent()
@@ -113,13 +154,14 @@ record PatientAccessLogApi(LocalMember self, StoreExecutor store, RemoteAuditLog
 
     private ApiResponse response(
             CardId card, OrganizationId service, RedactedAccessLogPage.Page page, RedactedAccessLogPage reads) {
+        RedactedAccessLogPage.Page next =
+                new RedactedAccessLogPage.Page(Optional.of(reads.earlier()), page.limit(), page.withWrites());
         ApiResponse response = ReadApi.json(reads.json(service, self.document()));
         return reads.earlier() == 0
                 ? response
                 : response.with(
                         "link",
-                        "</v1/cards/%s/reads/%s?earlier=%d&limit=%d>; rel=\"next\""
-                                .formatted(card.value(), service, reads.earlier(), page.limit()));
+                        "</v1/cards/%s/reads/%s?%s>; rel=\"next\"".formatted(card.value(), service, next.query()));
     }
 
     private static Problem noResponse(OrganizationId service) {

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.CardId;
 import health.countersign.domain.Section;
 import health.countersign.domain.StrictObjectReader;
+import health.countersign.member.access.ResourceAccessPolicy;
 import health.countersign.member.api.ApiScopes;
 import health.countersign.member.api.RequestParameterParser;
 import health.countersign.member.audit.AccessAuditor;
@@ -61,7 +62,7 @@ record PossibleDuplicatesApi(LocalMember self, StoreExecutor store, Submitter su
         int limit = RequestParameterParser.limit(context);
         Optional<String> purpose = PurposeOfUseParser.of(context.request());
         store.read(session -> render(
-                        session,
+                        new CardReadPolicy(caller).entries(session),
                         card.map(id -> ofCard(session, id))
                                 .orElseGet(() -> new PatientMatchReviewQueue(session).page(from, limit))))
                 .compose(listing -> auditor.record(caller, listing.cards(), "possible duplicates", purpose)
@@ -76,14 +77,17 @@ record PossibleDuplicatesApi(LocalMember self, StoreExecutor store, Submitter su
         return new Page(new PatientMatchReviewQueue(session).of(card), Optional.empty());
     }
 
-    private static Listing render(SqlSession session, Page page) {
+    private static Listing render(ResourceAccessPolicy access, Page page) {
+        List<PatientMatchReviewQueue.Item> items = page.items().stream()
+                .filter(item -> access.allowsAll("Patient", item.card()) && access.allowsAll("Patient", item.other()))
+                .toList();
         ObjectNode body = JsonNodeFactory.instance.objectNode();
         ArrayNode pairs = body.putArray("pairs");
-        page.items().forEach(item -> pairs.add(new PatientComparisonRenderer(session).of(item)));
+        items.forEach(item -> pairs.add(new PatientComparisonRenderer(access.session()).of(item)));
         page.next().ifPresent(next -> body.put("next", next.text()));
         return new Listing(
                 body,
-                page.items().stream()
+                items.stream()
                         .flatMap(item -> Stream.of(item.card(), item.other()))
                         .distinct()
                         .toList());

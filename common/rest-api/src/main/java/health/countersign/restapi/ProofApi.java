@@ -19,7 +19,6 @@ import health.countersign.platform.auth.Caller;
 import health.countersign.platform.http.ApiResponse;
 import health.countersign.platform.http.BearerAuthHandler;
 import health.countersign.platform.http.PurposeOfUseParser;
-import health.countersign.store.engine.SqlSession;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
@@ -55,22 +54,17 @@ record ProofApi(LocalMember self, StoreExecutor store, LedgerPageFetcher ledger,
     }
 
     private void card(RoutingContext context) {
-        CardReadPolicy reader = CardReadPolicy.of(context, self.id());
+        CardReadPolicy reader = CardReadPolicy.ofFilteredRoute(context, self.id());
         CardId card = RequestParameterParser.card(context);
         Optional<ChangeId> after = RequestParameterParser.afterChange(context);
-        prove(context, reader, card, "proof", session -> new CardProofBuilder(self, session).page(card, after));
+        prove(context, reader, card, "proof", builder -> builder.page(card, after));
     }
 
     private void change(RoutingContext context) {
-        CardReadPolicy reader = CardReadPolicy.of(context, self.id());
+        CardReadPolicy reader = CardReadPolicy.ofFilteredRoute(context, self.id());
         CardId card = RequestParameterParser.card(context);
         ChangeId change = RequestParameterParser.change(context);
-        prove(
-                context,
-                reader,
-                card,
-                "proof " + change.hex(),
-                session -> new CardProofBuilder(self, session).single(card, change));
+        prove(context, reader, card, "proof " + change.hex(), builder -> builder.single(card, change));
     }
 
     private void prove(
@@ -78,11 +72,11 @@ record ProofApi(LocalMember self, StoreExecutor store, LedgerPageFetcher ledger,
             CardReadPolicy reader,
             CardId card,
             String what,
-            Function<SqlSession, Page> loadPage) {
+            Function<CardProofBuilder, Page> loadPage) {
         Optional<String> purpose = PurposeOfUseParser.of(context.request());
         store.read(session -> {
                     reader.require(session, card);
-                    return loadPage.apply(session);
+                    return loadPage.apply(new CardProofBuilder(self, session, reader.entries(session)));
                 })
                 .compose(page -> ledger.fetch(page.transactions())
                         .compose(found -> store.compute(() -> response(card, page, found))))
@@ -101,7 +95,8 @@ record ProofApi(LocalMember self, StoreExecutor store, LedgerPageFetcher ledger,
         CardId card = RequestParameterParser.card(context);
         Optional<String> after = RequestParameterParser.afterTransaction(context);
         Optional<String> purpose = PurposeOfUseParser.of(context.request());
-        store.read(session -> new CardProofBuilder(self, session).lane(card, after))
+        store.read(session -> new CardProofBuilder(self, session, new CardReadPolicy(caller).entries(session))
+                        .lane(card, after))
                 .compose(ids -> ledger.fetch(ids).compose(found -> store.compute(() -> response(card, found))))
                 .compose(response ->
                         auditor.record(caller, card, "lane", purpose).map(response))

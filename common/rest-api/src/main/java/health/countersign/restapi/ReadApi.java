@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Section;
+import health.countersign.member.access.ResourceAccessPolicy;
 import health.countersign.member.api.ApiScopes;
 import health.countersign.member.api.ReadModelReadyGate;
 import health.countersign.member.api.RequestParameterParser;
@@ -15,6 +16,7 @@ import health.countersign.member.identity.LocalMember;
 import health.countersign.member.runtime.ChangeUpdateNotifier;
 import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.member.view.CardJsonRenderer;
+import health.countersign.member.view.ChangeReportFilter;
 import health.countersign.member.view.ProposalStatusRenderer;
 import health.countersign.member.view.ProposalStatusRenderer.Report;
 import health.countersign.platform.auth.Caller;
@@ -25,7 +27,6 @@ import health.countersign.platform.http.PurposeOfUseParser;
 import health.countersign.rules.resource.FhirJsonCodec;
 import health.countersign.store.audit.AuditLogTable;
 import health.countersign.store.audit.LegacyAuditLogMigration;
-import health.countersign.store.engine.SqlSession;
 import health.countersign.store.ledger.MissingContentTable;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
@@ -76,9 +77,8 @@ record ReadApi(
 
     private void page(RoutingContext context) {
         Optional<PatientCardQuery> search = PatientCardQuery.of(context);
-        CardReadPolicy reader = search.isEmpty()
-                ? CardReadPolicy.of(context, self.id())
-                : new CardReadPolicy(BearerAuthHandler.ownCaller(context, ApiScopes.READ, self.id()));
+        CardReadPolicy reader = CardReadPolicy.ofFilteredRoute(context, self.id());
+        search.ifPresent(wanted -> reader.requirePatientSearch());
         Optional<CardId> after = RequestParameterParser.after(context);
         int limit = RequestParameterParser.limit(context);
         Optional<String> purpose = PurposeOfUseParser.of(context.request());
@@ -88,7 +88,7 @@ record ReadApi(
                             + " the identity section.");
         }
         store.read(session -> search.map(wanted -> {
-                            List<CardId> found = cards.page(session, wanted.person(), after, limit);
+                            List<CardId> found = cards.page(reader.entries(session), wanted.person(), after, limit);
                             ArrayNode flags = CardJsonRenderer.flags(
                                     new MissingContentTable(session).of(Section.IDENTITY, limit));
                             return new Cards(found, flags.addAll(CardJsonRenderer.identityFlags(session, found)));
@@ -147,14 +147,14 @@ record ReadApi(
     private void card(
             RoutingContext context,
             String what,
-            BiFunction<SqlSession, CardId, Optional<ObjectNode>> report,
+            BiFunction<ResourceAccessPolicy, CardId, Optional<ObjectNode>> report,
             Function<ObjectNode, Future<Void>> send) {
-        CardReadPolicy reader = CardReadPolicy.of(context, self.id());
+        CardReadPolicy reader = CardReadPolicy.ofFilteredRoute(context, self.id());
         CardId card = RequestParameterParser.card(context);
         Optional<String> purpose = PurposeOfUseParser.of(context.request());
         store.read(session -> {
                     reader.require(session, card);
-                    return report.apply(session, card).map(body -> {
+                    return report.apply(reader.entries(session), card).map(body -> {
                         flagBehind(context, (ArrayNode) body.path("flags"));
                         return body;
                     });
@@ -211,11 +211,11 @@ record ReadApi(
     }
 
     private void proposal(RoutingContext context) {
-        Caller caller = BearerAuthHandler.ownCaller(context, ApiScopes.READ, self.id());
+        Caller caller = CardReadPolicy.ofFilteredStaffRoute(context, self.id()).caller();
         ChangeId change = RequestParameterParser.change(context);
         Optional<String> purpose = PurposeOfUseParser.of(context.request());
         long wait = RequestParameterParser.waitMillis(context);
-        report(change, clock.millis() + wait)
+        report(caller, change, clock.millis() + wait)
                 .compose(report -> wait > 0 && !report.isFinal() ? withOutages(report) : Future.succeededFuture(report))
                 .compose(report -> auditor.record(caller, report.header().card(), "proposal " + change.hex(), purpose)
                         .map(report))
@@ -227,11 +227,15 @@ record ReadApi(
      * Waits for a change to reach a final state and returns its status report. On timeout, it returns the report of the
      * current state.
      */
-    private Future<Report> report(ChangeId change, long until) {
+    private Future<Report> report(Caller caller, ChangeId change, long until) {
         return waiters.awaitUntil(
                         change,
                         () -> until - clock.millis(),
-                        () -> store.read(session -> proposals.withEntries(session, change)),
+                        () ->
+                                store.read(session -> proposals
+                                        .withEntries(session, change)
+                                        .flatMap(new ChangeReportFilter(
+                                                self, new CardReadPolicy(caller).entries(session))::apply)),
                         result -> result.succeeded()
                                 && result.result().filter(Report::isFinal).isEmpty())
                 .map(report ->

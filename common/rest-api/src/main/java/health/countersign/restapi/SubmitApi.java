@@ -6,6 +6,7 @@ import health.countersign.member.api.ApiScopes;
 import health.countersign.member.api.RequestParameterParser;
 import health.countersign.member.api.SubmissionComponents;
 import health.countersign.member.audit.AccessAuditor;
+import health.countersign.member.audit.WriteAuditor;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.member.submit.CardHandoverRequestParser;
@@ -17,6 +18,7 @@ import health.countersign.platform.http.ApiResponse;
 import health.countersign.platform.http.BearerAuthHandler;
 import health.countersign.platform.http.JsonBodyParser;
 import health.countersign.platform.http.PurposeOfUseParser;
+import health.countersign.store.audit.AuditAction;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.proposal.AutoResubmissionTable;
 import health.countersign.store.proposal.ProposalOutbox.OutboxRecord;
@@ -24,6 +26,7 @@ import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
@@ -85,7 +88,14 @@ record SubmitApi(
                 .compose(request -> pipeline.citations()
                         .complete(request.submission(), purpose)
                         .compose(completed -> new DuplicateCardWarningDecorator(store, caller)
-                                .around(completed, () -> sign(request, completed, registration, responseRecorder)))
+                                .around(
+                                        completed,
+                                        () -> sign(
+                                                request,
+                                                completed,
+                                                registration,
+                                                responseRecorder,
+                                                auditor.forWrites(caller, purpose))))
                         .recover(failure -> AccessAuditor.auditFailure(
                                 failure,
                                 409,
@@ -102,13 +112,19 @@ record SubmitApi(
             ChangeRequest request,
             Submission submission,
             ErasedDataCheckMode registration,
-            IdempotencyKeyHandler.ResponseRecorder responseRecorder) {
+            IdempotencyKeyHandler.ResponseRecorder responseRecorder,
+            WriteAuditor writes) {
         AtomicReference<SubmissionResult> signed = new AtomicReference<>();
         return pipeline.submitter()
                 .submit(submission, registration, (session, outboxRecord) -> {
                     request.registerResubmission(session, outboxRecord);
                     signed.set(SubmissionResult.withLinkedCards(
                             self, session, pipeline.submitter(), submission, outboxRecord));
+                    writes.recordGroup(session, List.of(submission), outboxRecord.change());
+                    signed.get()
+                            .linked()
+                            .forEach(linked ->
+                                    writes.recordChange(session, linked.card(), AuditAction.HANDOVER, linked.change()));
                     responseRecorder.store(
                             session, outboxRecord.change(), signed.get().response());
                 })

@@ -57,21 +57,17 @@ record WithdrawalApi(
         Optional<String> purpose = PurposeOfUseParser.of(context.request());
         long waitMillis = RequestParameterParser.waitMillis(context);
         long until = clock.millis() + (waitMillis > 0 ? waitMillis : DEFAULT_WAIT_MILLIS);
-        submitter
-                .withdraw(requested)
+        audit(caller, requested, purpose)
+                .compose(v -> submitter.withdraw(requested))
                 .compose(change ->
                         outcome(change, until).compose(withdrawalOutcome -> response(change, withdrawalOutcome)))
-                .transform(result -> audit(caller, requested, purpose)
-                        .compose(v -> result.succeeded()
-                                ? Future.succeededFuture(result.result())
-                                : Future.failedFuture(result.cause())))
                 .onSuccess(response -> response.send(context))
                 .onFailure(context::fail);
     }
 
     /**
-     * Records the withdrawal request in the access audit log, because every response to it reveals the state of the
-     * change.
+     * Records the withdrawal request in the access audit log before it takes effect. A request that fails is recorded
+     * too, because its response reveals the state of the change.
      */
     private Future<Void> audit(Caller caller, ChangeId change, Optional<String> purpose) {
         return store.read(session -> new ProposalTable(session).summary(change))

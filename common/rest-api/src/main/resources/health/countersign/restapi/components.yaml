@@ -102,6 +102,10 @@ responses:
         a new one, give it a different id.
       - `citation-missing`: a claim needs a citation of the care that it bills, and no organization provided one. The
         `detail` field explains why. Add the citation to `citations`.
+      - `sharing-paused`: the patient has opted out of sharing, or has excluded a party that cannot be removed.
+      - `restriction-violated`: the handover, Consent or link contradicts a restriction that the patient has placed.
+      - `restricted-entry-foreign`: the change restricts another organization's entry, or updates its restricted entry.
+      - `emergency-rewritten`: the change alters the Consent of an emergency access, which can only be ended.
       - `idempotency-running`: the first request with this `Idempotency-Key` is still in progress. Retry later.
     content: {application/problem+json: {schema: {$ref: "#/components/schemas/MendableProblem"}}}
   Unprocessable:
@@ -118,6 +122,9 @@ responses:
         may list only consortium members.
       - `policy-unsatisfiable`: the section's endorsement policy requires approvals that the parties of this card cannot
         give.
+      - `label-not-enforceable`: an entry outside the `medical` section is labeled restricted.
+      - `labels-mixed`: the entries have different confidentiality labels. Send one change for each label.
+      - `restricted-change-refused`: your organization's own review rules refuse the restricted change.
       - `base-untouched`: `bases` lists an entry that is not part of the change.
       - `change-malformed`: an entry appears twice, the change has more than 256 entries and facts in total, or `reason`
         is too long.

@@ -6,7 +6,14 @@ Amendment:
   type: object
   required: [v, document, ledger, forms, contacts, signatures]
   properties:
-    v: {type: integer, const: 1, description: The version of this format.}
+    v:
+      type: integer
+      enum: [1, 2]
+      description: The version of this format. It is 2 if and only if the amendment has the field `withheld`.
+    withheld:
+      type: string
+      const: hidden
+      description: If present, services do not tell their users that restricted entries are withheld from them.
     document:
       type: object
       additionalProperties: true

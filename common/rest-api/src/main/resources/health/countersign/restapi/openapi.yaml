@@ -310,13 +310,17 @@ paths:
       summary: Open a card in an emergency
       description: |
         Gives this organization read access to a card for 24 hours, even if it is not a party of the card. One of the
-        parties writes a Consent that contains the reason, which the patient and all parties can see. The card becomes
-        readable at this service when that Consent is committed.
+        parties writes a Consent, and records the reason in the `medical` section. The card becomes readable at this
+        service when that Consent is committed, and is locked when the access ends. If the patient has restricted
+        sharing with this organization, the request fails with 403 (`sharing-restricted`).
+
+        With `auth.privacy: strict`, the caller must be a person with the scope `emergency:request`, and the reason must
+        consist of words. Otherwise, the scope `cards:read` is sufficient.
 
         This operation is available only to organizations that may read the `medical` section. The consortium must have
         adopted its first amendment; otherwise, the request fails with 422 (`amendment-missing`). The services of other
         organizations call this operation with the scope `emergencies:write`.
-      security: [{token: ["cards:read"]}]
+      security: [{token: ["emergency:request"]}, {token: ["cards:read"]}]
       requestBody:
         required: true
         content:
@@ -339,12 +343,154 @@ paths:
                   card: {$ref: "#/components/schemas/CardId"}
                   change: {$ref: "#/components/schemas/ChangeId"}
                   until: {type: string, format: date-time}
+        "429":
+          description: |
+            `too-many-emergencies`: the caller has reached the limit of 10 cards per hour. For another member's service,
+            the limit is 100 cards per hour.
+          content: {application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}}
         "502":
           description: "`no-answer`: none of the parties' services granted emergency access to the card."
           content: {application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}}
         "400": {$ref: "#/components/responses/Malformed"}
         "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403":
+          description: |
+            `forbidden`: the token does not allow this request.
+            `person-required`: the token was issued to an application.
+            `sharing-restricted`: the patient does not share the card with the requesting organization.
+          content: {application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}}
+        "404": {$ref: "#/components/responses/NotFound"}
+        default: {$ref: "#/components/responses/Problem"}
+
+  /v1/cards/{card}/emergencies:
+    parameters: [$ref: "#/components/parameters/Card"]
+    get:
+      operationId: listCardEmergencies
+      tags: [Cards]
+      summary: List the emergencies in which a card was opened
+      description: |
+        Returns every emergency access to the card, including those that have ended. The card's patient may also call
+        this operation. If the card is locked, staff get only the emergencies of their own organization.
+      security: [{token: ["cards:read"]}]
+      parameters: [$ref: "#/components/parameters/Purpose"]
+      responses:
+        "200":
+          description: The emergencies.
+          content: {application/json: {schema: {$ref: "#/components/schemas/CardEmergencies"}}}
+        "400": {$ref: "#/components/responses/Malformed"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/Forbidden"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        default: {$ref: "#/components/responses/Problem"}
+
+  /v1/emergencies:
+    get:
+      operationId: listEmergencyRequests
+      tags: [Cards]
+      summary: List this organization's emergencies for review
+      description: Returns the requests for emergency access that this organization's users made, oldest first.
+      security: [{token: ["audit:read"]}]
+      parameters:
+        - name: pending
+          in: query
+          description: If true, returns only the requests that nobody has reviewed.
+          schema: {type: boolean, default: false}
+        - name: after
+          in: query
+          description: Returns only the requests after this `number`.
+          schema: {type: string, pattern: '^[0-9]{1,18}$'}
+        - name: limit
+          in: query
+          description: The maximum page size.
+          schema: {type: integer, minimum: 1, maximum: 999}
+        - $ref: "#/components/parameters/Purpose"
+      responses:
+        "200":
+          description: A page of requests.
+          headers: {Link: {$ref: "#/components/headers/Link"}}
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [emergencies]
+                properties:
+                  emergencies: {type: array, items: {$ref: "#/components/schemas/EmergencyRequest"}}
+        "400": {$ref: "#/components/responses/Malformed"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        default: {$ref: "#/components/responses/Problem"}
+
+  /v1/emergencies/{number}:
+    parameters:
+      - name: number
+        in: path
+        required: true
+        description: The `number` of a request for emergency access.
+        schema: {type: string, pattern: '^[0-9]{1,18}$'}
+    get:
+      operationId: getEmergencyRequest
+      tags: [Cards]
+      summary: Show what was read in an emergency
+      description: Returns a request with the accesses that this organization's users made in the next 24 hours.
+      security: [{token: ["audit:read"]}]
+      parameters:
+        - name: after
+          in: query
+          description: Returns only the accesses after this `number`.
+          schema: {type: string, pattern: '^[0-9]{1,18}$'}
+        - name: limit
+          in: query
+          description: The maximum page size.
+          schema: {type: integer, minimum: 1, maximum: 999}
+        - $ref: "#/components/parameters/Purpose"
+      responses:
+        "200":
+          description: The request, with a page of accesses.
+          headers: {Link: {$ref: "#/components/headers/Link"}}
+          content: {application/json: {schema: {$ref: "#/components/schemas/EmergencyRequest"}}}
+        "400": {$ref: "#/components/responses/Malformed"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        default: {$ref: "#/components/responses/Problem"}
+
+  /v1/emergencies/{number}/review:
+    parameters:
+      - name: number
+        in: path
+        required: true
+        description: The `number` of a request for emergency access.
+        schema: {type: string, pattern: '^[0-9]{1,18}$'}
+    post:
+      operationId: reviewEmergencyRequest
+      tags: [Cards]
+      summary: Mark an emergency as reviewed
+      description: Records the review in the audit log. The reviewer must be a person other than the requester.
+      security: [{token: ["audit:read"]}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [note]
+              additionalProperties: false
+              properties:
+                note: {type: string, minLength: 1, maxLength: 190, example: confirmed with the ward}
+      responses:
+        "200":
+          description: The request, with its review.
+          content: {application/json: {schema: {$ref: "#/components/schemas/EmergencyRequest"}}}
+        "409":
+          description: "`already-reviewed`: the request already has a review."
+          content: {application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}}
+        "400": {$ref: "#/components/responses/Malformed"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403":
+          description: |
+            `forbidden`: the token does not allow this request.
+            `person-required`: the token was issued to an application.
+          content: {application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}}
         "404": {$ref: "#/components/responses/NotFound"}
         default: {$ref: "#/components/responses/Problem"}
 
@@ -361,8 +507,9 @@ paths:
 
         This operation is available only to organizations that may read the `medical` section. The services of other
         organizations call it with the scope `emergencies:write`. The rate limit per 10 minutes is 30 queries from each
-        of a service's own users and 60 queries from each other member.
-      security: [{token: ["cards:read"]}]
+        of a service's own users and 60 queries from each other member. With `auth.privacy: strict`, users need the
+        scope `emergency:request`.
+      security: [{token: ["emergency:request"]}, {token: ["cards:read"]}]
       requestBody:
         required: true
         content:
@@ -454,6 +601,55 @@ paths:
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/Forbidden"}
         "404": {$ref: "#/components/responses/NotFound"}
+        default: {$ref: "#/components/responses/Problem"}
+
+  /v1/cards/{card}/own-copy/erasure:
+    parameters: [$ref: "#/components/parameters/Card"]
+    post:
+      operationId: eraseOwnCopy
+      tags: [Erasures]
+      summary: Erase this organization's copy of a card
+      description: |
+        Deletes the card's content and keys at this organization only. The other organizations are not asked or told.
+      security: [{token: ["cards:erase"]}]
+      parameters: [$ref: "#/components/parameters/Purpose"]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              properties:
+                acceptLoss: {type: boolean, description: Also erase restricted changes that no party is known to hold.}
+              example: {acceptLoss: false}
+      responses:
+        "200":
+          description: The content is deleted. The service then rewrites its database files in the background.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [card, changes, parties, lost, linkedCards, flags]
+                properties:
+                  card: {type: string, description: The ID of the card.}
+                  changes: {type: integer, description: The number of committed changes whose content was deleted.}
+                  parties: {type: array, items: {type: string}, description: The organizations that keep the card.}
+                  lost: {type: array, items: {type: string}, description: The restricted changes that may be lost.}
+                  linkedCards: {type: array, items: {type: string}, description: The linked cards. They are not erased.}
+                  flags: {type: array, items: {type: string}, description: Signs that the person has further cards.}
+        "400": {$ref: "#/components/responses/Malformed"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "409":
+          description: |
+            - `still-party`: this organization is a party of the card. Hand the card over first.
+            - `still-reader`: a Consent gives this organization access to the card. That Consent must end first.
+            - `changes-pending`: a pending change names this organization. Try again when the change is decided.
+            - `last-copy`: the ledger does not show that a current party holds every change.
+            - `last-restricted-copy`: a restricted change may be lost. To erase it anyway, set `acceptLoss`.
+          content: {application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}}
         default: {$ref: "#/components/responses/Problem"}
 
   /v1/erasures:
@@ -568,8 +764,9 @@ paths:
       tags: [Cards]
       summary: Read the audit log of a card
       description: |
-        Returns all reads of the card at this organization's service, oldest first. This request is also recorded in the
-        audit log. Searches that found no patient are listed under the card id `00000000-0000-0000-0000-000000000000`.
+        Returns all reads and writes of the card at this organization's service, oldest first. This request is also
+        recorded in the audit log. Searches that found no patient are listed under the card id
+        `00000000-0000-0000-0000-000000000000`.
       security: [{token: ["cards:read"]}]
       parameters:
         - name: after
@@ -620,6 +817,75 @@ paths:
         "404": {$ref: "#/components/responses/NotFound"}
         default: {$ref: "#/components/responses/Problem"}
 
+  /v1/cards/{card}/holders:
+    parameters: [$ref: "#/components/parameters/Card"]
+    get:
+      operationId: listHolders
+      tags: [Cards]
+      summary: List the organizations that ever held a card
+      description: |
+        Returns the card's current and former parties and readers by consent. A patient can request the audit log of
+        each of them.
+      security: [{token: ["cards:read"]}, {token: ["patient/*.read"]}]
+      parameters:
+        - $ref: "#/components/parameters/Purpose"
+      responses:
+        "200":
+          description: The holders, in the order of their ids.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [holders]
+                properties:
+                  holders:
+                    type: array
+                    items:
+                      type: object
+                      required: [organization, party]
+                      properties:
+                        organization: {$ref: "#/components/schemas/OrganizationId"}
+                        party: {type: boolean, description: Whether the organization is a party of the card now.}
+        "400": {$ref: "#/components/responses/Malformed"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        default: {$ref: "#/components/responses/Problem"}
+
+  /v1/message-reads:
+    post:
+      operationId: recordMessageRead
+      tags: [Cards]
+      summary: Record that the caller reads a message at the gateway
+      description: |
+        The gateway calls this operation with the user's token before it returns the content of a message, or status
+        reports. The read is recorded on every card that the identifiers, Patients or changes belong to. The response is
+        403 if the message is outbound and one of these cards is locked.
+      security: [{token: ["cards:read"]}]
+      parameters:
+        - $ref: "#/components/parameters/Purpose"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [message, outbound, identifiers, patients, changes]
+              additionalProperties: false
+              properties:
+                message: {type: string, pattern: '^[a-z0-9]{1,64}$', description: "The message id, `status` or `remittance`."}
+                outbound: {type: boolean, description: Whether the gateway built the message from a card.}
+                identifiers: {type: array, items: {type: string}, description: "Patient identifiers, as `system|value`."}
+                patients: {type: array, items: {type: string}, description: The ids of Patient resources.}
+                changes: {type: array, items: {$ref: "#/components/schemas/ChangeId"}}
+            example: {message: 0a1b2c, outbound: false, identifiers: ["urn:oid:2.999.1|4711"], patients: [], changes: []}
+      responses:
+        "204": {description: The read is recorded.}
+        "400": {$ref: "#/components/responses/Malformed"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        default: {$ref: "#/components/responses/Problem"}
+
   /v1/cards/{card}/reads/{organization}:
     parameters:
       - $ref: "#/components/parameters/Card"
@@ -634,7 +900,7 @@ paths:
       tags: [Cards]
       summary: Read a card's audit log at a given organization
       description: |
-        Lets a patient see the reads of their card at any organization that takes part in the card, newest first. The
+        Lets a patient see the reads of their card at any organization that ever held the card, newest first. The
         patient needs a token with the scope `patient/*.read`. The service of the patient's own organization fetches the
         audit log entries from the other organization. The entries contain organizations, roles, purposes and times, but
         no user names.
@@ -643,6 +909,12 @@ paths:
         organization's audit log. Both organizations record the request in their audit logs.
       security: [{token: ["patient/*.read"]}, {token: ["reads:read"]}]
       parameters:
+        - name: writes
+          in: query
+          description: |
+            Also returns writes, and adds `action` and `actor` to each entry. An organization that runs an older release
+            returns only reads, without these fields.
+          schema: {type: boolean, default: false}
         - name: earlier
           in: query
           description: |
@@ -774,7 +1046,11 @@ paths:
                         start: {type: string, description: The start time of the visit.}
         "400": {$ref: "#/components/responses/Malformed"}
         "401": {$ref: "#/components/responses/Unauthenticated"}
-        "403": {$ref: "#/components/responses/Forbidden"}
+        "403":
+          description: |
+            `forbidden`: the token does not allow this request.
+            `sharing-restricted`: the patient does not share the card with the requesting organization.
+          content: {application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}}
         "404": {$ref: "#/components/responses/NotFound"}
         default: {$ref: "#/components/responses/Problem"}
 
@@ -788,7 +1064,10 @@ paths:
         Returns a *citation*: selected fields of an entry, with hashes that prove that a committed change contains those
         fields. A claim must include citations of the care that it bills. To request a citation, an organization must be
         a party of the card, and must be allowed either to read the entry's section or to write claims. Each citation is
-        recorded in the audit log.
+        recorded in the audit log. A restricted entry is treated as if it did not exist.
+
+        With `auth.privacy: strict`, an organization that cannot read the entry's section gets only Encounters and the
+        entries of the visit that `encounter` names. Other requests fail with 403 (`outside-billed-visit`).
       security: [{token: ["citations:read"]}]
       parameters:
         - name: reference
@@ -812,7 +1091,12 @@ paths:
           content: {application/json: {schema: {$ref: "#/components/schemas/Citation"}}}
         "400": {$ref: "#/components/responses/Malformed"}
         "401": {$ref: "#/components/responses/Unauthenticated"}
-        "403": {$ref: "#/components/responses/Forbidden"}
+        "403":
+          description: |
+            `forbidden`: the token does not allow this request.
+            `outside-billed-visit`: the entry is not part of the billed visit.
+            `sharing-restricted`: the patient does not share the card with the requesting organization.
+          content: {application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}}
         "404": {$ref: "#/components/responses/NotFound"}
         "409": {$ref: "#/components/responses/NotConfirmed"}
         default: {$ref: "#/components/responses/Problem"}
@@ -845,7 +1129,12 @@ paths:
           content: {application/json: {schema: {$ref: "#/components/schemas/Citation"}}}
         "400": {$ref: "#/components/responses/Malformed"}
         "401": {$ref: "#/components/responses/Unauthenticated"}
-        "403": {$ref: "#/components/responses/Forbidden"}
+        "403":
+          description: |
+            `forbidden`: the token does not allow this request.
+            `outside-billed-visit`: the entry is not part of the billed visit.
+            `sharing-restricted`: the patient does not share the card with the requesting organization.
+          content: {application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}}
         "404": {$ref: "#/components/responses/NotFound"}
         "409": {$ref: "#/components/responses/NotConfirmed"}
         default: {$ref: "#/components/responses/Problem"}

@@ -224,8 +224,16 @@ ReadList:
             description: |
               The kind of data that was read, such as `card` or `history`. For a citation, the value is `citation`
               followed by the id of the change. If the caller named the billed visit, the word `for` and that visit
-              follow.
+              follow. For a write, the value is the action followed by the id of the change.
             type: string
+          action:
+            description: The kind of action.
+            type: string
+            enum: [read, write, consent, link, handover, erasure, emergency]
+          actor:
+            description: The capacity in which the person acted. Entries that an earlier release wrote do not have it.
+            type: string
+            enum: [staff, patient, guardian]
           reason: {type: string, description: "The `X-Purpose-Of-Use` or `reason` of the request."}
           card:
             description: The card that was read. The field is present in lists that cover all cards.
@@ -257,6 +265,14 @@ NamelessReads:
           organization:
             description: The reader's organization.
             $ref: "#/components/schemas/OrganizationId"
+          action:
+            description: The kind of action.
+            type: string
+            enum: [read, write, consent, link, handover, erasure, emergency]
+          actor:
+            description: The capacity in which the person acted. Entries that an earlier release wrote do not have it.
+            type: string
+            enum: [staff, patient, guardian]
           roles:
             description: The roles of the reader's organization in the consortium, such as `medical`.
             type: array
@@ -330,13 +346,19 @@ Proof:
               The content of the change, as Merkle leaves. Each leaf is a pair of 32 random bytes and a value, both in
               base64url without padding. Each entry has seven leaves: content, type, id, code, period, encounter and
               patient. The `commitment` in the change's header covers the Merkle root (RFC 6962) of the leaves. The list
-              is empty if this organization cannot read the change.
+              is empty unless the caller may read the whole change.
             type: array
             items:
               type: array
               minItems: 2
               maxItems: 2
               items: {type: string, pattern: '^[\w-]*$'}
+          maskedLeaves:
+            description: |
+              The leaves of a change of which the caller may read only some entries. A leaf of any other entry has a
+              single element, which is the leaf's hash in hexadecimal.
+            type: array
+            items: {type: array, minItems: 1, maxItems: 2, items: {type: string}}
     transactions: {$ref: "#/components/schemas/Transactions"}
     next: {type: string, description: The path of the next page. It is absent on the last page.}
 Transactions:

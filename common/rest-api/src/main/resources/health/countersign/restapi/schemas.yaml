@@ -225,6 +225,12 @@ Flags:
     - `no-longer-reader`: the consent that let this organization read the card has ended. This service does not have
       newer entries.
     - `erased`: the content that was written to `section` before `change` has been erased.
+    - `excluded`, `opted-out`, `emergency-ended`: the card is locked for this reason. Apart from the Patient and the
+      Consents, the service returns only entries that this organization wrote.
+    - `sharing-paused`: a patient's restriction applies to a party, so new entries cannot be added.
+    - `entries-withheld`: this card or a linked card has restricted entries that this organization cannot read.
+    - `scope-limited`: the token's scopes cover only some entries. The other entries and all remarks are left out.
+    - `own-copy-erased`: this organization has erased its own copy of the card. Other organizations keep theirs.
     - `linked-card-unavailable`: the person has a linked card that this organization cannot read.
     - `link-unconfirmed`: a link between cards whose Patients contradict each other is waiting for confirmation.
     - `link-contradictory`: an earlier release linked cards whose Patients contradict each other, and those cards are
@@ -284,6 +290,10 @@ Entry:
       description: For a Consent, whether it is currently enforced.
     readers:
       description: For an enforced Consent, the organizations that it allows to read the card.
+      type: array
+      items: {$ref: "#/components/schemas/OrganizationId"}
+    excluded:
+      description: For an enforced Consent that restricts sharing, the excluded organizations. Empty for an opt-out.
       type: array
       items: {$ref: "#/components/schemas/OrganizationId"}
     remarks: {type: array, items: {$ref: "#/components/schemas/Remark"}}

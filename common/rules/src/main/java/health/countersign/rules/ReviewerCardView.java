@@ -1,5 +1,6 @@
 package health.countersign.rules;
 
+import health.countersign.domain.ChangeId;
 import health.countersign.domain.Section;
 import health.countersign.fhir.value.FhirReference;
 import java.util.Optional;
@@ -27,6 +28,11 @@ public interface ReviewerCardView {
      * because those changes might already have been rejected.
      */
     Optional<CardEntry> findInBase(FhirReference reference);
+
+    /**
+     * Returns whether a change of the card is restricted. This view may then lack the entries that the change wrote.
+     */
+    boolean isRestricted(ChangeId change);
 
     /** Returns the card's entries of a FHIR resource type, in the order in which this organization received them. */
     Stream<CardEntry> entries(String type);

@@ -105,4 +105,9 @@ public final class InMemoryCardView implements ReviewerCardView {
     static CardEntry withVersion(CardEntry entry, ChangeId change) {
         return new CardEntry(entry.type(), entry.id(), entry.resource(), entry.section(), Optional.of(change));
     }
+
+    @Override
+    public boolean isRestricted(ChangeId change) {
+        return false;
+    }
 }

@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.ReviewFinding;
 import health.countersign.domain.Section;
+import health.countersign.rules.resource.EmergencyConsent;
+import health.countersign.rules.resource.FhirJsonCodec;
 import health.countersign.rules.rule.SharedRuleCatalog;
+import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -149,6 +152,7 @@ class RuleExamplesTest {
                         RuleExamplesTest::correction,
                         scenario -> scenario.set("/id", "another")
                                 .touching(scenario.name(), Optional.of(SyntheaPatientFixture.changeId("unseen")))),
+                withBadValue("emergency-rewritten", RuleExamplesTest::endOfEmergency, "/status", "entered-in-error"),
                 new Example(
                         "fact-untouched",
                         BillingRuleExamples::claim,
@@ -172,6 +176,17 @@ class RuleExamplesTest {
     }
 
     /** Returns a scenario that updates a Condition and correctly names the version that it replaces. */
+    private static ReviewScenario endOfEmergency() {
+        ObjectNode consent = (ObjectNode)
+                FhirJsonCodec.read("""
+                {"resourceType": "Consent", "id": "c1", "status": "active", "policyRule": {"text": "%s"},
+                 "provision": {"purpose": [{"code": "ETREAT"}],
+                  "actor": [{"reference": {"identifier": {"value": "clinic"}}}],
+                  "period": {"start": "2026-03-01T12:00:00Z", "end": "2026-03-02T12:00:00Z"}}}
+                """.formatted(EmergencyConsent.POLICY).getBytes(StandardCharsets.UTF_8));
+        return ReviewScenario.of(consent).onCard(consent.deepCopy()).set("/status", "inactive");
+    }
+
     private static ReviewScenario correction() {
         ObjectNode condition = SyntheaPatientFixture.first("Condition", any -> true);
         ReviewScenario scenario = ReviewScenario.of(condition).onCard(condition.deepCopy());

@@ -3,6 +3,7 @@ package health.countersign.server;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.ConsortiumDocument;
 import health.countersign.domain.Epoch;
+import health.countersign.domain.ProtocolFeature;
 import health.countersign.domain.Section;
 import health.countersign.fhirapi.FhirApi;
 import health.countersign.fhirapi.FhirSettings;
@@ -24,6 +25,7 @@ import health.countersign.member.erasure.ErasureCompletionHandler;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.keyrecovery.MissingDataRecoveryService;
 import health.countersign.member.link.ConsentCopier;
+import health.countersign.member.restriction.RestrictionChangeProposer;
 import health.countersign.member.reviewer.BrokerTimeRequestResponder;
 import health.countersign.member.reviewer.ReviewHandler;
 import health.countersign.member.reviewer.Reviewer;
@@ -38,6 +40,7 @@ import health.countersign.member.submit.FailedProposalRetryScheduler;
 import health.countersign.member.submit.ProposalSigner;
 import health.countersign.member.submit.Resubmitter;
 import health.countersign.member.submit.Retransmitter;
+import health.countersign.member.submit.SecurityLabelPolicy;
 import health.countersign.member.submit.Submitter;
 import health.countersign.member.view.EpochListener;
 import health.countersign.member.view.FindingCatalog;
@@ -51,6 +54,7 @@ import health.countersign.platform.auth.CrossOrganizationHttpClient;
 import health.countersign.platform.auth.MemberUrlAndTokenKeyRegistry;
 import health.countersign.platform.auth.PeerServiceCallDependencies;
 import health.countersign.platform.auth.PeerServiceCallSettings;
+import health.countersign.platform.auth.PrivacyMode;
 import health.countersign.platform.auth.SmartConfiguration;
 import health.countersign.platform.log.EventConsumer;
 import health.countersign.platform.log.EventLog;
@@ -67,6 +71,7 @@ import health.countersign.store.engine.AttachmentLocationSettings;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.FhirIdAndSearchIndex;
 import health.countersign.store.ledger.MissingContentTable;
+import health.countersign.store.ledger.RestrictionCheckQueue;
 import health.countersign.store.proposal.ProposalTable;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -77,6 +82,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -100,6 +106,7 @@ public final class MemberServiceRuntime {
             InstantSource clock,
             Optional<PeerServiceCallSettings> outbound,
             FhirSettings fhir,
+            PrivacyMode privacy,
             CertificateExpiryReporter certificates,
             Optional<AttachmentLocationSettings> attachments,
             Supplier<Future<List<String>>> outages) {}
@@ -143,7 +150,7 @@ public final class MemberServiceRuntime {
         MemberServiceDependencies memberContext =
                 new MemberServiceDependencies(vertx, store, log, dependencies.ledger(), waiters, dependencies.clock());
         ParsedEntryCache resources = new ParsedEntryCache();
-        ProposalSigner signer = new ProposalSigner(self, resources, dependencies.clock(), log::brokerTime);
+        ProposalSigner signer = signer(rules, resources);
         StaleProposalExpiryPolicy retention = new StaleProposalExpiryPolicy(dependencies.outcomeRetention());
         this.reviewer = new Reviewer(self, rules, resources, retention, dependencies.clock());
         this.clockTicks = new BrokerTimeRequestResponder(self.id(), log);
@@ -174,6 +181,11 @@ public final class MemberServiceRuntime {
         this.fhir = new FhirApi(apiContext, dependencies.fhir());
     }
 
+    private ProposalSigner signer(RuleSet rules, ParsedEntryCache resources) {
+        SecurityLabelPolicy labels = new SecurityLabelPolicy(rules, dependencies.privacy());
+        return new ProposalSigner(self, resources, labels, dependencies.clock(), dependencies.log()::brokerTime);
+    }
+
     private Optional<CrossOrganizationHttpClient> attachmentClient() {
         return outbound().map(context -> new CrossOrganizationHttpClient(vertx, context, ApiScopes.ATTACHMENTS, 0));
     }
@@ -188,7 +200,8 @@ public final class MemberServiceRuntime {
                 dependencies.clock(),
                 new ProposalStatusRenderer(self, new FindingCatalog(rules.catalog())),
                 files,
-                new AccessAuditor(store, dependencies.clock()));
+                new AccessAuditor(store, dependencies.clock()),
+                dependencies.privacy());
     }
 
     private MemberApiRouter restApi(SharedApiDependencies context) {
@@ -229,7 +242,10 @@ public final class MemberServiceRuntime {
                     failedProposalRetryScheduler.start(periodicTasks);
                     reviews.start(periodicTasks);
                     joiner.start(periodicTasks);
-                    keys.start(group + ".keys", () -> readiness.state() == ReadModelReadiness.State.CURRENT);
+                    BooleanSupplier caughtUp = () -> readiness.state() == ReadModelReadiness.State.CURRENT;
+                    keys.start(group + ".keys", caughtUp);
+                    new RestrictionChangeProposer(self, store, submitter, dependencies.clock())
+                            .start(periodicTasks, caughtUp);
                     amendments.start();
                     receipts.start(periodicTasks);
                     attachments.start();
@@ -261,7 +277,7 @@ public final class MemberServiceRuntime {
         MemberApiRouter.mountPage(router);
         api.mountOpen(router);
         fhir.mountOpen(router, smart);
-        new RecordPage(self.id(), smart).mount(router);
+        new RecordPage(self.id(), smart, dependencies.privacy()).mount(router);
     }
 
     /** Mounts the organization's endpoints on a router that has already authenticated its callers. */
@@ -331,7 +347,14 @@ public final class MemberServiceRuntime {
         @Override
         public void onEntering(SqlSession session, int lane) {
             Epoch epoch = self.epochContext(session, lane).epoch();
-            ConsortiumDocument before = self.epochs().at(epoch.version() - 1).document();
+            Epoch previous = self.epochs().at(epoch.version() - 1).epoch();
+            ConsortiumDocument before = previous.document();
+            if (epoch.allows(ProtocolFeature.RESTRICTIONS) && !previous.allows(ProtocolFeature.RESTRICTIONS)) {
+                new RestrictionCheckQueue(session)
+                        .scheduleCardsWithConsents(
+                                card -> self.lane(card) == lane,
+                                dependencies.clock().instant());
+            }
             if (lane == 0
                     && Stream.of(Section.values())
                             .anyMatch(section -> self.reads(section) && !before.reads(self.id(), section))) {

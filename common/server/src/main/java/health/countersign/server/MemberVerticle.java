@@ -11,6 +11,7 @@ import health.countersign.member.identity.LocalMember;
 import health.countersign.member.view.ReadModelReadiness;
 import health.countersign.platform.VerticleDependencies;
 import health.countersign.platform.auth.Authenticator;
+import health.countersign.platform.auth.PrivacyMode;
 import health.countersign.platform.auth.SmartConfiguration;
 import health.countersign.platform.http.BearerAuthHandler;
 import health.countersign.platform.http.HttpServerFactory;
@@ -132,6 +133,11 @@ public final class MemberVerticle extends VerticleBase {
                 .addKeyValue("organization", settings.organization())
                 .addKeyValue("ed25519", ed25519.provider())
                 .log("loading the organization's keys");
+        if (settings.auth().privacy() == PrivacyMode.LEGACY) {
+            LOG.atWarn()
+                    .log("the strict privacy rules for emergency access, citations and security labels are off;"
+                            + " set 'auth.privacy: strict' when your clients are ready");
+        }
         LocalMember self = new LocalMember(
                 settings.organization(),
                 new KeyDirectory(settings.keys(), ed25519).ring(),
@@ -190,6 +196,7 @@ public final class MemberVerticle extends VerticleBase {
                 platform.clock(),
                 settings.auth().outbound(),
                 settings.fhir(),
+                settings.auth().privacy(),
                 new CertificateExpiryReporter(settings.http(), settings.kafka()),
                 settings.store().effectiveAttachments(),
                 platform.health()::outages);

@@ -90,7 +90,7 @@ class AmendedPageIT extends MemberApiTestBase {
             agree(page, "Yes, end it");
             assertThat(page.locator("main")).containsText("No consent is in force.");
             // The patient's consent for the clinic has ended, but the page still lists the clinic's earlier reads.
-            assertThat(page.locator("h3").last()).hasText("Clinic");
+            assertThat(page.locator("h3:text-is('Clinic')")).isVisible();
             commit(changes(card), change(observation("private", "consenting")));
             awaitFlag(CLINIC, card, "no-longer-reader");
             clinic.reload();
@@ -110,7 +110,7 @@ class AmendedPageIT extends MemberApiTestBase {
             page.getByLabel("Card id or link").fill("https://records.example/record/?card=" + card);
             page.getByText("Go on").click();
             assertThat(page.locator(".person")).containsText("Canary-Family");
-            assertThat(page.locator(".person")).containsText("All 3 entries are what their authors signed");
+            assertThat(page.locator(".person")).containsText("All 4 entries are what their authors signed");
 
             awaitEntries(OTHER, card, "consent");
             Locator notice = openPage(page, OTHER, card).locator(".emergency");

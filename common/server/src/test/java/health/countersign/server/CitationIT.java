@@ -1,17 +1,22 @@
 package health.countersign.server;
 
+import static health.countersign.platform.http.JsonTemplates.json;
 import static health.countersign.processes.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import health.countersign.platform.auth.PrivacyMode;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.client.HttpResponse;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Tests which parts of a medical change are disclosed to the other parties of its card, and how that is audited. */
 class CitationIT extends MemberApiTestBase {
+    private static final String VISIT = "&encounter=Encounter/e1";
+
     private String card;
     private String change;
 
@@ -19,15 +24,16 @@ class CitationIT extends MemberApiTestBase {
     void confirm() throws Exception {
 
         card = open(patient);
-        change = commit("hospital-a", card, observation("cited", patient));
+        commit("hospital-a", card, encounter(patient));
+        change = commit("hospital-a", card, observation("cited", patient).put("encounter", reference("Encounter/e1")));
     }
 
     @Test
     void claimWriterGetsLeavesButNeverFullContent() throws Exception {
-        HttpResponse<Buffer> given = expect(200, getAs("billing-office", byReference("cited", "code")));
+        HttpResponse<Buffer> given = expect(200, getAs("billing-office", byReference("cited", "code") + VISIT));
         assertThat(given.bodyAsJsonObject().getString("change")).isEqualTo(change);
         assertThat(given.bodyAsJsonObject().getJsonArray("opened")).hasSize(3);
-        expect(403, getAs("billing-office", byReference("cited", "content")));
+        expect(403, getAs("billing-office", byReference("cited", "content") + VISIT));
     }
 
     @Test
@@ -51,8 +57,8 @@ class CitationIT extends MemberApiTestBase {
 
     @Test
     void auditsStatedReasonAndDefaultsToClaim() throws Exception {
-        getAs("billing-office", byReference("cited", "code"));
-        getAs("billing-office", byChange("0") + "&reason=asked%20by%20the%20auditor");
+        getAs("billing-office", byReference("cited", "code") + VISIT);
+        getAs("billing-office", byChange("0") + VISIT + "&reason=asked%20by%20the%20auditor");
         getAs("hospital-b", byChange("0"));
         getAs("billing-office", byReference("unknown", "code"));
 
@@ -61,7 +67,7 @@ class CitationIT extends MemberApiTestBase {
                 .getJsonArray("reads");
 
         assertThat(reads.stream().map(JsonObject.class::cast))
-                .filteredOn(read -> read.getString("what").equals("citation " + change))
+                .filteredOn(read -> read.getString("what").startsWith("citation " + change))
                 .extracting(read -> read.getString("organization") + ": " + read.getString("reason"))
                 .containsExactly("billing-office: claim", "billing-office: asked by the auditor", "hospital-b: null");
         assertThat(reads.getJsonObject(reads.size() - 1).getString("what"))
@@ -74,14 +80,59 @@ class CitationIT extends MemberApiTestBase {
      */
     @Test
     void auditsBilledEncounter() throws Exception {
-        commit("hospital-a", card, encounter(patient));
-
         expect(200, getAs("billing-office", byReference("cited", "code") + "&encounter=Encounter/e1"));
         expect(409, getAs("billing-office", byReference("cited", "code") + "&encounter=Encounter/never"));
 
         assertThat(auditedReads("hospital-a", card))
                 .contains("citation " + change + " for Encounter/e1", "no citation of Observation/cited")
                 .doesNotContain("citation " + change);
+    }
+
+    @Test
+    void claimWriterGetsOnlyEntriesOfTheBilledVisit() throws Exception {
+        commit("hospital-a", card, observation("earlier", patient));
+        commit("hospital-a", card, observation("same-day", patient).put("effectiveDateTime", "2026-03-01"));
+
+        assertThat(List.of(byReference("cited", "code"), byChange("0"), byReference("earlier", "code") + VISIT))
+                .allSatisfy(path -> assertThat(
+                                expect(403, getAs("billing-office", path)).bodyAsString())
+                        .contains("outside-billed-visit"));
+        expect(200, getAs("billing-office", byReference("same-day", "code") + VISIT));
+        expect(200, getAs("billing-office", "/v1/cards/" + card + "/citation?reference=Encounter/e1"));
+        assertThat(auditedReads("hospital-a", card)).contains("no citation of Observation/earlier");
+    }
+
+    @Test
+    void claimWithADiagnosisOfAnotherVisitIsCommittedWithoutItsCitation() throws Exception {
+        commit("hospital-a", card, json("""
+                {resourceType: 'Condition', id: 'old', subject: ?, code: {text: 'canary'}, recordedDate: '2020-01-01'}
+                """, reference("Patient/" + patient)));
+        JsonObject claim = json("""
+                {resourceType: 'Claim', id: 'c1', status: 'active', use: 'claim', patient: ?,
+                 diagnosis: [{sequence: 1, diagnosisReference: {reference: 'Condition/old'}}],
+                 supportingInfo: [{sequence: 1, valueReference: {reference: 'Observation/cited'}}],
+                 item: [{sequence: 1, encounter: [{reference: 'Encounter/e1'}]}]}
+                """, reference("Patient/" + patient));
+        restart("billing-office");
+
+        String billed = commit("billing-office", card, claim);
+
+        assertThat(proposal("billing-office", billed).encode()).contains("support-uncited");
+        assertThat(auditedReads("hospital-a", card))
+                .contains("citation " + change + " for Encounter/e1", "no citation of Condition/old");
+    }
+
+    @Test
+    void legacyModeServesCitationsThatNameNoVisit() throws Exception {
+        consortium.privacy = PrivacyMode.LEGACY;
+        restart("hospital-a");
+        try {
+            expect(200, getAs("billing-office", byReference("cited", "code")));
+            assertThat(auditedReads("hospital-a", card)).contains("citation " + change);
+        } finally {
+            consortium.privacy = PrivacyMode.STRICT;
+            restart("hospital-a");
+        }
     }
 
     @Test

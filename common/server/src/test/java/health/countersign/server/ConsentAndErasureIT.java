@@ -73,11 +73,11 @@ class ConsentAndErasureIT extends MemberApiTestBase {
         expect(403, post("insurer", "/v1/cards/" + card + "/emergency", JsonObject.of("reason", "curious")));
 
         expect(202, post(OUTSIDE, "/v1/cards/" + card + "/emergency", JsonObject.of("reason", "after a fall")));
-        until(() -> section(OUTSIDE, card, "medical").size() == 1
+        until(() -> section(OUTSIDE, card, "medical").size() == 2
                 && section(OWN, card, "consent").size() == 1);
         JsonObject consent = section(OWN, card, "consent").getJsonObject(0);
         assertThat(consent.getString("effect")).isEqualTo("enforced");
-        assertThat(consent.encode()).contains("after a fall");
+        assertThat(read(OWN, "/v1/cards/" + card + "/emergencies").encode()).contains("after a fall");
         assertThat(read(OWN, "/v1/cards/" + card).getJsonArray("readers")).containsExactly(OUTSIDE);
 
         committed(
@@ -178,6 +178,44 @@ class ConsentAndErasureIT extends MemberApiTestBase {
                 .allSatisfy(response ->
                         assertThat(expect(422, response).bodyAsString()).contains("entry-erased"));
         expect(201, post(OWN, "/fhir/Observation?registration=new", result));
+    }
+
+    @Test
+    void formerPartyErasesItsOwnCopyAndRecoversItWhenItReturns() throws Exception {
+        String leaving = "hospital-b";
+        String card = restrictedCard("moved-away");
+        String path = "/v1/cards/" + card + "/own-copy/erasure";
+        until(() -> section(leaving, card, "medical").size() == 1);
+        assertThat(expect(409, post(leaving, path, JsonObject.of())).bodyAsString())
+                .contains("still-party");
+        handOver(card, OWN, OUTSIDE, "insurer");
+        until(() -> read(leaving, "/v1/cards/" + card).encode().contains("no-longer-party"));
+
+        expect(400, post(leaving, path, JsonObject.of("acceptLoss", "yes")));
+        JsonObject result = expect(200, post(leaving, path, JsonObject.of())).bodyAsJsonObject();
+
+        assertThat(result.getJsonArray("parties")).containsExactly(OUTSIDE, OWN, "insurer");
+        assertThat(read(leaving, "/v1/cards/" + card).encode())
+                .contains("own-copy-erased")
+                .doesNotContain("moved-away");
+        assertThat(history(leaving, card)
+                        .getJsonArray("changes")
+                        .getJsonObject(1)
+                        .getString("content"))
+                .isEqualTo("erased");
+        assertThat(read(leaving, "/v1/cards/" + card + "/reads").encode()).containsOnlyOnce("erasure of own copy");
+        assertThat(read(OWN, "/v1/cards/" + card).encode()).doesNotContain("erased");
+
+        handOver(card, OWN, leaving, "insurer");
+        until(() -> section(leaving, card, "medical").size() == 1);
+    }
+
+    private static void handOver(String card, String... parties) throws Exception {
+        JsonObject handover = json("{parties: ?, history: true}", List.of(parties));
+        committed(
+                OWN,
+                expect(202, post(OWN, "/v1/cards/" + card + "/parties", handover))
+                        .bodyAsJsonObject());
     }
 
     /**

@@ -22,11 +22,14 @@ import health.countersign.member.api.ApiScopes;
 import health.countersign.member.card.ParsedEntryCache;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.submit.ProposalSigner;
+import health.countersign.member.submit.SecurityLabelPolicy;
 import health.countersign.member.submit.Submission;
 import health.countersign.platform.VerticleDependencies;
 import health.countersign.platform.auth.AuthSettings;
+import health.countersign.platform.auth.Guardianship;
 import health.countersign.platform.auth.LocalTokenIssuer;
 import health.countersign.platform.auth.PeerServiceCallSettings.Local;
+import health.countersign.platform.auth.PrivacyMode;
 import health.countersign.platform.http.ContractCheckingClientFactory;
 import health.countersign.platform.http.HttpSettings;
 import health.countersign.platform.log.EventLog;
@@ -93,6 +96,10 @@ final class EmbeddedConsortium {
     final EmbeddedLedgerNode node;
     final BigchainDbLedger ledger;
     EventLog log;
+
+    /** The privacy mode of the members that start from now on. */
+    PrivacyMode privacy = PrivacyMode.STRICT;
+
     private final Path directory;
     private final Function<OrganizationId, ReadModelDatabaseSettings> stores;
     private final LocalConsortiumCreator founding;
@@ -237,8 +244,12 @@ final class EmbeddedConsortium {
         LocalMember self =
                 new LocalMember(id, founding.keys(id).ring(), foundingResult.consortium(), Ed25519.preferred());
         try (Database database = Database.open(stores.apply(id))) {
-            ProposalSigner signer =
-                    new ProposalSigner(self, new ParsedEntryCache(), WallClock.system(), () -> Instant.EPOCH);
+            ProposalSigner signer = new ProposalSigner(
+                    self,
+                    new ParsedEntryCache(),
+                    new SecurityLabelPolicy(rules(), PrivacyMode.STRICT),
+                    WallClock.system(),
+                    () -> Instant.EPOCH);
             return database.write(session ->
                             signer.sign(session, List.of(submission), true).get(0))
                     .get();
@@ -271,7 +282,8 @@ final class EmbeddedConsortium {
                         AUDIENCE,
                         Map.of("local", issuer()),
                         Optional.of(PeerServiceCallSettingsBuilder.of(
-                                members, new Local(ISSUER, directory.resolve("issuer.key"))))),
+                                members, new Local(ISSUER, directory.resolve("issuer.key")))),
+                        privacy),
                 kafka(),
                 new MemberSettings.LedgerNodes(List.of(node.uri()), List.of(node.eventsUri()), Duration.ofSeconds(10)),
                 Settings.of(FhirSettings.class, Map.of()),
@@ -353,7 +365,14 @@ final class EmbeddedConsortium {
                 AUDIENCE,
                 new OrganizationId(caller),
                 "test",
-                Set.of(ApiScopes.READ, ApiScopes.WRITE, ApiScopes.CITE, ApiScopes.READS, ApiScopes.ERASE));
+                Set.of(
+                        ApiScopes.READ,
+                        ApiScopes.WRITE,
+                        ApiScopes.CITE,
+                        ApiScopes.READS,
+                        ApiScopes.ERASE,
+                        ApiScopes.REQUEST_EMERGENCY,
+                        ApiScopes.AUDIT));
     }
 
     /** Returns a token that lets a patient read their own record. */
@@ -361,9 +380,28 @@ final class EmbeddedConsortium {
         return issuer.issueToPatient(AUDIENCE, new OrganizationId(organization), patient);
     }
 
+    /** Returns a token with which a guardian reads a patient's record for the next hour. */
+    String guardianToken(String organization, String guardian, String patient) {
+        Guardianship guardianship =
+                new Guardianship(patient, WallClock.system().instant().plus(Duration.ofHours(1)));
+        return issuer.issueToGuardian(
+                AUDIENCE, new OrganizationId(organization), guardian, List.of(guardianship), Set.of("patient/*.read"));
+    }
+
+    /** Returns a token with which a guardian acts for the given patients. */
+    String guardianToken(String organization, String subject, List<Guardianship> guardianships) {
+        return issuer.issueToGuardian(
+                AUDIENCE, new OrganizationId(organization), subject, guardianships, LocalTokenIssuer.PATIENT_SCOPES);
+    }
+
     /** Returns a token that has only the given scopes. */
     String tokenWithScopes(String organization, String... scopes) {
-        return issuer.issue(AUDIENCE, new OrganizationId(organization), "test", Set.of(scopes));
+        return personalToken(organization, "test", scopes);
+    }
+
+    /** Returns a token that has the given subject and only the given scopes. */
+    String personalToken(String organization, String subject, String... scopes) {
+        return issuer.issue(AUDIENCE, new OrganizationId(organization), subject, Set.of(scopes));
     }
 
     int port(String service) {

@@ -1,10 +1,15 @@
 package health.countersign.store;
 
 import health.countersign.domain.CardId;
+import health.countersign.domain.ChangeId;
 import health.countersign.domain.Proposal;
 import health.countersign.domain.Section;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.FileDeletionCandidateTable;
+import health.countersign.store.erased.ErasedCopyTable;
+import health.countersign.store.erased.ErasedCopyTable.ErasedCopy;
+import health.countersign.store.ledger.CommittedChange;
+import health.countersign.store.ledger.CommittedChangeTable;
 import health.countersign.store.proposal.AutoResubmissionTable;
 import health.countersign.store.proposal.ContentState;
 import health.countersign.store.proposal.ProposalState;
@@ -24,6 +29,8 @@ import java.util.stream.Stream;
  * deleted rows from the files.
  */
 public record ChangeContentEraser(SqlSession session) {
+
+    private static final Set<Section> ALL_SECTIONS = Set.of(Section.values());
 
     /**
      * A SQL subquery that selects a card's changes that are marked as erased. It returns their local sequence numbers
@@ -51,6 +58,7 @@ public record ChangeContentEraser(SqlSession session) {
             Map.entry("patient_index", "DELETE FROM patient_index WHERE ord IN " + MARKED),
             Map.entry("signed_proposals", "UPDATE signed_proposals SET ciphertext = NULL WHERE ord IN " + MARKED),
             Map.entry("section_keys", "DELETE FROM section_keys WHERE change_id IN " + MARKED_IDS),
+            Map.entry("restricted_keys", "DELETE FROM restricted_keys WHERE change_id IN " + MARKED_IDS),
             Map.entry("outbox", "DELETE FROM outbox WHERE change_id IN " + MARKED_IDS),
             // In the idempotency table, only the rows of FHIR requests contain patient data, so delete only those. The
             // other rows contain just an id, and are still needed to recognize a repeated request.
@@ -73,9 +81,18 @@ public record ChangeContentEraser(SqlSession session) {
             "index_keys", "DELETE FROM index_keys WHERE card = ? AND section = ?",
             "missing_contents", "DELETE FROM missing_contents WHERE card = ? AND section = ?");
 
+    /**
+     * The SQL statements that delete the keys of a card's restricted changes. Key recovery can deliver such keys for a
+     * change that has no row in {@code proposals}. The only parameter of each statement is the card id.
+     */
+    private static final List<String> DELETE_RESTRICTED_KEYS = Stream.of("restricted_keys", "section_keys")
+            .map(table -> "DELETE FROM " + table
+                    + " WHERE change_id IN (SELECT change_id FROM restricted_entries WHERE card = ?)")
+            .toList();
+
     /** Returns the tables that have an erase statement. */
     public static Set<String> tables() {
-        return Stream.of(STATEMENTS.keySet(), SECTION_STATEMENTS.keySet(), Set.of("loose_files"))
+        return Stream.of(STATEMENTS.keySet(), SECTION_STATEMENTS.keySet(), Set.of("loose_files", "restricted_entries"))
                 .flatMap(Set::stream)
                 .collect(Collectors.toSet());
     }
@@ -90,20 +107,72 @@ public record ChangeContentEraser(SqlSession session) {
         CardId card = erasure.header().card();
         ErasureTable erasures = new ErasureTable(session);
         erasures.add(erasure);
-        ProposalTable proposals = new ProposalTable(session);
-        List<StoredProposal> covered = proposals.ofCard(card).stream()
-                .filter(summary -> erasure.header().erases().contains(summary.section()))
-                .flatMap(summary -> proposals.find(summary.change()).stream())
-                .filter(stored -> stored.header().erasure().isEmpty() && erasures.cover(stored.header()))
+        Set<Section> sections = erasure.header().erases();
+        List<StoredProposal> covered = changesWithContent(card, sections).stream()
+                .filter(stored -> erasures.cover(stored.header()))
                 .toList();
         new ErasureTombstoneWriter(session).record(erasure, covered);
+        deleteContent(card, sections, covered);
+        if (sections.contains(Section.MEDICAL)) {
+            session.update("DELETE FROM restricted_entries WHERE card = ?", card.value());
+        }
+        return covered.stream().anyMatch(stored -> stored.ciphertext().isPresent());
+    }
+
+    /**
+     * Deletes this organization's copy of every known change of a card, and records that their content must not be
+     * stored again. The data that comes from headers is kept, because the card still exists at other organizations.
+     *
+     * @param card a card that has been created on the ledger
+     */
+    public void eraseOwnCopy(CardId card) {
+        List<CommittedChange> history = new CommittedChangeTable(session).ofCard(card);
+        CommittedChange last = history.get(history.size() - 1);
+        List<StoredProposal> stored = changesWithContent(card, ALL_SECTIONS);
+        Set<ChangeId> changes = Stream.concat(
+                        history.stream().map(change -> change.evidence().proposal()),
+                        stored.stream().map(StoredProposal::proposal))
+                .filter(change -> change.header().erasure().isEmpty())
+                .map(Proposal::id)
+                .collect(Collectors.toSet());
+        ErasedCopy erasure = new ErasedCopy(card, last.position().seq());
+        new ErasedCopyTable(session).add(erasure, changes);
+        new ErasureTombstoneWriter(session).recordOwnCopy(card, last.evidence().id(), stored);
+        apply(erasure, stored);
+    }
+
+    /** Applies the erasures of own copies to a read model that is new, or was restored from an earlier backup. */
+    void reapplyOwnCopyErasures() {
+        new ErasedCopyTable(session)
+                .unapplied()
+                .forEach(erasure -> apply(erasure, changesWithContent(erasure.card(), ALL_SECTIONS)));
+    }
+
+    private void apply(ErasedCopy erasure, List<StoredProposal> stored) {
+        new ErasedCopyTable(session).markApplied(erasure);
+        deleteContent(erasure.card(), ALL_SECTIONS, stored);
+    }
+
+    /** Returns the stored changes to the given sections. Erasures are left out, because they have no content. */
+    private List<StoredProposal> changesWithContent(CardId card, Set<Section> sections) {
+        ProposalTable proposals = new ProposalTable(session);
+        return proposals.ofCard(card).stream()
+                .filter(summary -> sections.contains(summary.section()))
+                .flatMap(summary -> proposals.find(summary.change()).stream())
+                .filter(stored -> stored.header().erasure().isEmpty())
+                .toList();
+    }
+
+    private void deleteContent(CardId card, Set<Section> sections, List<StoredProposal> covered) {
         covered.forEach(this::markErased);
         session.update(DELETE_FILES, card.value());
         STATEMENTS.values().forEach(statement -> session.update(statement, card.value()));
-        for (Section section : erasure.header().erases()) {
+        for (Section section : sections) {
             SECTION_STATEMENTS.values().forEach(statement -> session.update(statement, card.value(), section.wire()));
         }
-        return covered.stream().anyMatch(stored -> stored.ciphertext().isPresent());
+        if (sections.contains(Section.MEDICAL)) {
+            DELETE_RESTRICTED_KEYS.forEach(statement -> session.update(statement, card.value()));
+        }
     }
 
     /**

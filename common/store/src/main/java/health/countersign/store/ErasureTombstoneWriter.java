@@ -32,6 +32,27 @@ record ErasureTombstoneWriter(SqlSession session) {
     void record(Proposal erasure, List<StoredProposal> covered) {
         CardId card = erasure.header().card();
         ErasedDataRegistry tombstones = ErasedDataRegistry.openOrCreate(session);
+        List<JsonNode> patients = addTombstones(tombstones, card, covered);
+        // Redact the audit log only the first time that this card is erased. Rebuilding the read model replays the
+        // erasure. The replay must not redact entries that were written after the patient registered again.
+        if (erasure.header().erasure().orElseThrow().wholeCard() && !tombstones.isWholeCard(card)) {
+            redact(card, erasure.id(), patients);
+            tombstones.addWholeCard(card);
+        }
+    }
+
+    /**
+     * Writes the tombstones and redacts the audit log when this organization erases its own copy of a card.
+     *
+     * @param lastChange the card's last committed change, which identifies the erasure in the redaction notices
+     * @param covered the changes whose content is about to be deleted
+     */
+    void recordOwnCopy(CardId card, ChangeId lastChange, List<StoredProposal> covered) {
+        redact(card, lastChange, addTombstones(ErasedDataRegistry.openOrCreate(session), card, covered));
+    }
+
+    /** Writes the tombstones of the changes, and returns all versions of the card's Patients. */
+    private List<JsonNode> addTombstones(ErasedDataRegistry tombstones, CardId card, List<StoredProposal> covered) {
         EntryTable entries = new EntryTable(session);
         List<JsonNode> patients =
                 new ArrayList<>(parse(entries.current(card, PATIENT)).toList());
@@ -47,12 +68,7 @@ record ErasureTombstoneWriter(SqlSession session) {
                     }
                 });
         patients.forEach(patient -> tombstones.addPatient(card, patient));
-        // Redact the audit log only when this card is erased for the first time. A rebuild of the read model replays
-        // the erasure. By then the patient may have registered again, and the newer audit entries must not be redacted.
-        if (erasure.header().erasure().orElseThrow().wholeCard() && !tombstones.isWholeCard(card)) {
-            redact(card, erasure.id(), patients);
-            tombstones.addWholeCard(card);
-        }
+        return patients;
     }
 
     /**

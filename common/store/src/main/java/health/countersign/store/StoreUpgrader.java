@@ -40,6 +40,7 @@ record StoreUpgrader(DatabaseDialect engine) {
         return inTransaction(session -> {
             new MissingAuditLogCheck(session).begin(storeState, allowNewAuditLog);
             new ErasureTombstoneWriter(session).catchUp();
+            new ChangeContentEraser(session).reapplyOwnCopyErasures();
             StoreMetadata meta = new StoreMetadata(session);
             if (meta.get(GENERATION).isEmpty()) {
                 new InitialSyncTracker(session).begin();

@@ -6,6 +6,8 @@ import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.HashChainVerifier;
 import health.countersign.domain.OrganizationId;
+import health.countersign.store.audit.AuditActor;
+import health.countersign.store.audit.AuditLogQuery;
 import health.countersign.store.audit.AuditLogRedactor;
 import health.countersign.store.audit.AuditLogTable;
 import health.countersign.store.audit.AuditLogTable.AccessEvent;
@@ -16,6 +18,7 @@ import health.countersign.store.engine.SqlSession;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -86,6 +89,53 @@ public abstract class AuditLogContract {
         assertThat(verdict.isIntact()).isTrue();
         assertThat(verdict.hasCheckpoint()).isTrue();
         assertThat(verdict.redacted()).isEqualTo(1);
+    }
+
+    @Test
+    void entriesWithAndWithoutActorFormOneChainThatSurvivesRedaction() {
+        AccessEvent write = new AccessEvent(
+                2,
+                new OrganizationId("clinic"),
+                "anna",
+                CARD,
+                "consent 0a",
+                Optional.of("for Anna"),
+                Optional.of(AuditActor.PATIENT));
+        AccessEvent redacted = write.withText(write.what(), Optional.of(AuditLogRedactor.MARK));
+        run(session ->
+                new AuditLogTable(session).add(List.of(accessEvent(1, "old"), write, accessEvent(3, "old replica"))));
+
+        run(session -> new AuditLogRedactor(session)
+                .redactCard(CARD, new ChangeId("ab".repeat(32)), entry -> entry.equals(write) ? redacted : entry));
+
+        List<AccessEvent> stored = database.read(session -> new AuditLogTable(session).of(CARD));
+        assertThat(stored).containsExactly(accessEvent(1, "old"), redacted, accessEvent(3, "old replica"));
+        assertThat(AuditLogVerifier.of(settings(), Optional.empty()).isIntact()).isTrue();
+    }
+
+    @Test
+    void queryPagesThroughEntriesOfTheSameMillisecondWithinItsBounds() {
+        run(session -> new AuditLogTable(session)
+                .add(List.of(
+                        accessEvent(4, "a"),
+                        accessEvent(5, "a"),
+                        accessEvent(5, "b"),
+                        accessEvent(5, "a"),
+                        accessEvent(6, "a"))));
+        AuditLogQuery query = new AuditLogQuery(Optional.of(Set.of(CARD)), Optional.of("a"), 5, 6);
+
+        assertThat(numbers(query, AuditLogQuery.Position.NEWEST)).containsExactly(4L, 2L);
+        assertThat(numbers(query, new AuditLogQuery.Position(5, 4))).containsExactly(2L);
+        assertThat(numbers(
+                        new AuditLogQuery(Optional.empty(), Optional.empty(), Long.MIN_VALUE, Long.MAX_VALUE),
+                        AuditLogQuery.Position.NEWEST))
+                .containsExactly(5L, 4L, 3L, 2L, 1L);
+    }
+
+    private List<Long> numbers(AuditLogQuery query, AuditLogQuery.Position before) {
+        return database.read(session -> query.page(session, before, 10)).stream()
+                .map(entry -> entry.position().length())
+                .toList();
     }
 
     @Test

@@ -154,7 +154,22 @@ enum Defect {
             "A lane can apply a different amendment than lane 0 applied.",
             "ledger.EpochRegistry#admits(LaneState, Amendment)",
             DefectAdvice.ReturnsTrue.class,
-            "ledger.EpochVerifierTest#laneZeroDecidesBetweenCompetingAmendments");
+            "ledger.EpochVerifierTest#laneZeroDecidesBetweenCompetingAmendments"),
+    IGNORE_A_RESTRICTION(
+            "Authors and reviewers do not compare a change's header with the patient's restrictions.",
+            "member.card.RestrictionCheck#ofHeader(Header)",
+            DefectAdvice.ReturnsEmptyOptional.class,
+            "member.restriction.SharingRestrictionTest#cardIsPausedUntilReplacementIsAdded"),
+    SHARE_A_RESTRICTED_KEY(
+            "A service sends the key of a restricted change to an organization that the patient has not named.",
+            "member.card.RestrictedEntryAccess#mayRead(Proposal, OrganizationId)",
+            DefectAdvice.ReturnsTrue.class,
+            "member.restriction.RestrictedChangeTest#onlyAuthorReadsAndOthersApproveHeader"),
+    OVERWRITE_UNSEEN(
+            "A restricted change can replace another organization's entry, although nobody reviews its content.",
+            "member.card.RestrictedEntryAccess#touchesOnlyOwnEntries(SqlSession, Header)",
+            DefectAdvice.ReturnsTrue.class,
+            "member.restriction.RestrictedChangeTest#onlyAuthorRestrictsOrUpdatesRestrictedEntry");
 
     private final String description;
     private final String target;

@@ -167,6 +167,20 @@ class ChartSettingsTest {
     }
 
     @Test
+    void gatewayUsesThePrivacyModeOfItsService() throws Exception {
+        List<KubernetesObject> release = HelmChartRenderer.render(HelmChartRenderer.values("gateway"));
+        Map<String, String> modes = new HashMap<>();
+
+        for (KubernetesObject program : programs(release)) {
+            Path folder = new PodFolder(program, release).writeTo(scratch.resolve(program.name()));
+            JsonNode settings = HelmChartRenderer.tree(folder.resolve("settings.yaml"));
+            modes.put(program.component(), settings.at("/auth/privacy").asText());
+        }
+
+        assertThat(modes).contains(entry("medical", "strict"), entry("gateway", "strict"));
+    }
+
+    @Test
     void everySettingHasAValueOrIsLeftAtItsDefault() throws Exception {
         List<KubernetesObject> release = HelmChartRenderer.render(HelmChartRenderer.values("everything"));
         Map<Class<?>, Set<String>> given = new HashMap<>();
@@ -183,8 +197,9 @@ class ChartSettingsTest {
             Set<String> missing = SettingKeyLister.of(type);
             missing.removeAll(keys);
             // Ignore the notification service's outbound authentication settings, because that service never calls
-            // another organization's service.
+            // another organization's service. It has no rules that depend on the privacy mode either.
             missing.removeIf(key -> type == NotificationSettings.class && key.startsWith("auth.outbound."));
+            missing.removeIf(key -> type == NotificationSettings.class && key.equals("auth.privacy"));
             left.addAll(missing);
         });
         assertThat(given).hasSize(3);

@@ -16,7 +16,7 @@ final class KeycloakRealm {
     /** The password of every user, and the secret of every confidential client. */
     static final String SECRET = "only-for-this-test";
 
-    private static final List<String> SCOPES = List.of("cards:read", "cards:write");
+    private static final List<String> SCOPES = List.of("cards:read", "cards:write", "emergency:request", "audit:read");
     private static final String PATH = "/" + NAME;
 
     private final KeycloakServer server;

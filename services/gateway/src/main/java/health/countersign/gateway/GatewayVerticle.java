@@ -3,6 +3,7 @@ package health.countersign.gateway;
 import health.countersign.gateway.delivery.DeliveryScheduler;
 import health.countersign.gateway.delivery.MemberServiceConnection;
 import health.countersign.gateway.delivery.MessageFormatHandler;
+import health.countersign.gateway.delivery.MessageReadAuditor;
 import health.countersign.gateway.delivery.MessageReceiver;
 import health.countersign.gateway.hl7v2.Hl7MessageHandler;
 import health.countersign.gateway.hl7v2.MllpServer;
@@ -88,23 +89,26 @@ public final class GatewayVerticle extends VerticleBase {
                 .addInformational("issuers", authenticator::available);
         Router router = HttpServerFactory.router(vertx, settings.http());
         router.route("/v1/*").handler(new BearerAuthHandler(authenticator));
-        new MessagesApi(settings.organization(), journal, receiver, service).mount(router);
+        MessageReadAuditor auditor =
+                new MessageReadAuditor(service, receiver, settings.auth().privacy());
+        new MessagesApi(settings.organization(), journal, receiver, service, auditor).mount(router);
         formats.add(new X12ClaimHandler(settings.x12(), service));
         Future<?> listening =
                 Future.join(startEndpoints(formats, receiver), startFeeds(formats, journal, service, receiver));
         scheduler.start();
         stopActions.push(scheduler::stop);
         return listening
-                .compose(all -> startClaimIntake(journal, service, router))
+                .compose(all -> startClaimIntake(journal, service, auditor, router))
                 .compose(watching -> serve(router))
                 .compose(serving ->
                         new GatewayAddressFile(settings.journal().directory()).write(vertx, settings.http(), port()));
     }
 
-    private Future<Void> startClaimIntake(Journal journal, MemberServiceConnection service, Router router) {
+    private Future<Void> startClaimIntake(
+            Journal journal, MemberServiceConnection service, MessageReadAuditor auditor, Router router) {
         ClaimIntake claimIntake = new ClaimIntake(
                 vertx, settings.organization(), settings.x12(), journal, service.fhir(), platform.clock());
-        new ClaimAndRemittanceApi(claimIntake).mount(router);
+        new ClaimAndRemittanceApi(claimIntake, auditor).mount(router);
         Optional<ClaimFolderPoller> folder =
                 settings.x12().folder().map(path -> new ClaimFolderPoller(claimIntake, path));
         folder.ifPresent(watched -> stopActions.push(watched::stop));

@@ -42,6 +42,8 @@ public final class AmendmentBuilder {
     private final Map<OrganizationId, List<OrganizationId>> partners = new TreeMap<>();
     private boolean withPartners;
     private boolean useDefaultPartners;
+    private boolean enablesFeatures;
+    private boolean hidesWithheld;
     private Optional<EndorsementPolicy> sealPolicy = Optional.empty();
     private Optional<BlockchainTrustAnchor> chain;
 
@@ -52,6 +54,8 @@ public final class AmendmentBuilder {
         partners.putAll(before.document().partners());
         withPartners = !partners.isEmpty();
         chain = before.chain();
+        enablesFeatures = before.amendment().isEmpty();
+        hidesWithheld = !before.announcesWithheldEntries();
     }
 
     /**
@@ -129,6 +133,19 @@ public final class AmendmentBuilder {
         contacts.put(member.id(), contact);
     }
 
+    /**
+     * Enables all protocol features that this release supports. Only the first amendment does so by default, because a
+     * member that has not upgraded cannot sign or follow an amendment that enables a feature unknown to it.
+     */
+    public void enableSupportedFeatures() {
+        enablesFeatures = true;
+    }
+
+    /** Sets whether services hide from their users that restricted entries of a card are withheld from them. */
+    public void hideWithheldEntries(boolean hide) {
+        hidesWithheld = hide;
+    }
+
     public void seal(EndorsementPolicy policy) {
         sealPolicy = Optional.of(policy);
     }
@@ -158,16 +175,15 @@ public final class AmendmentBuilder {
                         policy.or(() -> old.map(SectionAccessRules::policy)).orElseThrow(missingTerms)));
     }
 
-    /**
-     * Builds the unsigned amendment (the next version of the consortium's members and policies). It enables all
-     * protocol features that this software version supports.
-     */
+    /** Builds the unsigned amendment (the next version of the consortium's members and policies). */
     public Amendment build() {
-        List<String> features = Stream.concat(before.features().stream(), ProtocolFeature.supportedNames().stream())
+        List<String> added = enablesFeatures ? ProtocolFeature.supportedNames() : List.of();
+        List<String> features = Stream.concat(before.features().stream(), added.stream())
                 .distinct()
                 .sorted()
                 .toList();
-        Amendment amendment = new Amendment(document(), chain, features, List.copyOf(contacts.values()), List.of());
+        Amendment amendment =
+                new Amendment(document(), chain, features, List.copyOf(contacts.values()), hidesWithheld, List.of());
         AmendmentContentValidator.findViolation(before, amendment).ifPresent(flaw -> {
             if (members.size() == before.members().size()) {
                 requireFirstAmendment();

@@ -7,6 +7,7 @@ import health.countersign.domain.Consortium.MemberSignature;
 import health.countersign.domain.ConsortiumDocument;
 import health.countersign.domain.Organization;
 import health.countersign.domain.OrganizationId;
+import health.countersign.domain.ProtocolFeature;
 import health.countersign.domain.Role;
 import health.countersign.domain.Section;
 import health.countersign.domain.SignatureVerifier;
@@ -52,6 +53,9 @@ public final class AmendmentFormatter {
         if (!file.before().chain().equals(file.amendment().chain())) {
             file.amendment().chain().map(AgreementFormatter::chain).ifPresent(lines::addAll);
         }
+        if (file.before().announcesWithheldEntries() == file.amendment().hidesWithheld()) {
+            lines.add("New rule: " + withheldEntries(file.amendment().hidesWithheld()));
+        }
         if (lines.isEmpty()) {
             lines.add("The members, their keys, and all permissions and policies are unchanged");
         }
@@ -82,7 +86,17 @@ public final class AmendmentFormatter {
         lines.addAll(AgreementFormatter.partners(next));
         lines.add("Batches are signed by " + next.sealPolicy().text());
         file.amendment().chain().map(AgreementFormatter::chain).ifPresent(lines::addAll);
+        if (file.amendment().features().contains(ProtocolFeature.RESTRICTIONS.wire())) {
+            lines.add(withheldEntries(file.amendment().hidesWithheld()));
+        }
         return lines;
+    }
+
+    /** Returns a sentence that states whether the consortium hides or announces withheld entries. */
+    public static String withheldEntries(boolean hidden) {
+        return hidden
+                ? "Users are not told when restricted entries are withheld, so an incomplete record can look complete"
+                : "Users are told when restricted entries are withheld";
     }
 
     private List<String> member(Organization member) {

@@ -32,7 +32,7 @@ public record NewSectionKeys(SectionKeySet keys, List<Wrap> wraps) {
         List<Wrap> wraps = new ArrayList<>();
         for (OrganizationId id : epoch.readers(section, parties)) {
             Organization reader = epoch.document().organization(id).orElseThrow();
-            for (Wrap.Purpose purpose : Wrap.Purpose.values()) {
+            for (Wrap.Purpose purpose : Wrap.Purpose.ofSection()) {
                 wraps.add(author.wrap(card, section, keys, purpose, reader));
             }
         }

@@ -2,8 +2,10 @@ package health.countersign.consortium.keys;
 
 import health.countersign.domain.Bytes;
 import health.countersign.domain.KeyId;
+import health.countersign.domain.Sha256;
 import health.countersign.domain.TouchKey;
 import health.countersign.domain.Wrap;
+import java.util.Optional;
 
 /**
  * The secret keys that an organization needs to read one section of one card.
@@ -19,6 +21,21 @@ public record SectionKeySet(Bytes index, Bytes section) {
      */
     public TouchKey touch(String name) {
         return TouchKey.of(index.array(), name);
+    }
+
+    /**
+     * Returns the key from which the encryption key of a change is derived.
+     *
+     * @param restrictedKey the change's own key, if the change is restricted
+     */
+    public byte[] contentKey(Optional<Bytes> restrictedKey) {
+        return restrictedKey
+                .map(key -> Sha256.hmac(section.array(), key.array()))
+                .orElseGet(section::array);
+    }
+
+    public KeyId indexKeyId() {
+        return KeyId.of(index.array());
     }
 
     public KeyId sectionKeyId() {

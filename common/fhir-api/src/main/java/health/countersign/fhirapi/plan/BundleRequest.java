@@ -42,6 +42,7 @@ public record BundleRequest(Sender sender, Kind kind, String fingerprint, List<E
      *     content
      * @param reason the reason to record with every change that the request creates
      * @param lenient whether values that do not conform to FHIR are accepted
+     * @param originalSender the person or system on whose behalf the caller writes, for the audit log
      */
     public record Sender(
             Caller caller,
@@ -51,7 +52,8 @@ public record BundleRequest(Sender sender, Kind kind, String fingerprint, List<E
             Optional<CardId> card,
             String reason,
             boolean lenient,
-            ErasedDataCheckMode registration) {
+            ErasedDataCheckMode registration,
+            Optional<String> originalSender) {
         /**
          * Returns the builder for the entries of the response Bundle. For a file import, the {@code location} URL of
          * each entry uses a resource id that is valid on every member's server. The importing client can then refer to

@@ -1,10 +1,12 @@
 package health.countersign.fhirapi.plan;
 
 import health.countersign.domain.CardId;
+import health.countersign.domain.Confidentiality;
 import health.countersign.domain.Section;
 import health.countersign.fhir.value.FhirReference;
 import health.countersign.fhir.value.FoundReference;
 import health.countersign.rules.resource.ResourceSectionTable;
+import health.countersign.rules.resource.SecurityLabels;
 import health.countersign.store.content.Content;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -32,9 +34,14 @@ public final class ChangePartitioner {
 
     private final Map<Integer, RequestedResourceWrite> writes;
     private final Map<String, Integer> indexes = new HashMap<>();
+    private final Map<Integer, Confidentiality> levels = new HashMap<>();
 
-    private ChangePartitioner(Map<Integer, RequestedResourceWrite> writes) {
+    private ChangePartitioner(Map<Integer, RequestedResourceWrite> writes, boolean byConfidentiality) {
         this.writes = writes;
+        if (byConfidentiality) {
+            writes.forEach((index, write) ->
+                    SecurityLabels.of(write.entry().resource()).ifPresent(level -> levels.put(index, level)));
+        }
         writes.forEach((index, write) -> indexes.put(key(write, write.entry().name()), index));
     }
 
@@ -44,10 +51,13 @@ public final class ChangePartitioner {
     /**
      * Splits the entries into changes. Each inner list has the Bundle indexes of one change's entries. The changes are
      * in the order in which they must be submitted.
+     *
+     * @param byConfidentiality whether entries with different confidentiality levels go into different changes
      */
-    public static List<List<Integer>> of(Map<Integer, RequestedResourceWrite> writes) {
-        ChangePartitioner groups = new ChangePartitioner(writes);
+    public static List<List<Integer>> of(Map<Integer, RequestedResourceWrite> writes, boolean byConfidentiality) {
+        ChangePartitioner groups = new ChangePartitioner(writes, byConfidentiality);
         return groups.parts().stream()
+                .flatMap(part -> groups.separateLevels(groups.ordered(part)).stream())
                 .flatMap(part -> groups.split(part).stream())
                 .toList();
     }
@@ -70,10 +80,39 @@ public final class ChangePartitioner {
                 write.card(), ResourceSectionTable.r4().sectionOf(write.entry().type()));
     }
 
+    /**
+     * Splits sorted entries into lists that each have one confidentiality level. An entry that references an entry of
+     * another level goes into a later list than that entry.
+     */
+    private Collection<List<Integer>> separateLevels(List<Integer> ordered) {
+        if (ordered.stream().noneMatch(levels::containsKey)) {
+            return List.of(ordered);
+        }
+        Map<Integer, Integer> rounds = new HashMap<>();
+        for (int index : ordered) {
+            rounds.put(
+                    index,
+                    dependencies(index).stream()
+                            .filter(rounds::containsKey)
+                            .mapToInt(need -> rounds.get(need) + (levelOrder(need) == levelOrder(index) ? 0 : 1))
+                            .max()
+                            .orElse(0));
+        }
+        Comparator<Integer> sameList =
+                Comparator.<Integer, Integer>comparing(rounds::get).thenComparingInt(this::levelOrder);
+        return ordered.stream()
+                .collect(Collectors.groupingBy(index -> index, () -> new TreeMap<>(sameList), Collectors.toList()))
+                .values();
+    }
+
+    private int levelOrder(int index) {
+        return levels.containsKey(index) ? List.of(Confidentiality.values()).indexOf(levels.get(index)) : -1;
+    }
+
     private List<List<Integer>> split(List<Integer> part) {
         List<List<Integer>> groups = new ArrayList<>();
         long bytes = 0;
-        for (int index : ordered(part)) {
+        for (int index : part) {
             int length = writes.get(index).entry().body().length();
             if (groups.isEmpty() || groups.get(groups.size() - 1).size() == MAX_ENTRIES || bytes + length > MAX_BYTES) {
                 groups.add(new ArrayList<>());

@@ -8,12 +8,13 @@ import health.countersign.fhirapi.plan.BundleRequest.Sender;
 import health.countersign.fhirapi.plan.StoredResourceMatcher.EntryLocation;
 import health.countersign.fhirapi.response.FhirResourceRenderer;
 import health.countersign.fhirapi.response.RenderedResource;
-import health.countersign.fhirapi.search.ResourceAccessPolicy;
+import health.countersign.member.access.ResourceAccessPolicy;
 import health.countersign.platform.auth.SmartScopeOperation;
 import health.countersign.platform.http.Problems;
 import health.countersign.store.entry.CurrentResourceVersion;
 import health.countersign.store.entry.ResourceRepository;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,6 +40,7 @@ final class EntryWriteDecider {
     private final Map<String, List<EntryPlanState>> targets = new HashMap<>();
 
     private final Map<CardId, CardRelativeReferenceRewriter> canonicalizers = new HashMap<>();
+    private final Map<SmartScopeOperation, ResourceAccessPolicy> policies = new EnumMap<>(SmartScopeOperation.class);
 
     EntryWriteDecider(
             ResourceRepository resources,
@@ -104,7 +106,9 @@ final class EntryWriteDecider {
                     || !classifier.isChange(write.resource(), seen)
                     || ServerAssignedFieldRemover.isEchoOf(current, entryPlan.tree())) {
                 plans.disclosedCards().add(entryPlan.card);
-                entryPlan.respondWith(sender.responses().unchanged(current, plans.isSingle()));
+                boolean full =
+                        plans.isSingle() && policy(SmartScopeOperation.UPDATE).isVisible(stored);
+                entryPlan.respondWith(sender.responses().unchanged(current, full));
                 return;
             }
             decision = decision.withBase(classifier.base(self, seen));
@@ -118,9 +122,13 @@ final class EntryWriteDecider {
         }
         boolean update =
                 entryPlan.entry.isUpdate() || entryPlan.entryLocation.known().isPresent();
-        ResourceAccessPolicy.of(
-                        resources, sender.caller(), update ? SmartScopeOperation.UPDATE : SmartScopeOperation.CREATE)
-                .requireWrite(entryPlan.entry.type(), entryPlan.card);
+        policy(update ? SmartScopeOperation.UPDATE : SmartScopeOperation.CREATE)
+                .requireWrite(
+                        entryPlan.entry.type(), entryPlan.card, entryPlan.tree(), entryPlan.entryLocation.known());
+    }
+
+    private ResourceAccessPolicy policy(SmartScopeOperation permission) {
+        return policies.computeIfAbsent(permission, key -> ResourceAccessPolicy.of(resources, sender.caller(), key));
     }
 
     private RequestedResourceWrite write(EntryPlanState entryPlan, EntryDecision decision) {

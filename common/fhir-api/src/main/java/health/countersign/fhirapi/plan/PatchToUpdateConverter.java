@@ -10,7 +10,7 @@ import health.countersign.fhirapi.response.FhirResourceRenderer;
 import health.countersign.fhirapi.response.FhirResponseBuilder;
 import health.countersign.fhirapi.response.RenderedResource;
 import health.countersign.fhirapi.response.UnsupportedInteractionCheck;
-import health.countersign.fhirapi.search.ResourceAccessPolicy;
+import health.countersign.member.access.ResourceAccessPolicy;
 import health.countersign.platform.auth.FhirPermissionExtent;
 import health.countersign.platform.auth.SmartScopeOperation;
 import health.countersign.platform.http.Problem;
@@ -82,7 +82,8 @@ public final class PatchToUpdateConverter {
     private Entry update(Entry entry, Optional<EntryDecision> decided) {
         UnsupportedInteractionCheck.requireSupported(entry.type());
         if (!access.allows(entry.type())
-                || access.caller().access(SmartScopeOperation.UPDATE, entry.type()) == FhirPermissionExtent.NONE) {
+                || access.caller().partialAccess(SmartScopeOperation.UPDATE, entry.type())
+                        == FhirPermissionExtent.NONE) {
             throw Problems.forbidden("A patch requires scopes to both read and update this resource type.");
         }
         Optional<ChangeId> base = decided.flatMap(EntryDecision::base);

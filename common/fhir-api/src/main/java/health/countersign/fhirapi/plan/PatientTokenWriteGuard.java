@@ -8,7 +8,6 @@ import health.countersign.fhirapi.plan.BundleRequest.Entry;
 import health.countersign.fhirapi.plan.BundleRequest.Sender;
 import health.countersign.fhirapi.response.FhirResourceRenderer;
 import health.countersign.fhirapi.response.ReferencedResourceLookup;
-import health.countersign.fhirapi.search.ResourceAccessPolicy;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.auth.FhirPermissionExtent;
 import health.countersign.platform.auth.SmartScopeOperation;
@@ -16,6 +15,7 @@ import health.countersign.platform.http.Problems;
 import health.countersign.rules.resource.FhirJsonCodec;
 import health.countersign.rules.rule.ReferenceRules;
 import health.countersign.store.entry.CurrentResourceVersion;
+import health.countersign.store.entry.LinkedCardFinder;
 import health.countersign.store.entry.ResourceRepository;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
@@ -49,8 +49,8 @@ final class PatientTokenWriteGuard {
     PatientTokenWriteGuard(ResourceRepository resources, Sender sender) {
         this.resources = resources;
         this.sender = sender;
-        this.ownCards = ResourceAccessPolicy.of(resources, sender.caller(), SmartScopeOperation.UPDATE)
-                .patient();
+        this.ownCards =
+                new LinkedCardFinder(resources).ofPatients(sender.caller().patients());
     }
 
     /**
@@ -119,13 +119,13 @@ final class PatientTokenWriteGuard {
     }
 
     private boolean applies(Entry entry) {
-        return sender.caller().patient().isPresent() && access(entry).noneMatch(FhirPermissionExtent.ALL::equals);
+        return !sender.caller().patients().isEmpty() && access(entry).noneMatch(FhirPermissionExtent.ALL::equals);
     }
 
     private Stream<FhirPermissionExtent> access(Entry entry) {
         Caller caller = sender.caller();
         return Stream.of(SmartScopeOperation.CREATE, SmartScopeOperation.UPDATE)
-                .map(permission -> caller.access(permission, entry.type()));
+                .map(permission -> caller.partialAccess(permission, entry.type()));
     }
 
     private boolean isOwn(Optional<CurrentResourceVersion> resource) {

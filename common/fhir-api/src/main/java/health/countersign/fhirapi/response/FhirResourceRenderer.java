@@ -8,7 +8,7 @@ import health.countersign.domain.CardId;
 import health.countersign.fhir.JsonEditor;
 import health.countersign.fhir.value.FhirReference;
 import health.countersign.fhir.value.FoundReference;
-import health.countersign.platform.operations.WallClock;
+import health.countersign.member.access.ConsentEffect;
 import health.countersign.rules.resource.FhirJsonCodec;
 import health.countersign.rules.resource.PermittingConsent;
 import health.countersign.rules.rule.ClaimReplacementFinder;
@@ -94,10 +94,13 @@ public final class FhirResourceRenderer {
                             "Replaced by " + CLAIM + "/" + logicalId(resource.card(), later)));
         } else if (resource.type().equals(PermittingConsent.TYPE)) {
             boolean enforced = resources.change(resource).equals(content.change())
-                    && PermittingConsent.of(tree, resources.latestAmendment())
-                            .filter(enforceableConsent -> enforceableConsent.isInEffect(
-                                    WallClock.system().instant()))
-                            .isPresent();
+                    && ConsentEffect.of(
+                                    resources.session(),
+                                    resource.card(),
+                                    content.change(),
+                                    tree,
+                                    resources.latestAmendment())
+                            .enforced();
             addTag(
                     serverMeta,
                     meta,

@@ -7,6 +7,7 @@ import health.countersign.fhir.search.GlobalIndexKeyBuilder;
 import health.countersign.fhir.search.SearchParameter;
 import health.countersign.fhir.search.SearchParameterFilter;
 import health.countersign.fhirapi.response.ReferencedResourceLookup;
+import health.countersign.member.access.ResourceAccessPolicy;
 import health.countersign.store.entry.CurrentResourceVersion;
 import health.countersign.store.entry.LinkedCardFinder;
 import health.countersign.store.entry.ResourceRepository;

@@ -11,6 +11,8 @@ import health.countersign.fhirapi.response.ResultBundleBuilder;
 import health.countersign.fhirapi.response.WrittenVersion;
 import health.countersign.fhirapi.search.ResourceSearch.Match;
 import health.countersign.fhirapi.search.ResourceSearch.SearchResult;
+import health.countersign.member.access.AuthoredEntry;
+import health.countersign.member.access.ResourceAccessPolicy;
 import health.countersign.platform.http.Problem;
 import health.countersign.platform.http.ProblemException;
 import health.countersign.platform.http.Problems;
@@ -53,7 +55,7 @@ public final class FhirReader {
         this.renderer = new FhirResourceRenderer(resources);
         this.provenances = new ProvenanceRenderer(session, access, searchVisibility);
         this.searchVisibility = searchVisibility;
-        this.warningFinder = new SearchWarningFinder(session, searchVisibility);
+        this.warningFinder = new SearchWarningFinder(session, access, searchVisibility);
         this.baseUrl = baseUrl;
     }
 
@@ -110,8 +112,8 @@ public final class FhirReader {
     }
 
     public RenderedResource read(String type, String name, String version) {
-        CurrentResourceVersion resource = requireResource(type, name);
-        return resources.versions(resource).stream()
+        CurrentResourceVersion resource = findStored(type, name);
+        return allowedVersions(resource).stream()
                 .filter(content -> content.change().hex().equals(version))
                 .findFirst()
                 .map(content -> renderer.render(resource, content))
@@ -124,7 +126,8 @@ public final class FhirReader {
      */
     public List<WrittenVersion> versionsCreatedBy(ChangeId change) {
         return resources.changedBy(change).stream()
-                .filter(access::allows)
+                .filter(resource -> allowedVersions(resource).stream()
+                        .anyMatch(version -> version.change().equals(change)))
                 .map(resource -> WrittenVersion.of(resources, resource, change))
                 .toList();
     }
@@ -139,10 +142,25 @@ public final class FhirReader {
         return resources.find(type, name).filter(access::allows).orElseThrow(Problems::notFound);
     }
 
+    /** Returns a resource without checking it, because the caller may be allowed only some of its versions. */
+    private CurrentResourceVersion findStored(String type, String name) {
+        require(type);
+        return resources.find(type, name).orElseThrow(Problems::notFound);
+    }
+
+    private List<Content> allowedVersions(CurrentResourceVersion resource) {
+        return resources.versions(resource).stream()
+                .filter(version -> access.allows(AuthoredEntry.of(resource, version)))
+                .toList();
+    }
+
     /** Returns a page of the version history of a resource, newest first. */
     public Page history(String type, String name, PageRequest page, String parameters) {
-        CurrentResourceVersion resource = requireResource(type, name);
-        List<Content> versions = resources.versions(resource);
+        CurrentResourceVersion resource = findStored(type, name);
+        List<Content> versions = allowedVersions(resource);
+        if (versions.isEmpty()) {
+            throw Problems.notFound();
+        }
         ResultBundleBuilder bundle = new ResultBundleBuilder(baseUrl, "history");
         Query query = new Query(type + "/" + name + "/_history?", parameters, List.of(), "history");
         bundle.link("self", query.self());

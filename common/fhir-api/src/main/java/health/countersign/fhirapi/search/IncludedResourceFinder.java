@@ -2,6 +2,7 @@ package health.countersign.fhirapi.search;
 
 import health.countersign.domain.CardId;
 import health.countersign.fhirapi.response.FhirResourceRenderer;
+import health.countersign.member.access.ResourceAccessPolicy;
 import health.countersign.store.entry.CurrentResourceVersion;
 import health.countersign.store.entry.CurrentResourceVersion.Version;
 import health.countersign.store.entry.ResourceRepository;

@@ -6,6 +6,8 @@ import health.countersign.fhir.identity.MatchGrade;
 import health.countersign.fhir.identity.PatientSimilarity;
 import health.countersign.fhirapi.response.FhirResourceRenderer;
 import health.countersign.fhirapi.response.ResultBundleBuilder;
+import health.countersign.member.access.PrivacyNotice;
+import health.countersign.member.access.ResourceAccessPolicy;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.PersonMatchFinder;
 import health.countersign.store.entry.PersonMatchFinder.Person;
@@ -16,7 +18,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Runs {@code Patient/$match} for a caller who may search all Patients. */
-public record MatchSearch(SqlSession session, OrganizationDataVisibility visibility, String baseUrl) {
+public record MatchSearch(
+        SqlSession session, ResourceAccessPolicy access, OrganizationDataVisibility visibility, String baseUrl) {
     private static final String PATIENT = "Patient";
     private static final String MATCH_GRADE = "http://hl7.org/fhir/StructureDefinition/match-grade";
     private static final String MATCH_REASON = "https://countersign.health/match-reason";
@@ -31,9 +34,10 @@ public record MatchSearch(SqlSession session, OrganizationDataVisibility visibil
         visibility.require(PATIENT);
         // Pass an empty Patient id to get only the general warnings, such as the warning that the database lags behind
         // the ledger.
-        List<SearchWarning> warnings = new ArrayList<>(new SearchWarningFinder(session, visibility).of(PATIENT, ""));
+        List<SearchWarning> warnings =
+                new ArrayList<>(new SearchWarningFinder(session, access, visibility).of(PATIENT, ""));
         List<Person> people = new PersonMatchFinder(session)
-                .find(request.wanted()).stream()
+                .find(request.wanted(), access::allows).stream()
                         .filter(person ->
                                 !request.onlyCertainMatches() || person.match().grade() == MatchGrade.CERTAIN)
                         .toList();
@@ -52,6 +56,10 @@ public record MatchSearch(SqlSession session, OrganizationDataVisibility visibil
         bundle.total(people.size());
         shown.forEach(
                 person -> describe(bundle.addSearchResult(renderer.render(person.patient()), "match"), person.match()));
+        shown.stream()
+                .flatMap(person -> PrivacyNotice.ofLock(access, person.patient().card()).stream())
+                .distinct()
+                .forEach(notice -> warnings.add(SearchWarning.of(notice)));
         if (!warnings.isEmpty()) {
             bundle.addOutcome(SearchWarning.outcome(warnings));
         }

@@ -1,11 +1,13 @@
 package health.countersign.fhirapi.search;
 
+import health.countersign.domain.Epoch;
 import health.countersign.domain.Organization;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Section;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.platform.http.Problems;
 import health.countersign.rules.resource.ResourceSectionTable;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
@@ -16,12 +18,13 @@ import java.util.function.UnaryOperator;
  * @param behind whether the organization's local database may lag behind the ledger
  * @param left whether the organization has left the consortium
  * @param names maps an organization id to its display name
+ * @param epoch the current state of the consortium; empty if responses need no notice that sharing is paused
  */
 public record OrganizationDataVisibility(
-        Predicate<Section> reads, boolean behind, boolean left, UnaryOperator<String> names) {
+        Predicate<Section> reads, boolean behind, boolean left, UnaryOperator<String> names, Optional<Epoch> epoch) {
     /** An instance that allows reading every section. It is used to read back data that the caller has just written. */
     public static final OrganizationDataVisibility ALL =
-            new OrganizationDataVisibility(section -> true, false, false, id -> id);
+            new OrganizationDataVisibility(section -> true, false, false, id -> id, Optional.empty());
 
     private static final String PROVENANCE = "Provenance";
 
@@ -33,7 +36,8 @@ public record OrganizationDataVisibility(
                 id -> self.epoch()
                         .currentOrFormerMember(new OrganizationId(id))
                         .map(Organization::name)
-                        .orElse(id));
+                        .orElse(id),
+                Optional.of(self.epoch()));
     }
 
     /**

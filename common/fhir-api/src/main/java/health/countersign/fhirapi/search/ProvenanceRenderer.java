@@ -7,6 +7,8 @@ import health.countersign.domain.ChangeId;
 import health.countersign.domain.EndorsedChange;
 import health.countersign.domain.ReviewResponse.Approval;
 import health.countersign.fhirapi.response.RenderedResource;
+import health.countersign.member.access.AuthoredEntry;
+import health.countersign.member.access.ResourceAccessPolicy;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.CurrentResourceVersion;
 import health.countersign.store.entry.ResourceRepository;
@@ -54,12 +56,21 @@ record ProvenanceRenderer(SqlSession session, ResourceAccessPolicy access, Organ
             return Optional.empty();
         }
         return new CommittedChangeTable(session).find(new ChangeId(name)).flatMap(change -> {
+            ChangeId id = change.evidence().id();
             List<CurrentResourceVersion> targets = new ResourceRepository(session)
-                    .changedBy(change.evidence().id()).stream()
-                            .filter(access::allows)
+                    .changedBy(id).stream()
+                            .filter(resource -> allowsVersion(resource, id))
                             .toList();
             return targets.isEmpty() ? Optional.empty() : Optional.of(render(change, targets));
         });
+    }
+
+    private boolean allowsVersion(CurrentResourceVersion resource, ChangeId change) {
+        return access.allowsAll(resource.type(), resource.card())
+                || new ResourceRepository(session)
+                        .versions(resource).stream()
+                                .filter(version -> version.change().equals(change))
+                                .anyMatch(version -> access.allows(AuthoredEntry.of(resource, version)));
     }
 
     private RenderedResource render(CommittedChange change, List<CurrentResourceVersion> targets) {

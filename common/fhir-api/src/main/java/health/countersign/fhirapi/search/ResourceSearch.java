@@ -3,6 +3,7 @@ package health.countersign.fhirapi.search;
 import health.countersign.domain.CardId;
 import health.countersign.fhir.search.Criterion;
 import health.countersign.fhir.search.GlobalIndexKeyBuilder;
+import health.countersign.member.access.ResourceAccessPolicy;
 import health.countersign.platform.http.ProblemException;
 import health.countersign.platform.http.Problems;
 import health.countersign.store.entry.CurrentResourceVersion;
@@ -148,8 +149,10 @@ public record ResourceSearch(
         if (query.order().isByChange() && !query.page().total() && query.page().count() > 0) {
             return scanInChangeOrder(query, filters);
         }
-        if (query.isUnfiltered() && query.page().count() == 0) {
-            return new SearchResult(List.of(), Optional.empty(), OptionalLong.of(resources.count(type)));
+        OptionalLong count =
+                query.isUnfiltered() && query.page().count() == 0 ? access.count(type) : OptionalLong.empty();
+        if (count.isPresent()) {
+            return new SearchResult(List.of(), Optional.empty(), count);
         }
         return sorted(query, filter(all(type), filters));
     }
@@ -186,7 +189,7 @@ public record ResourceSearch(
         Optional<SearchResult> page = Optional.of(cards)
                 .filter(all -> all.size() == 1 && filters.stream().allMatch(SearchPredicate::matchesAll))
                 .map(all -> all.iterator().next())
-                .filter(card -> access.allows(type, card))
+                .filter(card -> access.allowsAll(type, card))
                 .flatMap(card -> search.page(card, query.order(), query.page()));
         return page.orElseGet(() -> sorted(
                 query,
@@ -312,8 +315,9 @@ public record ResourceSearch(
      */
     private OptionalLong total(SearchQuery query, List<SearchPredicate> filters) {
         String type = query.type().orElseThrow();
-        if (query.isUnfiltered()) {
-            return OptionalLong.of(resources.count(type));
+        OptionalLong count = query.isUnfiltered() ? access.count(type) : OptionalLong.empty();
+        if (count.isPresent()) {
+            return count;
         }
         return resources.hasMoreThan(type, MAX_RESOURCES)
                 ? OptionalLong.empty()

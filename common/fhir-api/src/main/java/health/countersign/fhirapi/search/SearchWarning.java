@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.Section;
 import health.countersign.fhirapi.response.OperationOutcomeFormatter;
 import health.countersign.fhirapi.response.OperationOutcomeIssue;
+import health.countersign.member.access.PrivacyNotice;
 import health.countersign.store.ledger.PartialCardTable.Cause;
 import java.util.Collection;
 import java.util.List;
@@ -39,6 +40,11 @@ public record SearchWarning(String type, String code, String text) {
                         "This organization no longer has consent to read the card, so newer entries are"
                                 + " not included.";
                 });
+    }
+
+    static SearchWarning of(PrivacyNotice notice) {
+        String type = notice == PrivacyNotice.SHARING_PAUSED ? "incomplete" : "suppressed";
+        return new SearchWarning(type, notice.code(), notice.message());
     }
 
     static SearchWarning erased(Collection<Section> sections) {

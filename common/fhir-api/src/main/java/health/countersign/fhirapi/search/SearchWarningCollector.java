@@ -2,11 +2,14 @@ package health.countersign.fhirapi.search;
 
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Section;
+import health.countersign.member.access.PrivacyNotice;
+import health.countersign.member.access.ResourceAccessPolicy;
 import health.countersign.member.link.IdentityWarning;
 import health.countersign.store.entry.PendingEntryFinder.PendingEntry;
 import health.countersign.store.ledger.MissingContentTable.MissingContent;
 import health.countersign.store.ledger.PartialCardTable.Cause;
 import health.countersign.store.proposal.ContentState;
+import health.countersign.store.proposal.ProposalTable;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumMap;
@@ -28,6 +31,17 @@ final class SearchWarningCollector {
     private final Set<Section> erased = EnumSet.noneOf(Section.class);
     private final Set<Cause> partial = EnumSet.noneOf(Cause.class);
     private final Set<IdentityWarning> identity = EnumSet.noneOf(IdentityWarning.class);
+    private final Set<PrivacyNotice> notices = EnumSet.noneOf(PrivacyNotice.class);
+    private final ResourceAccessPolicy access;
+
+    /** Creates a collector that leaves out the warnings about changes that the policy hides from the caller. */
+    SearchWarningCollector(ResourceAccessPolicy access) {
+        this.access = access;
+    }
+
+    void addNotice(PrivacyNotice notice) {
+        notices.add(notice);
+    }
 
     void addIdentityWarnings(Set<IdentityWarning> warnings) {
         identity.addAll(warnings);
@@ -42,13 +56,25 @@ final class SearchWarningCollector {
     }
 
     void addUnreadable(Stream<MissingContent> contents) {
-        contents.forEach(missing -> unreadable
-                .computeIfAbsent(missing.reason(), cause -> new LinkedHashSet<>())
-                .add(missing.change()));
+        contents.filter(access::reports)
+                .forEach(missing -> unreadable
+                        .computeIfAbsent(missing.reason(), cause -> new LinkedHashSet<>())
+                        .add(missing.change()));
     }
 
     void addUndecided(Stream<PendingEntry> changes) {
-        changes.map(PendingEntry::change).forEach(undecided::add);
+        changes.filter(pending -> !undecided.contains(pending.change()) && isVisible(pending))
+                .map(PendingEntry::change)
+                .forEach(undecided::add);
+    }
+
+    private boolean isVisible(PendingEntry pending) {
+        return pending.entry()
+                .map(access::isVisible)
+                .orElseGet(() -> new ProposalTable(access.session())
+                        .find(pending.change())
+                        .filter(proposal -> access.conceals(proposal.header()))
+                        .isEmpty());
     }
 
     /** Records that the response omits a section, because this organization is not allowed to read it. */
@@ -85,6 +111,7 @@ final class SearchWarningCollector {
             partial.add(Cause.NO_LONGER_PARTY);
         }
         partial.forEach(cause -> warnings.add(SearchWarning.partial(cause)));
+        notices.forEach(notice -> warnings.add(SearchWarning.of(notice)));
         identity.forEach(warning -> warnings.add(new SearchWarning("incomplete", warning.code(), warning.message())));
         if (visibility.behind()) {
             warnings.add(SearchWarning.behind());

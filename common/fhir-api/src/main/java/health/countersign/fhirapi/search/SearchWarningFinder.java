@@ -6,6 +6,8 @@ import health.countersign.fhir.search.SearchParamType;
 import health.countersign.fhir.value.FhirReference;
 import health.countersign.fhirapi.search.ResourceSearch.Match;
 import health.countersign.fhirapi.search.ResourceSearch.SearchResult;
+import health.countersign.member.access.PrivacyNotice;
+import health.countersign.member.access.ResourceAccessPolicy;
 import health.countersign.member.link.IdentityWarningFinder;
 import health.countersign.member.reviewer.ResubmittableProposalDetector;
 import health.countersign.rules.resource.ResourceSectionTable;
@@ -14,6 +16,7 @@ import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.CurrentResourceVersion;
 import health.countersign.store.entry.PendingEntryFinder;
 import health.countersign.store.entry.PendingEntryFinder.PendingEntry;
+import health.countersign.store.entry.ResourceRepository;
 import health.countersign.store.ledger.HistoryGrantTable;
 import health.countersign.store.ledger.MissingContentTable;
 import health.countersign.store.ledger.PartialCardTable;
@@ -32,7 +35,7 @@ import java.util.stream.Stream;
  * Finds the reasons why a response may be incomplete: pending changes, unreadable content, and sections that this
  * organization is not allowed to read.
  */
-record SearchWarningFinder(SqlSession session, OrganizationDataVisibility visibility) {
+record SearchWarningFinder(SqlSession session, ResourceAccessPolicy access, OrganizationDataVisibility visibility) {
     private static final String PATIENT = "Patient";
     /**
      * The maximum number of changes to examine for one search across all patients. They are examined to decide whether
@@ -46,7 +49,7 @@ record SearchWarningFinder(SqlSession session, OrganizationDataVisibility visibi
      */
     List<SearchWarning> of(SearchQuery query, SearchResult searchResult) {
         String type = query.type().orElseThrow();
-        SearchWarningCollector collector = new SearchWarningCollector();
+        SearchWarningCollector collector = new SearchWarningCollector(access);
         if (searchResult.scope().cards().isEmpty()) {
             collectForAllCards(collector, query, searchResult.scope().filters());
         } else {
@@ -58,6 +61,7 @@ record SearchWarningFinder(SqlSession session, OrganizationDataVisibility visibi
         List<CurrentResourceVersion> page =
                 searchResult.matches().stream().map(Match::resource).toList();
         Set<CardId> shown = page.stream().map(CurrentResourceVersion::card).collect(Collectors.toSet());
+        shown.forEach(card -> PrivacyNotice.ofLock(access, card).ifPresent(collector::addNotice));
         query.includes().stream()
                 .flatMap(include -> includedTypes(include, page))
                 .distinct()
@@ -119,9 +123,13 @@ record SearchWarningFinder(SqlSession session, OrganizationDataVisibility visibi
      * found.
      */
     List<SearchWarning> of(String type, String name) {
-        SearchWarningCollector collector = new SearchWarningCollector();
+        SearchWarningCollector collector = new SearchWarningCollector(access);
         if (ResourceSectionTable.r4().supports(type)) {
             collectForAllCards(collector, type, entry -> entry.id().equals(name));
+            new ResourceRepository(session)
+                    .find(type, name)
+                    .flatMap(locked -> PrivacyNotice.ofLock(access, locked.card()))
+                    .ifPresent(collector::addNotice);
         }
         return collector.toWarnings(visibility);
     }
@@ -129,7 +137,7 @@ record SearchWarningFinder(SqlSession session, OrganizationDataVisibility visibi
     /** Returns the warnings for a read of one resource or its history. */
     List<SearchWarning> of(CurrentResourceVersion resource) {
         Section section = ResourceSectionTable.r4().sectionOf(resource.type());
-        SearchWarningCollector collector = new SearchWarningCollector();
+        SearchWarningCollector collector = new SearchWarningCollector(access);
         collector.addUnreadable(new MissingContentTable(session)
                 .of(resource.card()).stream().filter(each -> each.section() == section));
         collectPartial(collector, resource.card(), section);
@@ -146,7 +154,7 @@ record SearchWarningFinder(SqlSession session, OrganizationDataVisibility visibi
 
     /** Returns the warnings for a read of all of a person's cards. An empty set of types means all resource types. */
     List<SearchWarning> of(Set<CardId> cards, Set<String> types) {
-        SearchWarningCollector collector = new SearchWarningCollector();
+        SearchWarningCollector collector = new SearchWarningCollector(access);
         if (types.isEmpty()) {
             EnumSet.allOf(Section.class).forEach(section -> collectForCards(collector, cards, section, change -> true));
         } else {
@@ -172,6 +180,9 @@ record SearchWarningFinder(SqlSession session, OrganizationDataVisibility visibi
             collector.addClosed(section);
             return;
         }
+        if (section == Section.MEDICAL) {
+            PrivacyNotice.ofWithheld(access, cards).ifPresent(collector::addNotice);
+        }
         for (CardId card : cards) {
             collector.addUnreadable(
                     new MissingContentTable(session).of(card).stream().filter(each -> each.section() == section));
@@ -181,6 +192,11 @@ record SearchWarningFinder(SqlSession session, OrganizationDataVisibility visibi
     }
 
     private void collectPartial(SearchWarningCollector collector, CardId card, Section section) {
+        PrivacyNotice.ofLock(access, card).ifPresent(collector::addNotice);
+        visibility
+                .epoch()
+                .flatMap(epoch -> PrivacyNotice.ofPause(session, epoch, card))
+                .ifPresent(collector::addNotice);
         new PartialCardTable(session)
                 .of(card).stream()
                         .filter(cause -> cause != Cause.READER_ONLY

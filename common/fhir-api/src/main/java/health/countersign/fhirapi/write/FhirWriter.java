@@ -6,6 +6,7 @@ import health.countersign.domain.ProtocolFeature;
 import health.countersign.fhirapi.plan.BundleRequest.Sender;
 import health.countersign.fhirapi.response.FhirResponseBuilder;
 import health.countersign.member.api.SubmissionComponents;
+import health.countersign.member.audit.WriteAuditor;
 import health.countersign.member.citation.ClaimCitationCollector;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.runtime.ChangeUpdateNotifier;
@@ -74,9 +75,9 @@ public final class FhirWriter {
         return self.writes(ResourceSectionTable.r4().sectionOf(type));
     }
 
-    /** Returns whether the consortium allows several changes to be committed atomically as a group. */
-    boolean supportsGroups() {
-        return self.epoch().allows(ProtocolFeature.GROUPS);
+    /** Returns whether the consortium has enabled a protocol feature. */
+    boolean supports(ProtocolFeature feature) {
+        return self.epoch().allows(feature);
     }
 
     /** Returns the stored result of an earlier request with this idempotency key, if the key is still valid. */
@@ -110,6 +111,8 @@ public final class FhirWriter {
             requestKeys.forEach((requestKey, note) ->
                     requestKey.acquire(session, new StoredResult("", change, note), done, clock.millis()));
             new AutoResubmissionTable(session).add(change, group.get(0).deadline());
+            new WriteAuditor(sender.caller(), sender.purpose(), sender.originalSender(), clock)
+                    .recordGroup(session, group, change);
         };
         return Future.all(group.stream()
                         .map(each -> citations.complete(each, sender.purpose()))

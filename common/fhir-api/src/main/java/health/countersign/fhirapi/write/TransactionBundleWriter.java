@@ -1,6 +1,7 @@
 package health.countersign.fhirapi.write;
 
 import health.countersign.domain.ChangeId;
+import health.countersign.domain.ProtocolFeature;
 import health.countersign.fhirapi.response.OperationOutcomeIssue;
 import health.countersign.fhirapi.write.BundleExecutor.Completion;
 import health.countersign.platform.http.Problem;
@@ -20,7 +21,7 @@ record TransactionBundleWriter(
             return Future.succeededFuture(Completion.DONE);
         }
         Optional<Problem> splitProblem =
-                TransactionAtomicityCheck.of(groups, bundle.plan().writes(), writer.supportsGroups());
+                TransactionAtomicityCheck.of(groups, bundle.plan().writes(), writer.supports(ProtocolFeature.GROUPS));
         if (splitProblem.isPresent()) {
             return Future.failedFuture(splitProblem.get().exception());
         }

@@ -19,6 +19,7 @@ import health.countersign.rules.resource.FhirJsonCodec;
 import health.countersign.store.content.Content;
 import health.countersign.store.entry.EntryTable;
 import health.countersign.store.entry.SamePatientDecision;
+import health.countersign.store.ledger.LockedCardFinder;
 import health.countersign.store.ledger.PartialCardTable;
 import java.util.List;
 import java.util.Set;
@@ -97,6 +98,24 @@ class LinkedSharingTest extends LinkedCardsFixture {
         assertThat(readers(second)).containsExactly(READER);
         assertThat(consentOn(second).get("provision"))
                 .isEqualTo(consentOn(first).get("provision"));
+    }
+
+    @Test
+    void endingTheCopyOfAnEmergencyLocksEveryLinkedCard() {
+        writeApproved(
+                B, new EmergencyAccessGrant(READER, "unresponsive", InMemoryConsortium.NOW).submission(first, "p1"));
+        copyConsents(first);
+        assertThat(lockedAtReader()).isEmpty();
+
+        ObjectNode ended = consentOn(second).put("status", "inactive");
+        update(A, second, new Content.Entry("Consent", ended.get("id").asText(), Bytes.of(FhirJsonCodec.bytes(ended))));
+        copyConsents(first, second);
+
+        assertThat(lockedAtReader()).containsExactlyInAnyOrder(first, second);
+    }
+
+    private Set<CardId> lockedAtReader() {
+        return read(CLINIC, session -> new LockedCardFinder(session, READER, InMemoryConsortium.NOW).all());
     }
 
     @Test

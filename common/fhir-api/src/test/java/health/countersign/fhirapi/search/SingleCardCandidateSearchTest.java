@@ -6,6 +6,7 @@ import health.countersign.domain.CardId;
 import health.countersign.domain.OrganizationId;
 import health.countersign.fhirapi.search.ResourceSearch.SearchResult;
 import health.countersign.member.InMemoryConsortium;
+import health.countersign.member.access.ResourceAccessPolicy;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.auth.SmartScopeOperation;
 import health.countersign.store.content.Content;

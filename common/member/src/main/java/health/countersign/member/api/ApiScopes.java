@@ -20,6 +20,12 @@ public final class ApiScopes {
     /** The scope for proposing and approving erasures. No other scope includes it. */
     public static final String ERASE = "cards:erase";
 
+    /** The scope with which a person requests emergency access to a card, or searches for a card in an emergency. */
+    public static final String REQUEST_EMERGENCY = "emergency:request";
+
+    /** The scope for searching the audit log and for reviewing emergencies. No other scope includes it. */
+    public static final String AUDIT = "audit:read";
+
     /** The scope with which another organization's service requests emergency access to a card. */
     public static final String EMERGENCY = "emergencies:write";
 

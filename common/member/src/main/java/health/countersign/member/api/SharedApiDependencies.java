@@ -6,6 +6,7 @@ import health.countersign.member.identity.LocalMember;
 import health.countersign.member.runtime.ChangeUpdateNotifier;
 import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.member.view.ProposalStatusRenderer;
+import health.countersign.platform.auth.PrivacyMode;
 import java.time.InstantSource;
 
 /** The dependencies that the REST API and the FHIR API of an organization share. */
@@ -17,4 +18,5 @@ public record SharedApiDependencies(
         InstantSource clock,
         ProposalStatusRenderer reports,
         AttachmentFileService files,
-        AccessAuditor auditor) {}
+        AccessAuditor auditor,
+        PrivacyMode privacy) {}

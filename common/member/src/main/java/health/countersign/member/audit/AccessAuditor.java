@@ -5,6 +5,7 @@ import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.http.ProblemException;
 import health.countersign.platform.http.TransientFailure;
+import health.countersign.store.audit.AuditActor;
 import health.countersign.store.audit.AuditLogTable;
 import health.countersign.store.audit.AuditLogTable.AccessEvent;
 import io.vertx.core.Future;
@@ -18,8 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes the access audit log, which records who read which data of which patient. Request handlers wait until the
- * audit entry is written before they return any data. The only exception is an emergency read while the database is
+ * Writes the access audit log, which records who read or wrote which data of which patient. Request handlers wait until
+ * the audit entry is written before they return any data. The only exception is an emergency read while the database is
  * full or busy. Such a read is recorded in the application log immediately, and in the audit log as soon as possible.
  * Use this class from only one event loop.
  */
@@ -66,12 +67,28 @@ public final class AccessAuditor {
         String truncated = what.length() > MAX_WHAT_LENGTH ? what.substring(0, MAX_WHAT_LENGTH) : what;
         List<AccessEvent> events = (cards.isEmpty() ? List.of(AuditLogTable.NO_PATIENT) : cards)
                 .stream()
-                        .map(card ->
-                                new AccessEvent(now, caller.organization(), caller.subject(), card, truncated, reason))
+                        .map(card -> entry(now, caller, card, truncated, reason))
                         .toList();
         return reason.filter(AccessAuditor::isEmergency).isPresent() && pending < MAX_PENDING
                 ? recordEmergency(events)
                 : write(events);
+    }
+
+    /** Returns the auditor for the writes of one request. */
+    public WriteAuditor forWrites(Caller caller, Optional<String> purpose) {
+        return new WriteAuditor(caller, purpose, Optional.empty(), clock);
+    }
+
+    static AccessEvent entry(long at, Caller caller, CardId card, String what, Optional<String> reason) {
+        return new AccessEvent(
+                at, caller.organization(), caller.subject(), card, what, reason, Optional.of(actor(caller)));
+    }
+
+    private static AuditActor actor(Caller caller) {
+        if (caller.isGuardian()) {
+            return AuditActor.GUARDIAN;
+        }
+        return caller.isPatient() ? AuditActor.PATIENT : AuditActor.STAFF;
     }
 
     /**

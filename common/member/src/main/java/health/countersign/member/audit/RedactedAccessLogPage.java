@@ -8,6 +8,8 @@ import health.countersign.domain.ConsortiumDocument;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Role;
 import health.countersign.platform.http.PurposeOfUseParser;
+import health.countersign.store.audit.AuditAction;
+import health.countersign.store.audit.AuditActor;
 import health.countersign.store.audit.AuditLogTable;
 import health.countersign.store.engine.SqlSession;
 import java.util.ArrayList;
@@ -16,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * One page of the accesses to a card that one organization's service has recorded in its audit log.
@@ -29,18 +32,31 @@ public record RedactedAccessLogPage(List<RedactedAccessRecord> reads, long earli
      *
      * @param earlier empty for the newest page. For the next older page, pass the {@code earlier} value from the
      *     previous response. That value is the number of older entries that remain.
+     * @param withWrites whether to include submitted changes. Released clients do not ask for them, and
+     *     would show them as reads.
      */
-    public record Page(Optional<Long> earlier, int limit) {}
+    public record Page(Optional<Long> earlier, int limit, boolean withWrites) {
+        public Page(Optional<Long> earlier, int limit) {
+            this(earlier, limit, false);
+        }
+
+        /** Returns the URL query string that requests this page. */
+        public String query() {
+            return "limit=" + limit + earlier.map(count -> "&earlier=" + count).orElse("")
+                    + (withWrites ? "&writes=true" : "");
+        }
+    }
 
     /** Reads a page from this organization's own audit log. */
     public static RedactedAccessLogPage of(SqlSession session, CardId card, Page page) {
         AuditLogTable auditLog = new AuditLogTable(session);
-        long total = auditLog.count(card);
+        long total = auditLog.count(card, page.withWrites());
         long end = Math.min(total, page.earlier().orElse(total));
         long begin = Math.max(0, end - page.limit());
-        List<RedactedAccessRecord> reads = new ArrayList<>(auditLog.page(card, begin, (int) (end - begin)).stream()
-                .map(RedactedAccessRecord::of)
-                .toList());
+        List<RedactedAccessRecord> reads =
+                new ArrayList<>(auditLog.page(card, page.withWrites(), begin, (int) (end - begin)).stream()
+                        .map(event -> RedactedAccessRecord.of(event, page.withWrites()))
+                        .toList());
         Collections.reverse(reads);
         return new RedactedAccessLogPage(reads, begin);
     }
@@ -71,7 +87,13 @@ public record RedactedAccessLogPage(List<RedactedAccessRecord> reads, long earli
                     at,
                     new OrganizationId(organization),
                     Optional.ofNullable(read.get("purpose"))
-                            .map(purpose -> PurposeOfUseParser.code(purpose.toString())));
+                            .map(purpose -> PurposeOfUseParser.code(purpose.toString())),
+                    Stream.of(AuditAction.values())
+                            .filter(action -> action.wire().equals(read.get("action")))
+                            .findFirst(),
+                    Stream.of(AuditActor.values())
+                            .filter(actor -> actor.wire().equals(read.get("actor")))
+                            .findFirst());
         }
         throw new IllegalArgumentException("expected each element of 'reads' to have 'at' and 'organization'");
     }
@@ -89,6 +111,8 @@ public record RedactedAccessLogPage(List<RedactedAccessRecord> reads, long earli
                     .ifPresent(reader -> new TreeSet<>(reader.roles())
                             .stream().map(Role::value).forEach(roles::add));
             read.purpose().ifPresent(purpose -> node.put("purpose", purpose));
+            read.action().ifPresent(action -> node.put("action", action.wire()));
+            read.actor().ifPresent(actor -> node.put("actor", actor.wire()));
         }
         return body.put("earlier", earlier);
     }

@@ -41,9 +41,8 @@ public final class RemoteAuditLogClient {
      * is too old to support the request, or denies it. The failure message gives the reason.
      */
     public Future<RedactedAccessLogPage> fetch(OrganizationId service, CardId card, RedactedAccessLogPage.Page page) {
-        String earlier = page.earlier().map(count -> "&earlier=" + count).orElse("");
-        String path =
-                "/v1/cards/%s/reads/%s?limit=%d%s".formatted(card.value(), service.value(), page.limit(), earlier);
+
+        String path = "/v1/cards/%s/reads/%s?%s".formatted(card.value(), service.value(), page.query());
         return client.filter(outboundClient -> outboundClient.hasEndpoint(service))
                 .map(outboundClient -> outboundClient
                         .get(service, path, Map.of("x-purpose-of-use", PATIENT_REQUEST))

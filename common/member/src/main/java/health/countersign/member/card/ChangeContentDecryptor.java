@@ -3,6 +3,7 @@ package health.countersign.member.card;
 import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.consortium.keys.SectionKeySet;
 import health.countersign.domain.Bytes;
+import health.countersign.domain.ChangeId;
 import health.countersign.domain.Header;
 import health.countersign.domain.MalformedException;
 import health.countersign.member.identity.LocalMember;
@@ -11,6 +12,7 @@ import health.countersign.store.content.Content;
 import health.countersign.store.content.ContentMerkleTree;
 import health.countersign.store.content.SectionKeyContentCipher;
 import health.countersign.store.engine.SqlSession;
+import health.countersign.store.ledger.RestrictedChangeTable;
 import health.countersign.store.ledger.SectionKeyTable;
 import java.util.List;
 import java.util.Optional;
@@ -25,13 +27,20 @@ public record ChangeContentDecryptor(LocalMember self, SqlSession session) {
                 || self.isErased(session, header)) {
             return new ContentDecryptionResult.Closed();
         }
+        Optional<Bytes> restrictedKey =
+                header.audience().flatMap(audience -> new RestrictedChangeTable(session).key(ChangeId.of(header)));
+        if (restrictedKey.isEmpty() && header.isWithheldFrom(self.id())) {
+            return new ContentDecryptionResult.Closed();
+        }
         Optional<SectionKeySet> keys = new SectionKeyTable(session)
                 .find(header.card(), header.section(), header.content().key())
                 .map(SectionKeyTable.SectionKeyRow::keys);
-        if (keys.isEmpty() || ciphertext.isEmpty()) {
+        if (keys.isEmpty()
+                || ciphertext.isEmpty()
+                || restrictedKey.isPresent() != header.audience().isPresent()) {
             return new ContentDecryptionResult.Waiting();
         }
-        return SectionKeyContentCipher.decrypt(keys.get().section().array(), header, ciphertext.get())
+        return SectionKeyContentCipher.decrypt(keys.get().contentKey(restrictedKey), header, ciphertext.get())
                 .map(plain -> verifyCommitment(plain, header, keys.get()))
                 .orElseGet(() -> new ContentDecryptionResult.Damaged(MandatoryRefusalReason.CONTENT_UNREADABLE));
     }

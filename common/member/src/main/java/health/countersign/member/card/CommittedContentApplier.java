@@ -5,6 +5,7 @@ import health.countersign.domain.Bytes;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Header;
 import health.countersign.domain.Proposal;
+import health.countersign.domain.Section;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.EntryTable;
@@ -34,8 +35,12 @@ public record CommittedContentApplier(LocalMember self, SqlSession session) {
         List<EntryVersion> entries = keys(header)
                 .map(keys -> commit(proposal, loadEntries(proposal), keys))
                 .orElse(List.of());
-        if (entries.isEmpty() && self.reads(header)) {
+        if (entries.isEmpty() && header.audience().isPresent()) {
+            new WithheldChangeApplier(self, session).onWithheld(proposal);
+        } else if (entries.isEmpty() && self.reads(header)) {
             new MissingContentTable(session).add(proposal.id(), header.card(), header.section());
+        } else if (!entries.isEmpty() && header.section() == Section.CONSENT) {
+            new WithheldChangeApplier(self, session).onConsentsChanged(header.card());
         }
     }
 
@@ -50,7 +55,11 @@ public record CommittedContentApplier(LocalMember self, SqlSession session) {
                 && header.erasure().isEmpty()
                 && !self.isErased(session, header)
                 && new EntryTable(session).of(change.id()).isEmpty()) {
-            new MissingContentTable(session).add(change.id(), header.card(), header.section());
+            if (header.audience().isPresent()) {
+                new WithheldChangeApplier(self, session).updateRequest(change);
+            } else {
+                new MissingContentTable(session).add(change.id(), header.card(), header.section());
+            }
         }
     }
 

@@ -3,6 +3,7 @@ package health.countersign.member.card;
 import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
+import health.countersign.domain.Confidentiality;
 import health.countersign.domain.Header;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Proposal;
@@ -37,7 +38,8 @@ import java.util.stream.Stream;
 
 /**
  * Determines who may read a card according to its Consents. A Consent grants access only after it is committed. The
- * access ends as soon as a revocation is proposed, without waiting for the revocation to be committed.
+ * access ends as soon as a revocation is proposed, without waiting for the revocation to be committed. A restriction on
+ * sharing overrides every Consent that permits access.
  */
 public record ConsentAccessEvaluator(LocalMember self, SqlSession session, CardId card) {
 
@@ -63,14 +65,23 @@ public record ConsentAccessEvaluator(LocalMember self, SqlSession session, CardI
      * @param replaced the entries that the new change replaces, as {@code Type/id}
      */
     public Map<OrganizationId, ChangeId> permitted(Instant now, Set<String> replaced) {
+        return permitted(now, replaced, grant -> true);
+    }
+
+    private Map<OrganizationId, ChangeId> permitted(
+            Instant now, Set<String> replaced, Predicate<PermittingConsent> filter) {
         List<EntryVersion> committed = self.epoch().allows(ProtocolFeature.CONSENT)
                 ? committed().stream()
                         .filter(consent -> replaced.contains(consent.name()) || isBacked(consent))
                         .toList()
                 : List.of();
-        return committed.isEmpty()
-                ? Map.of()
-                : permitted(committed, proposed(true).toList(), grant -> grant.isInEffect(now));
+        if (committed.isEmpty()) {
+            return Map.of();
+        }
+        Map<OrganizationId, ChangeId> permitted =
+                permitted(committed, proposed(true).toList(), filter.and(grant -> grant.isInEffect(now)));
+        permitted.keySet().removeIf(CardRestrictions.forAuthor(session, card, now, replaced)::applyTo);
+        return permitted;
     }
 
     /**
@@ -100,6 +111,14 @@ public record ConsentAccessEvaluator(LocalMember self, SqlSession session, CardI
         return new CardTable(session).parties(of).filter(self::isAmong).isPresent();
     }
 
+    /**
+     * Returns the organizations that the patient currently names as readers of restricted entries of the given level.
+     * Each organization is mapped to the change that wrote its Consent.
+     */
+    public Map<OrganizationId, ChangeId> named(Confidentiality level, Instant now) {
+        return permitted(now, Set.of(), grant -> grant.covers(level));
+    }
+
     /** Returns the organizations that are granted read access by the Consents among the given resources. */
     public Set<OrganizationId> grantedBy(List<JsonNode> resources, Instant now) {
         return grantedBy(resources, grant -> grant.isInEffect(now));
@@ -107,24 +126,30 @@ public record ConsentAccessEvaluator(LocalMember self, SqlSession session, CardI
 
     /**
      * Returns whether a change is encrypted for an organization that no longer has the patient's consent to read the
-     * card. The organizations that share the card (its parties) need no consent, so they are not checked. The result is
+     * card. The organizations that share the card (its parties) need consent only for restricted entries. The result is
      * always false for a change to the card's consent section.
      */
     public boolean hasRevokedReader(Header header, Instant now) {
-        return header.section() != Section.CONSENT && !permitted(now).keySet().containsAll(nonPartyReaders(header));
+        return header.section() != Section.CONSENT
+                && !(permitted(now).keySet().containsAll(nonPartyReaders(header))
+                        && header.audience().stream()
+                                .allMatch(audience ->
+                                        named(audience.level(), now).keySet().containsAll(namedReaders(header))));
     }
 
     /**
      * Returns whether the patient has consented to all outside readers of the change. An outside reader is an
      * organization that is not one of the card's parties. Its Consent must be in effect at one or both of the times
-     * {@code appended} and {@code localTime}.
+     * {@code appended} and {@code localTime}. For a restricted change, the patient must also have named every recipient
+     * except the author.
      *
      * @param appended the time at which the change was appended to Kafka
      */
     public boolean permitsReaders(Proposal change, List<JsonNode> resources, Instant appended, Instant localTime) {
         Header header = change.header();
         Set<OrganizationId> nonParties = nonPartyReaders(header);
-        if (nonParties.isEmpty()) {
+        Set<OrganizationId> named = namedReaders(header);
+        if (nonParties.isEmpty() && named.isEmpty()) {
             return true;
         }
         Predicate<PermittingConsent> inEffect = grant -> Stream.of(appended, localTime)
@@ -135,10 +160,28 @@ public record ConsentAccessEvaluator(LocalMember self, SqlSession session, CardI
                 .collect(Collectors.partitioningBy(entry -> needs.contains(entry.change())));
         Map<String, EntryVersion> current = new HashMap<>();
         Stream.concat(committed().stream(), open.get(true).stream()).forEach(entry -> current.put(entry.id(), entry));
+        CardRestrictions restrictions = CardRestrictions.forReviewer(session, card, localTime, header.touches());
+        if (Stream.concat(nonParties.stream(), named.stream()).anyMatch(restrictions::applyTo)) {
+            return false;
+        }
+        header.audience()
+                .ifPresent(audience -> named.removeAll(permitted(
+                                current.values(),
+                                open.get(false),
+                                inEffect.and(grant -> grant.covers(audience.level())))
+                        .keySet()));
         nonParties.removeAll(
                 permitted(current.values(), open.get(false), inEffect).keySet());
         nonParties.removeAll(grantedBy(resources, inEffect));
-        return nonParties.isEmpty();
+        return nonParties.isEmpty() && named.isEmpty();
+    }
+
+    /** Returns the audience of a restricted change without its author. The set is empty for any other change. */
+    private static Set<OrganizationId> namedReaders(Header header) {
+        return header.audience().stream()
+                .flatMap(audience -> audience.members().stream())
+                .filter(member -> !member.equals(header.author()))
+                .collect(Collectors.toCollection(HashSet::new));
     }
 
     /**

@@ -18,7 +18,7 @@ public sealed interface ContentDecryptionResult {
      */
     record Opened(Content content, List<JsonNode> resources, SectionKeySet keys) implements ContentDecryptionResult {}
 
-    /** This organization is not a reader of the section. */
+    /** This organization is not a reader of the section, or is outside a restricted change's audience. */
     record Closed() implements ContentDecryptionResult {}
 
     /** The key or the ciphertext has not arrived yet. */

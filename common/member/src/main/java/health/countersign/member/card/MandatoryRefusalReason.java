@@ -20,6 +20,12 @@ public enum MandatoryRefusalReason {
     FORM_NOT_AGREED("The change uses a protocol feature that the consortium has not enabled."),
     CONSENT_MISSING(
             "An organization that is not a party to the card could read the change, but no Consent permits this."),
+    RESTRICTION_VIOLATED("The change contradicts a restriction that the patient has placed on sharing the card."),
+    RESTRICTIONS_DIFFER("The restrictions in the change's header do not match the Consents that the change writes."),
+    LABEL_DIFFERS(
+            "The confidentiality level in the change's header does not match the security labels of its entries."),
+    RESTRICTED_ENTRY_FOREIGN("The change restricts another organization's entry, or updates another organization's"
+            + " restricted entry."),
     SECTION_ERASED("The card has been erased, or the change was written before its section was erased."),
     MUST_KEEP("The data cannot be erased yet, because the refusing organization must retain it."
             + " The 'pointer' field gives the retention date."),

@@ -38,6 +38,7 @@ public record OwnConsentAccessTracker(LocalMember self, SqlSession session) {
         if (!named && !before.contains(Cause.READER_ONLY)) {
             return;
         }
+
         ConsentAccessEvaluator consents = new ConsentAccessEvaluator(self, session, card);
         if (!consents.permitted(now).containsKey(self.id()) && !(named && consents.isIncomplete())) {
             partial.add(card, Cause.READER_ONLY);

@@ -10,6 +10,7 @@ import health.countersign.store.entry.AttachmentTable;
 import health.countersign.store.ledger.CardTable;
 import health.countersign.store.proposal.ProposalTable;
 import java.time.Instant;
+import java.util.Set;
 
 /** Decides whether another organization may fetch the encrypted file of an attachment. */
 public record PeerAttachmentAccessPolicy(LocalMember self, SqlSession session) {
@@ -17,7 +18,7 @@ public record PeerAttachmentAccessPolicy(LocalMember self, SqlSession session) {
     /**
      * Returns whether the organization may fetch the file. The file must be referenced by a change that the
      * organization may read. The organization must also be a current party of that change's card, or have the patient's
-     * consent.
+     * consent. Finally, the patient must not have excluded the organization.
      */
     public boolean mayFetch(OrganizationId organization, Digest file, Instant now) {
         return new AttachmentTable(session)
@@ -30,12 +31,16 @@ public record PeerAttachmentAccessPolicy(LocalMember self, SqlSession session) {
     private boolean mayRead(OrganizationId organization, Proposal change) {
         Header header = change.header();
         return self.document().reads(organization, header.section())
+                && new RestrictedEntryAccess(self, session).mayRead(change, organization)
                 && (header.readers().contains(organization)
                         || new PeerHistoryAccessPolicy(self, session, header.card())
                                 .grantsAccess(change, organization));
     }
 
     private boolean isCurrentReader(OrganizationId organization, Header header, Instant now) {
+        if (CardRestrictions.forAuthor(session, header.card(), now, Set.of()).applyTo(organization)) {
+            return false;
+        }
         return new CardTable(session)
                         .expectedParties(header.card())
                         .filter(parties -> self.epoch().isParty(parties, organization))

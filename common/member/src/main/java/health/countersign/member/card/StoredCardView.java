@@ -2,6 +2,7 @@ package health.countersign.member.card;
 
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
+import health.countersign.domain.Header;
 import health.countersign.domain.Section;
 import health.countersign.fhir.value.FhirReference;
 import health.countersign.member.identity.LocalMember;
@@ -69,6 +70,12 @@ public final class StoredCardView implements ReviewerCardView {
         return new StoredCardView(self, session, resources, card, Set.of(), true);
     }
 
+    /** Returns the card as an author sees it while it reviews its own change, which depends on the given changes. */
+    public static StoredCardView underOwnReview(
+            LocalMember self, SqlSession session, ParsedEntryCache resources, CardId card, Set<ChangeId> needs) {
+        return new StoredCardView(self, session, resources, card, needs, true);
+    }
+
     @Override
     public boolean canRead(Section section) {
         return self.reads(section);
@@ -92,6 +99,13 @@ public final class StoredCardView implements ReviewerCardView {
         return last(proposed(reference).stream().filter(this::isDependency))
                 .or(() -> current(reference))
                 .map(resources::entry);
+    }
+
+    @Override
+    public boolean isRestricted(ChangeId change) {
+        return RestrictedEntryAccess.findHeader(entries.session(), change)
+                .flatMap(Header::audience)
+                .isPresent();
     }
 
     private Optional<EntryVersion> resolve(FhirReference reference) {

@@ -9,10 +9,13 @@ import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Proposal;
 import health.countersign.fhir.value.FhirReference;
 import health.countersign.fhir.value.FieldPath;
+import health.countersign.member.card.PeerDisclosurePolicy;
 import health.countersign.member.card.PeerHistoryAccessPolicy;
 import health.countersign.member.identity.LocalMember;
+import health.countersign.platform.operations.WallClock;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.CurrentResourceVersion;
+import health.countersign.store.entry.EntryTable;
 import health.countersign.store.entry.FhirIdAndSearchIndex;
 import health.countersign.store.entry.LinkedCardFinder;
 import health.countersign.store.entry.ResourceRepository;
@@ -75,14 +78,21 @@ public record BillableVisitFinder(LocalMember self, SqlSession session) {
                         query.providers().stream().map(this::namesProvider),
                         query.author().stream().map(this::isWrittenBy))
                 .toList();
+        PeerDisclosurePolicy disclosure =
+                new PeerDisclosurePolicy(self, session, WallClock.system().instant());
         List<PastVisit> matches = new LinkedCardFinder(session)
                 .of(card).stream()
                         .filter(joined -> self.shares(session, joined, requester))
+                        .filter(joined -> requester.equals(self.id()) || !disclosure.isRestrictedFor(joined, requester))
                         .flatMap(joined -> new ResourceRepository(session).ofCard(joined, ENCOUNTER).stream())
                         .flatMap(visit -> toPastVisit(visit, query.zone()).stream())
                         .filter(visit -> !visit.first.isAfter(query.to()) && !visit.last.isBefore(query.from()))
                         .filter(visit -> providers.stream().anyMatch(provider -> provider.test(visit)))
                         .filter(visit -> isVisibleTo(visit.resource, requester))
+                        .filter(visit -> new EntryTable(session)
+                                .current(visit.resource.card(), Optional.of(ENCOUNTER), visit.resource.id())
+                                .filter(disclosure::mayDisclose)
+                                .isPresent())
                         .toList();
         matches = prefer(
                 matches, visit -> query.number().filter(visit::hasIdentifier).isPresent());

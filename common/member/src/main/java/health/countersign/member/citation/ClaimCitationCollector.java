@@ -9,6 +9,7 @@ import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Parties;
 import health.countersign.domain.Section;
 import health.countersign.fhir.value.FhirReference;
+import health.countersign.member.card.PeerDisclosurePolicy;
 import health.countersign.member.citation.RemoteCitationClient.CitationResponse;
 import health.countersign.member.citation.RemoteCitationClient.Query;
 import health.countersign.member.identity.LocalMember;
@@ -19,6 +20,7 @@ import health.countersign.member.view.CitedContentCache;
 import health.countersign.platform.auth.PeerServiceCallDependencies;
 import health.countersign.platform.http.Problem;
 import health.countersign.platform.http.ProblemException;
+import health.countersign.platform.operations.WallClock;
 import health.countersign.rules.resource.RequiredCitationFinder;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.EntryTable;
@@ -126,15 +128,17 @@ public final class ClaimCitationCollector {
 
     /**
      * Builds a citation (proof that an entry was committed) for each referenced entry, using the local database.
-     * Uncommitted entries are skipped. The claim's reviewers decide whether to accept a claim that lacks some
-     * citations.
+     * Uncommitted entries and restricted entries are skipped. The claim's reviewers decide whether to accept a claim
+     * that lacks some citations.
      */
     private List<Citation> citeLocally(SqlSession session, CardId card, Set<FhirReference> references) {
         EntryTable entries = new EntryTable(session);
         CitationProofIssuer service = new CitationProofIssuer(self, session, new CitedContentCache());
+        PeerDisclosurePolicy disclosure =
+                new PeerDisclosurePolicy(self, session, WallClock.system().instant());
         return references.stream()
                 .flatMap(reference -> entries.current(card, reference.type(), reference.id()).stream())
-                .filter(entry -> entry.section() == Section.MEDICAL)
+                .filter(entry -> entry.section() == Section.MEDICAL && disclosure.mayDisclose(entry))
                 .map(entry -> service.cite(card, self.id(), entry.change(), entry.position(), FIELDS))
                 .toList();
     }
@@ -145,7 +149,12 @@ public final class ClaimCitationCollector {
      * @param pointer the JSON pointer to the first occurrence of the reference
      * @param visit the Encounter for which the entry is billed
      */
-    private record CareReference(String pointer, Optional<FhirReference> visit) {}
+    private record CareReference(String pointer, Optional<FhirReference> visit) {
+        /** Returns whether the claim only mentions the entry in support, so that reviewers may accept it uncited. */
+        boolean isSupporting() {
+            return pointer.contains("/diagnosis/") || pointer.contains("/supportingInfo/");
+        }
+    }
 
     /**
      * Finds the clinical entries that the submitted claims reference without including a proof. The result maps each
@@ -191,16 +200,33 @@ public final class ClaimCitationCollector {
         RemoteCitationClient client = remote.orElseThrow();
         List<OrganizationId> known =
                 authors.stream().filter(client::hasEndpoint).toList();
-        List<Future<Citation>> citations = new ArrayList<>();
+        List<Future<Optional<Citation>>> citations = new ArrayList<>();
         uncited.forEach((reference, care) -> {
             Query query = new Query(submission.card(), reference, care.visit(), purpose);
             citations.add(ask(known.iterator(), query, Optional.empty())
-                    .compose(response -> response.flatMap(CitationResponse::citation)
-                            .map(Future::succeededFuture)
-                            .orElseGet(() -> Future.failedFuture(
-                                    problem(reference, care.pointer(), response).exception()))));
+                    .map(response -> citation(reference, care, response)));
         });
-        return Future.all(citations).map(all -> submission.withCitations(all.list()));
+        return Future.all(citations)
+                .map(all -> submission.withCitations(citations.stream()
+                        .flatMap(each -> each.result().stream())
+                        .toList()));
+    }
+
+    /**
+     * Returns the citation in a response. Returns empty for a supporting entry of another visit, such as an earlier
+     * diagnosis. The claim is then submitted without that citation, and its reviewers report the gap.
+     *
+     * @throws ProblemException if the claim cannot be submitted without the citation
+     */
+    private static Optional<Citation> citation(
+            FhirReference reference, CareReference care, Optional<CitationResponse> response) {
+        Optional<Citation> citation = response.flatMap(CitationResponse::citation);
+        if (citation.isEmpty()
+                && !(care.isSupporting()
+                        && response.filter(CitationResponse::outsideVisit).isPresent())) {
+            throw problem(reference, care.pointer(), response).exception();
+        }
+        return citation;
     }
 
     /**

@@ -56,9 +56,10 @@ final class RemoteCitationClient {
      * An organization's response: either the requested citation (proof that a clinical entry was committed), or the
      * reason why there is none.
      */
-    record CitationResponse(OrganizationId by, Optional<Citation> citation, String cause, boolean unavailable) {
+    record CitationResponse(
+            OrganizationId by, Optional<Citation> citation, String cause, boolean unavailable, boolean outsideVisit) {
         private static CitationResponse unavailable(OrganizationId by, String cause) {
-            return new CitationResponse(by, Optional.empty(), cause, true);
+            return new CitationResponse(by, Optional.empty(), cause, true, false);
         }
     }
 
@@ -124,7 +125,7 @@ final class RemoteCitationClient {
                 Citation citation = Citation.of(tree);
                 return Submission.shows(citation, query.reference())
                                 || FhirReference.isGlobalId(query.reference().id())
-                        ? new CitationResponse(owner, Optional.of(citation), "", false)
+                        ? new CitationResponse(owner, Optional.of(citation), "", false, false)
                         : CitationResponse.unavailable(
                                 owner,
                                 "the organization's service returned proof of a different entry than the"
@@ -139,7 +140,8 @@ final class RemoteCitationClient {
                             .formatted(reply.status(), CrossOrganizationHttpClient.truncate(detail))
                             .strip()
                             .replaceFirst("\\.$", ""),
-                    reply.status() >= SERVER_ERROR || reply.status() == 401);
+                    reply.status() >= SERVER_ERROR || reply.status() == 401,
+                    tree instanceof Map<?, ?> refusal && BilledVisitCheck.OUTSIDE_VISIT.equals(refusal.get("code")));
         } catch (MalformedJsonException | MalformedException | IllegalArgumentException e) {
             return CitationResponse.unavailable(
                     owner,

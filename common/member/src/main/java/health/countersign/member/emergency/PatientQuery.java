@@ -4,14 +4,15 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.CardId;
+import health.countersign.domain.OrganizationId;
 import health.countersign.fhir.identity.MatchGrade;
 import health.countersign.fhir.identity.MatchScoreFactor;
 import health.countersign.fhir.identity.NormalizedPatientProfile;
 import health.countersign.fhir.identity.PatientSimilarity;
+import health.countersign.member.card.PeerDisclosurePolicy;
 import health.countersign.platform.http.ProblemException;
 import health.countersign.platform.http.Problems;
 import health.countersign.rules.resource.FhirJsonCodec;
-import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.PersonMatchFinder;
 import health.countersign.store.entry.PersonMatchFinder.Person;
 import java.util.List;
@@ -26,7 +27,6 @@ import java.util.stream.Stream;
  */
 public record PatientQuery(JsonNode patient, String reason) {
     private static final int MAX_BODY_BYTES = 16_384;
-    private static final int MAX_REASON_LENGTH = 190;
     private static final Set<String> FIELDS = Set.of("patient", "reason");
 
     /**
@@ -46,10 +46,9 @@ public record PatientQuery(JsonNode patient, String reason) {
                 .orElseThrow(() -> Problems.malformed(
                         "The body must be a JSON object with two fields: 'patient', a FHIR Patient, and 'reason'."));
         String reason = request.path("reason").asText().strip();
-        if (reason.isEmpty()
-                || reason.length() > MAX_REASON_LENGTH
-                || reason.chars().anyMatch(Character::isISOControl)) {
-            throw Problems.malformed("'reason' must be one line of 1 to %d characters.".formatted(MAX_REASON_LENGTH));
+        if (!EmergencyReason.isOneLine(reason)) {
+            throw Problems.malformed(
+                    "'reason' must be one line of 1 to %d characters.".formatted(EmergencyReason.MAX_LENGTH));
         }
         ObjectNode patient = ((ObjectNode) request.path("patient")).retain(NormalizedPatientProfile.ELEMENTS);
         if (!NormalizedPatientProfile.of(patient).hasFullNameAndBirthDate()) {
@@ -69,11 +68,17 @@ public record PatientQuery(JsonNode patient, String reason) {
                 JsonNodeFactory.instance.objectNode().put("reason", reason).set("patient", patient));
     }
 
-    /** Searches this organization's read model. */
-    public PatientQueryResult run(SqlSession session) {
-        return PatientQueryResult.combine(new PersonMatchFinder(session)
+    /**
+     * Searches this organization's read model. A person is treated as unknown if a restriction on one of the person's
+     * cards applies to the requester, or if this organization's copy of the matching card is locked.
+     */
+    public PatientQueryResult run(PeerDisclosurePolicy policy, OrganizationId requester) {
+        return PatientQueryResult.combine(new PersonMatchFinder(policy.session())
                 .find(NormalizedPatientProfile.of(patient)).stream()
                         .filter(person -> isClose(person.match()))
+                        .filter(person -> !policy.isLocked(person.patient().card()))
+                        .filter(person ->
+                                cards(person).stream().noneMatch(card -> policy.isRestrictedFor(card, requester)))
                         .map(person -> PatientQueryResult.match(cards(person)))
                         .toList());
     }

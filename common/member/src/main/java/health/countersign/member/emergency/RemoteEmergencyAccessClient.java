@@ -3,11 +3,13 @@ package health.countersign.member.emergency;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.OrganizationId;
+import health.countersign.member.card.PeerDisclosurePolicy;
 import health.countersign.platform.auth.CrossOrganizationHttpClient;
 import health.countersign.platform.auth.PeerServiceCallDependencies;
 import health.countersign.platform.http.ProblemException;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
 import java.util.List;
@@ -32,7 +34,10 @@ public final class RemoteEmergencyAccessClient {
         this.client = outbound.map(context -> new CrossOrganizationHttpClient(vertx, context, scope, MAX_BYTES));
     }
 
-    /** Asks the parties in turn until one grants access, and returns that party's response. */
+    /**
+     * Asks the parties in turn until one grants access, and returns that party's response. The future fails with 403 as
+     * soon as a party reports that the patient has restricted sharing.
+     */
     public Future<JsonObject> ask(List<OrganizationId> parties, CardId card, String reason) {
         if (parties.isEmpty()) {
             return Future.failedFuture(new ProblemException(
@@ -43,6 +48,9 @@ public final class RemoteEmergencyAccessClient {
                     .asRetryable());
         }
         return ask(parties.get(0), card, reason).recover(failure -> {
+            if (failure instanceof ProblemException e && e.problem().code().equals(PeerDisclosurePolicy.RESTRICTED)) {
+                return Future.failedFuture(failure);
+            }
             LOG.atWarn()
                     .addKeyValue("organization", parties.get(0))
                     .addKeyValue("cause", failure.getMessage())
@@ -58,10 +66,18 @@ public final class RemoteEmergencyAccessClient {
                         "/v1/cards/%s/emergency".formatted(card),
                         JsonObject.of("reason", reason).toBuffer()))
                 .orElseGet(() -> Future.failedFuture("the party's service is not listed in 'auth.outbound.services'"))
-                .compose(reply -> reply.status() == 202
-                        ? Future.succeededFuture(reply.body().toJsonObject())
-                        : Future.failedFuture("the party's service returned HTTP status " + reply.status()))
+                .compose(reply -> read(reply.status(), reply.body()))
                 .map(response -> EmergencyAccessGrant.response(
                         card, new ChangeId(response.getString("change")), Instant.parse(response.getString("until"))));
+    }
+
+    private static Future<JsonObject> read(int status, Buffer body) {
+        if (status == 403
+                && PeerDisclosurePolicy.RESTRICTED.equals(body.toJsonObject().getString("code"))) {
+            return Future.failedFuture(PeerDisclosurePolicy.restricted());
+        }
+        return status == 202
+                ? Future.succeededFuture(body.toJsonObject())
+                : Future.failedFuture("the party's service returned HTTP status " + status);
     }
 }

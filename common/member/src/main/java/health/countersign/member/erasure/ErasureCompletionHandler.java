@@ -12,6 +12,7 @@ import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.platform.log.EventLog;
 import health.countersign.platform.log.Topic;
 import health.countersign.store.ErasureTable;
+import health.countersign.store.erased.ErasedCopyTable;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.List;
@@ -25,6 +26,9 @@ import java.util.Optional;
 public final class ErasureCompletionHandler {
 
     private static final int POLLS_PER_RESEND = 20;
+
+    private record UnscrubbedErasures(
+            List<ErasureTable.PendingReceipt> agreed, List<ErasedCopyTable.ErasedCopy> ownCopies) {}
 
     private final LocalMember self;
     private final StoreExecutor store;
@@ -83,15 +87,18 @@ public final class ErasureCompletionHandler {
      * erasures to process.
      */
     private Future<Boolean> scrub() {
-        return store.readCommitted(session -> new ErasureTable(session).unscrubbed())
-                .compose(pending -> pending.isEmpty()
-                        ? Future.succeededFuture(false)
-                        : files.sweep()
-                                .compose(v -> store.scrub())
-                                .compose(v -> store.write(session -> {
-                                    pending.forEach(new ErasureTable(session)::markScrubbed);
-                                    return true;
-                                })));
+        return store.readCommitted(session -> new UnscrubbedErasures(
+                        new ErasureTable(session).unscrubbed(), new ErasedCopyTable(session).unscrubbed()))
+                .compose(pending ->
+                        pending.agreed().isEmpty() && pending.ownCopies().isEmpty()
+                                ? Future.succeededFuture(false)
+                                : files.sweep()
+                                        .compose(v -> store.scrub())
+                                        .compose(v -> store.write(session -> {
+                                            pending.agreed().forEach(new ErasureTable(session)::markScrubbed);
+                                            pending.ownCopies().forEach(new ErasedCopyTable(session)::markScrubbed);
+                                            return true;
+                                        })));
     }
 
     private Future<?> confirm(boolean everything) {

@@ -25,6 +25,7 @@ import health.countersign.ledger.EpochTransactionRules;
 import health.countersign.ledger.LedgerVerifier;
 import health.countersign.store.ErasureTable;
 import health.countersign.store.engine.SqlSession;
+import health.countersign.store.erased.ErasedCopyTable;
 import health.countersign.store.ledger.CardTable;
 import health.countersign.store.ledger.EpochTable;
 import health.countersign.store.ledger.PartialCardTable;
@@ -180,9 +181,7 @@ public final class LocalMember {
 
     /** Returns whether a change is encrypted for this organization. */
     public boolean reads(Header header) {
-        return isAddressed(header)
-                && reads(header.section())
-                && header.erasure().isEmpty();
+        return receivesSectionKeys(header) && !header.isWithheldFrom(id);
     }
 
     /**
@@ -193,6 +192,13 @@ public final class LocalMember {
         return reads(header) && !isErased(session, header);
     }
 
+    /** Returns whether this organization is among those that hold the section keys with which a change is encrypted. */
+    public boolean receivesSectionKeys(Header header) {
+        return isAddressed(header)
+                && reads(header.section())
+                && header.erasure().isEmpty();
+    }
+
     /**
      * Returns whether a change's content falls under an erasure of patient data. The check works even if this
      * organization has not stored that content yet.
@@ -200,7 +206,7 @@ public final class LocalMember {
     public boolean isErased(SqlSession session, Header header) {
         return epoch().allows(ProtocolFeature.ERASURE)
                 && header.erasure().isEmpty()
-                && new ErasureTable(session).cover(header);
+                && (new ErasureTable(session).cover(header) || new ErasedCopyTable(session).covers(header));
     }
 
     /** Returns whether a change names this organization as a party, or as a reader that has the patient's consent. */

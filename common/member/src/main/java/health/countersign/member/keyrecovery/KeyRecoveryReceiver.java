@@ -6,9 +6,12 @@ import health.countersign.domain.Bytes;
 import health.countersign.domain.Event;
 import health.countersign.domain.Event.ContentGiven;
 import health.countersign.domain.Event.KeysGiven;
+import health.countersign.domain.Event.RestrictedKeyGiven;
 import health.countersign.domain.Header;
+import health.countersign.domain.KeyId;
 import health.countersign.domain.MalformedException;
 import health.countersign.domain.Proposal;
+import health.countersign.domain.RestrictedAudience;
 import health.countersign.domain.ReviewResponse;
 import health.countersign.domain.Touch;
 import health.countersign.domain.TouchKey;
@@ -23,6 +26,7 @@ import health.countersign.store.content.SectionKeyContentCipher;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.ledger.CommittedChangeTable;
 import health.countersign.store.ledger.MissingContentTable;
+import health.countersign.store.ledger.RestrictedChangeTable;
 import health.countersign.store.ledger.SectionKeyTable;
 import health.countersign.store.proposal.ContentState;
 import health.countersign.store.proposal.ProposalState;
@@ -59,7 +63,10 @@ record KeyRecoveryReceiver(LocalMember self, SqlSession session) {
         return events.stream()
                 .anyMatch(event -> event instanceof ContentGiven received
                         ? findAwaitingChange(received).isPresent()
-                        : event instanceof KeysGiven keys && findKeyChange(keys).isPresent());
+                        : (event instanceof KeysGiven keys
+                                        && findKeyChange(keys).isPresent())
+                                || (event instanceof RestrictedKeyGiven key
+                                        && findRestrictedChange(key).isPresent()));
     }
 
     /**
@@ -91,7 +98,9 @@ record KeyRecoveryReceiver(LocalMember self, SqlSession session) {
     ImportResult importData(DecodedKafkaRecord record, Reviewer reviewer) {
         ImportResult importResult = new ImportResult(new HashSet<>(), new ArrayList<>());
         for (Event event : record.events()) {
-            if (event instanceof ContentGiven received) {
+            if (event instanceof RestrictedKeyGiven received) {
+                findRestrictedChange(received).ifPresent(change -> importRestrictedKey(received.key(), change));
+            } else if (event instanceof ContentGiven received) {
                 findAwaitingChange(received).ifPresent(proposal -> {
                     store(proposal, received.ciphertext(), record.appendTime());
                     Header header = proposal.header();
@@ -106,6 +115,29 @@ record KeyRecoveryReceiver(LocalMember self, SqlSession session) {
         }
 
         return importResult;
+    }
+
+    /** Returns the restricted change that a received key belongs to, if this organization is waiting for that key. */
+    private Optional<Proposal> findRestrictedChange(RestrictedKeyGiven received) {
+        return new CommittedChangeTable(session)
+                .find(received.change())
+                .map(change -> change.evidence().proposal())
+                .filter(change -> received.key().reader().equals(self.id())
+                        && change.header()
+                                .audience()
+                                .map(RestrictedAudience::key)
+                                .equals(Optional.of(received.key().key()))
+                        && new MissingContentTable(session).contains(change.id())
+                        && new RestrictedChangeTable(session).key(change.id()).isEmpty());
+    }
+
+    private void importRestrictedKey(Wrap wrap, Proposal change) {
+        unwrap(wrap, Wrap.Purpose.RESTRICTED, change.header())
+                .filter(key -> KeyId.of(key).equals(wrap.key()))
+                .ifPresent(key -> {
+                    new RestrictedChangeTable(session).addKey(change.id(), Bytes.of(key));
+                    new CommittedContentApplier(self, session).materialize(change);
+                });
     }
 
     /**
@@ -164,6 +196,9 @@ record KeyRecoveryReceiver(LocalMember self, SqlSession session) {
                         requestKey.section(),
                         new SectionKeyTable.SectionKeyRow(keyChange.id(), keys.get()));
         importResult.sections().add(requestKey);
+        if (keyChange.header().audience().isPresent()) {
+            new CommittedContentApplier(self, session).materialize(keyChange);
+        }
         new ProposalTable(session)
                 .awaitingKeys(requestKey.card(), requestKey.section())
                 .forEach(waiting -> read(waiting, reviewer).ifPresent(importResult.responses()::add));
@@ -208,9 +243,13 @@ record KeyRecoveryReceiver(LocalMember self, SqlSession session) {
      *       header.
      * </ul>
      *
-     * <p>Comparing key ids would not be enough, because the ledger records no id for the index key.
+     * <p>Comparing key ids would not be enough, because the ledger records no id for the index key. The exception is
+     * a restricted change, which this organization may be unable to decrypt. Its header has that id.
      */
     private boolean matchesChange(Proposal keyChange, SectionKeySet keys) {
+        if (keyChange.header().audience().isPresent()) {
+            return keyChange.header().audience().get().index().equals(keys.indexKeyId());
+        }
         Set<TouchKey> touched =
                 keyChange.header().touches().stream().map(Touch::key).collect(Collectors.toSet());
         return new ProposalTable(session)

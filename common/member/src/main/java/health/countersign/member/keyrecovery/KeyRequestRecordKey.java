@@ -1,6 +1,7 @@
 package health.countersign.member.keyrecovery;
 
 import health.countersign.domain.CardId;
+import health.countersign.domain.ChangeId;
 import health.countersign.domain.Event.KeysGiven;
 import health.countersign.domain.KeyRequest;
 import health.countersign.domain.OrganizationId;
@@ -46,5 +47,10 @@ record KeyRequestRecordKey(CardId card, Section section, OrganizationId reader) 
      */
     String contentsKey() {
         return key() + "/contents";
+    }
+
+    /** Returns the Kafka record key for a response that carries the key and the content of one restricted change. */
+    String restrictedKey(ChangeId change) {
+        return key() + "/" + change.hex();
     }
 }

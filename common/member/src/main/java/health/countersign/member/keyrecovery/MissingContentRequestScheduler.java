@@ -11,12 +11,14 @@ import health.countersign.member.identity.LocalMember;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.ledger.MissingContentTable;
 import health.countersign.store.ledger.MissingContentTable.MissingContent;
+import health.countersign.store.ledger.RestrictedChangeTable;
 import health.countersign.store.proposal.ContentState;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 
@@ -77,7 +79,7 @@ final class MissingContentRequestScheduler {
                 ? Optional.empty()
                 : Optional.of(candidates.get(PAGE_SIZE - 1).change());
         return sections.values().stream()
-                .map(ofSection -> request(ofSection, epoch, own.get()))
+                .map(ofSection -> request(session, ofSection, epoch, own.get()))
                 .flatMap(Optional::stream)
                 .toList();
     }
@@ -90,7 +92,8 @@ final class MissingContentRequestScheduler {
         retries.keySet().removeAll(sections);
     }
 
-    private Optional<KeyRequest> request(List<MissingContent> ofSection, Epoch epoch, OnlinePrivateKeys own) {
+    private Optional<KeyRequest> request(
+            SqlSession session, List<MissingContent> ofSection, Epoch epoch, OnlinePrivateKeys own) {
         KeyRequestRecordKey requestKey = keyOf(ofSection.get(0));
         RetryState before = retries.getOrDefault(requestKey, new RetryState(0, poll));
         if (poll < before.nextPoll()) {
@@ -98,8 +101,11 @@ final class MissingContentRequestScheduler {
         }
         long backoff = RETRY_POLLS.delay(before.attempts());
         retries.put(requestKey, new RetryState(before.attempts() + 1, poll + backoff));
+        // The key of a restricted change is sent only with its content, so request that content even if it is stored.
+        Set<ChangeId> restricted = new RestrictedChangeTable(session).of(requestKey.card());
         List<ChangeId> contents = ofSection.stream()
-                .filter(missing -> missing.reason() == ContentState.UNAVAILABLE)
+                .filter(missing ->
+                        missing.reason() == ContentState.UNAVAILABLE || restricted.contains(missing.change()))
                 .map(MissingContent::change)
                 .sorted()
                 .limit(KeyRequest.MAX_CONTENTS)

@@ -16,6 +16,7 @@ import health.countersign.platform.log.EventLog;
 import health.countersign.platform.log.PoisonException;
 import health.countersign.platform.log.RecordBatch;
 import health.countersign.platform.log.Topic;
+import health.countersign.store.engine.SqlSession;
 import io.vertx.core.Future;
 import java.util.HashMap;
 import java.util.List;
@@ -156,8 +157,12 @@ public final class MissingDataRecoveryService {
             if (event instanceof KeysAsked asked) {
                 return memberContext
                         .store()
-                        .read(session -> new MissingKeyAndContentProvider(self, session).responderRank(asked.request()))
-                        .onSuccess(turn -> turn.ifPresent(rank -> scheduleResponse(asked.request(), rank)))
+                        .read(session -> provider(session).responderRank(asked.request()))
+                        .onSuccess(turn -> turn.ifPresent(rank -> {
+                            scheduleResponse(asked.request(), rank);
+                            sendRestrictedChanges(asked.request())
+                                    .onFailure(MissingDataRecoveryService::logFailedResponse);
+                        }))
                         .mapEmpty();
             } else if (event instanceof Event.ErasureConfirmed confirmed) {
                 return receipts.apply(confirmed.receipt());
@@ -202,12 +207,34 @@ public final class MissingDataRecoveryService {
         long delay = FIRST_TURN_MILLIS + rank * TURN_MILLIS;
         responseTimers.put(requestKey, memberContext.vertx().setTimer(delay, fired -> {
             responseTimers.remove(requestKey);
-            respond(request)
-                    .onFailure(failure -> LOG.atInfo()
-                            .addKeyValue("failure", failure.getClass().getSimpleName())
-                            .log("failed to send encryption keys to an organization that requested"
-                                    + " them; it will request them again"));
+            respond(request).onFailure(MissingDataRecoveryService::logFailedResponse);
         }));
+    }
+
+    private MissingKeyAndContentProvider provider(SqlSession session) {
+        return new MissingKeyAndContentProvider(
+                self, session, memberContext.clock().instant());
+    }
+
+    private static void logFailedResponse(Throwable failure) {
+        LOG.atInfo()
+                .addKeyValue("failure", failure.getClass().getSimpleName())
+                .log("failed to send encryption keys to an organization that requested them;"
+                        + " it will request them again");
+    }
+
+    private Future<?> sendRestrictedChanges(KeyRequest request) {
+        KeyRequestRecordKey requestKey = KeyRequestRecordKey.of(request);
+        return memberContext
+                .store()
+                .read(session -> provider(session).restrictedChanges(request))
+                .compose(records -> Future.all(records.entrySet().stream()
+                        .map(record -> log.append(
+                                Topic.KEYS,
+                                self.lane(request.card()),
+                                requestKey.restrictedKey(record.getKey()),
+                                record.getValue()))
+                        .toList()));
     }
 
     private void cancelResponse(KeyRequestRecordKey requestKey) {
@@ -222,7 +249,7 @@ public final class MissingDataRecoveryService {
         int lane = self.lane(requestKey.card());
         return memberContext
                 .store()
-                .read(session -> new MissingKeyAndContentProvider(self, session).respond(request))
+                .read(session -> provider(session).respond(request))
                 .compose(payload -> {
                     if (payload.isEmpty()) {
                         return Future.succeededFuture();

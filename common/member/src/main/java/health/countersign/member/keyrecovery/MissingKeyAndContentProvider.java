@@ -9,28 +9,40 @@ import health.countersign.domain.Epoch;
 import health.countersign.domain.Event;
 import health.countersign.domain.Event.ContentGiven;
 import health.countersign.domain.Event.KeysGiven;
+import health.countersign.domain.Event.RestrictedKeyGiven;
 import health.countersign.domain.KeyRequest;
 import health.countersign.domain.Organization;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Proposal;
 import health.countersign.domain.Section;
+import health.countersign.domain.Wrap;
 import health.countersign.domain.Wrap.Purpose;
 import health.countersign.member.card.ConsentAccessEvaluator;
 import health.countersign.member.card.PeerHistoryAccessPolicy;
+import health.countersign.member.card.RestrictedEntryAccess;
 import health.countersign.member.identity.LocalMember;
-import health.countersign.platform.operations.WallClock;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.ledger.CardTable;
+import health.countersign.store.ledger.CommittedChangeTable;
+import health.countersign.store.ledger.RestrictedChangeTable;
 import health.countersign.store.ledger.SectionKeyTable;
 import health.countersign.store.proposal.ProposalTable;
 import health.countersign.store.proposal.StoredProposal;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 
-/** Provides section keys and change contents to organizations that may read them but are missing them. */
-record MissingKeyAndContentProvider(LocalMember self, SqlSession session) {
+/**
+ * Provides keys and contents to readers that are missing them.
+ *
+ * @param now the time at which the validity of consents is evaluated
+ */
+record MissingKeyAndContentProvider(LocalMember self, SqlSession session, Instant now) {
     private static final int MAX_BYTES = 4 * 1024 * 1024;
 
     /**
@@ -79,7 +91,7 @@ record MissingKeyAndContentProvider(LocalMember self, SqlSession session) {
     private boolean hasConsent(KeyRequest request) {
         return self.document().reads(request.reader(), request.section())
                 && new ConsentAccessEvaluator(self, session, request.card())
-                        .permitted(WallClock.system().instant())
+                        .permitted(now)
                         .containsKey(request.reader());
     }
 
@@ -114,21 +126,63 @@ record MissingKeyAndContentProvider(LocalMember self, SqlSession session) {
                 .map(row -> new KeysGiven(
                         wrapper.wrap(card, section, row.keys(), Purpose.INDEX, reader),
                         wrapper.wrap(card, section, row.keys(), Purpose.SECTION, reader)))
-                .flatMap(keys -> content(keyChange.id()).map(first -> List.of(keys, first)));
+                .flatMap(keys -> keyChange.header().audience().isPresent()
+                        ? Optional.of(List.<Event>of(keys))
+                        : content(keyChange.id()).map(first -> List.of(keys, first)));
     }
 
     /**
-     * Returns as many of the requested change contents as fit within a size limit. If some are left out, the requester
-     * asks for them again.
+     * Returns one Kafka record for each requested restricted change that this organization holds and that the requester
+     * may read, up to a memory limit. Each record has the change's key, followed by its content. The organization whose
+     * turn it is may lack these keys, so every holder responds.
+     */
+    Map<ChangeId, List<Event>> restrictedChanges(KeyRequest request) {
+        Epoch epoch = self.epoch();
+        Optional<OnlinePrivateKeys> own = self.keys(epoch);
+        Map<ChangeId, List<Event>> records = new LinkedHashMap<>();
+        if (own.isEmpty() || responderRank(request).isEmpty()) {
+            return records;
+        }
+        KeyWrapper wrapper =
+                new KeyWrapper(epoch.document().version(), self.id(), own.get().approval());
+        Organization reader = epoch.document().organization(request.reader()).orElseThrow();
+        Set<ChangeId> restricted = new RestrictedChangeTable(session).of(request.card());
+        int bytes = 0;
+        for (ChangeId change : request.contents()) {
+            Optional<Bytes> key =
+                    restricted.contains(change) && bytes <= MAX_BYTES ? keyFor(change, reader.id()) : Optional.empty();
+            Optional<ContentGiven> content = key.flatMap(held -> content(change));
+            if (content.isPresent()) {
+                Wrap wrap =
+                        wrapper.wrap(request.card(), Section.MEDICAL, key.orElseThrow(), Purpose.RESTRICTED, reader);
+                records.put(change, List.of(new RestrictedKeyGiven(change, wrap), content.get()));
+                bytes += content.get().ciphertext().length();
+            }
+        }
+        return records;
+    }
+
+    private Optional<Bytes> keyFor(ChangeId change, OrganizationId reader) {
+        return new CommittedChangeTable(session)
+                .find(change)
+                .filter(committed -> new RestrictedEntryAccess(self, session)
+                        .mayRead(committed.evidence().proposal(), reader))
+                .flatMap(committed -> new RestrictedChangeTable(session).key(change));
+    }
+
+    /**
+     * Returns the requested contents that are not restricted, up to a memory limit. A reader that needs more asks
+     * again.
      */
     private List<Event> contents(KeyRequest request) {
         List<Event> contents = new ArrayList<>();
+        Set<ChangeId> restricted = new RestrictedChangeTable(session).of(request.card());
         int bytes = 0;
         for (ChangeId change : request.contents()) {
             if (bytes > MAX_BYTES) {
                 break;
             }
-            Optional<ContentGiven> content = content(change);
+            Optional<ContentGiven> content = restricted.contains(change) ? Optional.empty() : content(change);
             content.ifPresent(contents::add);
             bytes += content.map(given -> given.ciphertext().length()).orElse(0);
         }

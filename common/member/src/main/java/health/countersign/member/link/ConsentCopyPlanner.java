@@ -8,10 +8,12 @@ import health.countersign.domain.OrganizationId;
 import health.countersign.domain.ProtocolFeature;
 import health.countersign.domain.Section;
 import health.countersign.member.card.ConsentCopyOrigin;
+import health.countersign.member.card.RestrictionCheck;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.submit.Submission;
 import health.countersign.rules.resource.FhirJsonCodec;
 import health.countersign.rules.resource.PermittingConsent;
+import health.countersign.rules.resource.RestrictingConsent;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.EntryTable;
 import health.countersign.store.entry.EntryTable.EntryVersion;
@@ -35,7 +37,7 @@ import java.util.stream.Stream;
 
 /**
  * Plans the changes that make a patient's Consent apply to all of the patient's linked cards. For each Consent that
- * grants read access:
+ * grants read access or restricts sharing:
  *
  * <ul>
  *   <li>The Consent is copied to each linked card.
@@ -100,9 +102,13 @@ public record ConsentCopyPlanner(LocalMember self, SqlSession session) {
         ConsentCopyOrigin origin = new ConsentCopyOrigin(
                 original.card(), original.stored().id(), original.stored().change());
         boolean enforced = PermittingConsent.of(original.tree(), self.epoch().amendment())
-                .filter(enforceableConsent -> enforceableConsent.until().isAfter(now))
+                .map(PermittingConsent::until)
+                .or(() -> RestrictingConsent.of(original.tree(), self.epoch().amendment())
+                        .map(RestrictingConsent::until))
+                .filter(now::isBefore)
                 .isPresent();
-        Optional<ObjectNode> wanted = copy(original, origin, target);
+        Optional<ObjectNode> wanted = copy(original, origin, target)
+                .filter(copy -> !RestrictionCheck.namesAsRestrictedReader(copy, self.id(), self.epoch()));
         Optional<Consent> existing = find(target, origin.idOn(target));
         if (existing.isEmpty()) {
             return wanted.filter(copy -> enforced)

@@ -1,13 +1,18 @@
 package health.countersign.member.reviewer;
 
 import health.countersign.domain.ChangeId;
+import health.countersign.domain.Epoch;
 import health.countersign.domain.Header;
+import health.countersign.domain.ProtocolFeature;
+import health.countersign.domain.RestrictedAudience;
 import health.countersign.domain.ReviewFinding;
+import health.countersign.domain.Section;
 import health.countersign.domain.Touch;
 import health.countersign.domain.TouchKey;
 import health.countersign.member.card.ContentDecryptionResult.Opened;
 import health.countersign.member.card.MandatoryRefusalReason;
 import health.countersign.member.card.ParsedEntryCache;
+import health.countersign.member.card.RestrictionCheck;
 import health.countersign.member.card.StoredCardView;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.rules.CardEntry;
@@ -15,7 +20,9 @@ import health.countersign.rules.ProposedChange;
 import health.countersign.rules.ReviewVerdict;
 import health.countersign.rules.RuleSet;
 import health.countersign.rules.resource.ResourceSectionTable;
+import health.countersign.rules.resource.SecurityLabels;
 import health.countersign.store.engine.SqlSession;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -30,7 +37,7 @@ import java.util.stream.Stream;
  */
 record ContentReview(LocalMember self, RuleSet rules, SqlSession session, ParsedEntryCache resources) {
 
-    ReviewVerdict review(Header header, Opened opened) {
+    ReviewVerdict review(Header header, Opened opened, Instant now) {
         List<ReviewFinding> findings = new ArrayList<>(checkSections(header, opened));
         Optional<Map<String, Optional<ChangeId>>> names = touchedNames(header, opened);
         if (names.isEmpty()) {
@@ -39,6 +46,7 @@ record ContentReview(LocalMember self, RuleSet rules, SqlSession session, Parsed
         CitationVerifier.VerificationResult citations =
                 new CitationVerifier(session).check(header, opened.content().citations());
         findings.addAll(citations.findings());
+        checkRestrictions(header, opened, now).ifPresent(reason -> findings.add(reason.finding()));
         if (!findings.isEmpty()) {
             return new ReviewVerdict(findings, List.of());
         }
@@ -54,6 +62,25 @@ record ContentReview(LocalMember self, RuleSet rules, SqlSession session, Parsed
                 citations.entries());
         return rules.review(
                 change, StoredCardView.underReview(self, session, resources, header.card(), header.dependencies()));
+    }
+
+    /** Checks the content against the restrictions and the confidentiality level in the header, and on the card. */
+    private Optional<MandatoryRefusalReason> checkRestrictions(Header header, Opened opened, Instant now) {
+        Epoch epoch = self.epoch().at(header.consortium()).orElseGet(self::epoch);
+        if (!epoch.allows(ProtocolFeature.RESTRICTIONS)) {
+            return Optional.empty();
+        }
+        if (!RestrictionCheck.statedIn(opened.resources(), opened.keys(), epoch).equals(header.restrictions())) {
+            return Optional.of(MandatoryRefusalReason.RESTRICTIONS_DIFFER);
+        }
+        if (header.section() == Section.MEDICAL
+                && !SecurityLabels.of(opened.resources())
+                        .equals(header.audience().map(RestrictedAudience::level))) {
+            return Optional.of(MandatoryRefusalReason.LABEL_DIFFERS);
+        }
+        return RestrictionCheck.forReviewer(epoch, session, header, now)
+                .ofContent(header, opened.resources(), now)
+                .map(violation -> MandatoryRefusalReason.RESTRICTION_VIOLATED);
     }
 
     private static List<ReviewFinding> checkSections(Header header, Opened opened) {

@@ -15,6 +15,9 @@ import health.countersign.domain.UnsatisfiablePolicyException;
 import health.countersign.ledger.EpochTransactionRules;
 import health.countersign.member.card.CardHandoverApplier;
 import health.countersign.member.card.MandatoryRefusalReason;
+import health.countersign.member.card.RestrictedEntryAccess;
+import health.countersign.member.card.RestrictionCheck;
+import health.countersign.member.card.RestrictionCheck.Violation;
 import health.countersign.store.ErasureTable;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.ledger.CardTable;
@@ -49,6 +52,7 @@ record HeaderReview(EpochTransactionRules context, SqlSession session) {
         checkDeadline(header.deadline(), appended, now).ifPresent(reason -> findings.add(reason.finding()));
         checkCard(header).ifPresent(reason -> findings.add(reason.finding()));
         checkRequirements(header).ifPresent(reason -> findings.add(reason.finding()));
+        checkRestrictions(header, now).ifPresent(reason -> findings.add(reason.finding()));
         header.touches().stream()
                 .map(touch -> checkBase(header.card(), touch))
                 .flatMap(Optional::stream)
@@ -91,6 +95,19 @@ record HeaderReview(EpochTransactionRules context, SqlSession session) {
         return deadline.isBefore(appended) && deadline.isBefore(now)
                 ? Optional.of(MandatoryRefusalReason.DEADLINE_PASSED)
                 : Optional.empty();
+    }
+
+    private Optional<MandatoryRefusalReason> checkRestrictions(Header header, Instant now) {
+        if (context.epoch().allows(ProtocolFeature.RESTRICTIONS)
+                && !RestrictedEntryAccess.touchesOnlyOwnEntries(session, header)) {
+            return Optional.of(MandatoryRefusalReason.RESTRICTED_ENTRY_FOREIGN);
+        }
+        return restrictionViolation(header, now).map(violation -> MandatoryRefusalReason.RESTRICTION_VIOLATED);
+    }
+
+    private Optional<Violation> restrictionViolation(Header header, Instant now) {
+        return RestrictionCheck.forReviewer(context.epoch(), session, header, now)
+                .ofHeader(header);
     }
 
     private Optional<MandatoryRefusalReason> checkCard(Header header) {
@@ -140,12 +157,13 @@ record HeaderReview(EpochTransactionRules context, SqlSession session) {
     }
 
     /**
-     * Returns whether a proposal is outdated because the consortium document or the card's parties changed after the
-     * proposal was signed. Reviewers do not refuse an outdated proposal, because its author is not at fault. Instead,
-     * the validator service rejects the proposal, and the author resubmits it.
+     * Returns whether a proposal is outdated. This happens if the consortium or the card's parties changed after the
+     * proposal was signed, or if an excluded party is about to be removed. The author is not at fault, so reviewers
+     * send no refusal. Instead, the validator service rejects the proposal as outdated, and the author resubmits it.
      */
-    boolean isOvertaken(Header header) {
+    boolean isOvertaken(Header header, Instant now) {
         return context.epoch().invalidates(header)
+                || restrictionViolation(header, now).equals(Optional.of(Violation.HANDOVER_PENDING))
                 || (context.epoch().allows(ProtocolFeature.HANDOVER)
                         && CardHandoverApplier.hasOutdatedParties(session, header)
                         && !followsHandover(header));

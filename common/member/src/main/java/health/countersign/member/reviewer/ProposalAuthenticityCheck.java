@@ -7,6 +7,7 @@ import health.countersign.domain.Handover;
 import health.countersign.domain.Header;
 import health.countersign.domain.Organization;
 import health.countersign.domain.OrganizationId;
+import health.countersign.domain.RestrictedAudience;
 import health.countersign.domain.Wrap;
 import health.countersign.member.identity.LocalMember;
 import java.util.HashSet;
@@ -45,8 +46,11 @@ record ProposalAuthenticityCheck(LocalMember self) {
         }
         Epoch epoch = self.epochs().at(header.consortium().version()).epoch();
         Map<Boolean, List<Wrap>> wraps = submitted.wraps().stream()
+                .filter(wrap -> wrap.purpose() != Wrap.Purpose.RESTRICTED)
                 .collect(Collectors.partitioningBy(wrap -> wrap.section() == header.section()));
-        return sectionWrapsValid(wraps.get(true), header, epoch) && handoverWrapsValid(wraps.get(false), header, epoch)
+        return sectionWrapsValid(wraps.get(true), header, epoch)
+                        && handoverWrapsValid(wraps.get(false), header, epoch)
+                        && restrictedWrapsValid(submitted.wraps(), header, epoch)
                 ? Optional.empty()
                 : Optional.of("wraps-other");
     }
@@ -83,7 +87,7 @@ record ProposalAuthenticityCheck(LocalMember self) {
         }
         Set<WrapSlot> expected = new HashSet<>();
         for (OrganizationId reader : epoch.readers(header.section(), epoch.addressees(header))) {
-            for (Wrap.Purpose purpose : Wrap.Purpose.values()) {
+            for (Wrap.Purpose purpose : Wrap.Purpose.ofSection()) {
                 expected.add(new WrapSlot(reader, purpose));
             }
         }
@@ -93,6 +97,22 @@ record ProposalAuthenticityCheck(LocalMember self) {
                         .allMatch(expected::remove)
                 && indexKeys(wraps) <= 1
                 && wraps.stream().allMatch(wrap -> isValidWrap(wrap, header, epoch));
+    }
+
+    /** Checks that exactly the audience of a restricted change gets the change's own key. */
+    private boolean restrictedWrapsValid(List<Wrap> all, Header header, Epoch epoch) {
+        List<Wrap> wraps = all.stream()
+                .filter(wrap -> wrap.purpose() == Wrap.Purpose.RESTRICTED)
+                .toList();
+        return wraps.stream()
+                        .map(Wrap::reader)
+                        .sorted()
+                        .toList()
+                        .equals(header.audience()
+                                .map(RestrictedAudience::members)
+                                .orElse(List.of()))
+                && wraps.stream()
+                        .allMatch(wrap -> wrap.section() == header.section() && isValidWrap(wrap, header, epoch));
     }
 
     private static long indexKeys(List<Wrap> wraps) {
@@ -107,8 +127,16 @@ record ProposalAuthenticityCheck(LocalMember self) {
         Organization author = epoch.document().organization(header.author()).orElseThrow();
         return wrap.card().equals(header.card())
                 && wrap.consortium().equals(header.consortium())
-                && (wrap.purpose() == Wrap.Purpose.INDEX
-                        || wrap.key().equals(header.content().key()))
+                && hasKeyOfHeader(wrap, header)
                 && PrivateWrappingKey.isSignedBy(wrap, author, self.signatures());
+    }
+
+    private static boolean hasKeyOfHeader(Wrap wrap, Header header) {
+        return switch (wrap.purpose()) {
+            case INDEX ->
+                header.audience().stream().allMatch(audience -> audience.index().equals(wrap.key()));
+            case SECTION -> wrap.key().equals(header.content().key());
+            case RESTRICTED -> header.audience().map(RestrictedAudience::key).equals(Optional.of(wrap.key()));
+        };
     }
 }

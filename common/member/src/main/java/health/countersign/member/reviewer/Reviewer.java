@@ -1,5 +1,6 @@
 package health.countersign.member.reviewer;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.domain.Bytes;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Event;
@@ -25,6 +26,7 @@ import health.countersign.store.engine.SqlSession;
 import health.countersign.store.engine.StoreException;
 import health.countersign.store.entry.AttachmentTable;
 import health.countersign.store.entry.EntryTable;
+import health.countersign.store.erased.ErasedCopyTable;
 import health.countersign.store.ledger.CommittedChangeTable;
 import health.countersign.store.ledger.MissingContentTable;
 import health.countersign.store.proposal.ContentState;
@@ -125,7 +127,7 @@ public final class Reviewer {
                     : signAgain(session, epochContext, header, previous.get());
         }
         HeaderReview review = new HeaderReview(epochContext, session);
-        if (!isReviewer(header) || review.isOvertaken(header)) {
+        if (!isReviewer(header) || review.isOvertaken(header, clock.instant())) {
             return Optional.empty();
         }
         List<ReviewFinding> findings =
@@ -177,9 +179,12 @@ public final class Reviewer {
         Header header = proposal.header();
         boolean erased = self.isErased(session, header);
         boolean reader = !erased && (self.reads(header) || new MissingContentTable(session).contains(proposal.id()));
-        new SectionKeyImporter(self, session).importIndexKeys(submitted);
+        if (!erased) {
+            new SectionKeyImporter(self, session).importIndexKeys(submitted);
+        }
         Optional<Bytes> ciphertext = reader ? Optional.of(submitted.ciphertext()) : Optional.empty();
-        List<ReviewFinding> keys = reader ? new SectionKeyImporter(self, session).importKeys(submitted) : List.of();
+        boolean getsKeys = reader || (!erased && self.receivesSectionKeys(header));
+        List<ReviewFinding> keys = getsKeys ? new SectionKeyImporter(self, session).importKeys(submitted) : List.of();
         ProposalTable proposals = new ProposalTable(session);
         ContentState content = erased ? ContentState.ERASED : reader ? ContentState.WAITING : ContentState.CLOSED;
         if (new CommittedChangeTable(session).isCommitted(proposal.id())) {
@@ -195,7 +200,7 @@ public final class Reviewer {
         HeaderReview review = new HeaderReview(epochContext(session, header), session);
         List<ReviewFinding> findings = review.review(header, appended, clock.instant());
         proposals.add(proposal, ProposalState.PENDING, content, Optional.of(appended), ciphertext);
-        if (hasEnded(proposals, proposal) || review.isOvertaken(header)) {
+        if (hasEnded(proposals, proposal) || review.isOvertaken(header, clock.instant())) {
             return Optional.empty();
         }
         if (!findings.isEmpty()) {
@@ -240,7 +245,7 @@ public final class Reviewer {
             return Optional.empty();
         }
         if (result instanceof ContentDecryptionResult.Closed) {
-            return respond(session, proposal, ReviewScope.HEADER, new ReviewVerdict(List.of(), List.of()));
+            return reviewWithoutContent(session, proposal);
         }
         if (result instanceof ContentDecryptionResult.Damaged damaged) {
             proposals.setContentState(proposal.id(), ContentState.DAMAGED);
@@ -254,6 +259,19 @@ public final class Reviewer {
         }
         proposals.setContentState(proposal.id(), ContentState.OPEN);
         return reviewContent(session, proposal, opened);
+    }
+
+    /**
+     * Responds to a change that this organization cannot read, after its header has passed the review. Nobody may be
+     * able to review the content of a restricted change, so every reviewer checks who receives such a change.
+     */
+    private Optional<ReviewResponse> reviewWithoutContent(SqlSession session, Proposal proposal) {
+        if (proposal.header().audience().isEmpty() || isConsented(session, proposal, List.of())) {
+            return respond(session, proposal, ReviewScope.HEADER, new ReviewVerdict(List.of(), List.of()));
+        }
+        return ReviewReadiness.of(self, session, proposal.header()) == ReviewReadiness.READY
+                ? respond(session, proposal, ReviewScope.HEADER, refusal(MandatoryRefusalReason.CONSENT_MISSING))
+                : Optional.empty();
     }
 
     private Optional<ReviewResponse> reviewContent(
@@ -351,8 +369,9 @@ public final class Reviewer {
             return refusal(MandatoryRefusalReason.FORM_NOT_AGREED);
         }
         try {
-            return isConsented(session, proposal, opened)
-                    ? new ContentReview(self, ruleSet, session, resources).review(proposal.header(), opened)
+            return isConsented(session, proposal, opened.resources())
+                    ? new ContentReview(self, ruleSet, session, resources)
+                            .review(proposal.header(), opened, clock.instant())
                     : refusal(MandatoryRefusalReason.CONSENT_MISSING);
         } catch (RuleFailedException e) {
             return refuseAfterFailure(proposal, e.rule(), e.getCause());
@@ -381,7 +400,7 @@ public final class Reviewer {
         return refusal(MandatoryRefusalReason.REVIEW_FAILED);
     }
 
-    private boolean isConsented(SqlSession session, Proposal proposal, ContentDecryptionResult.Opened opened) {
+    private boolean isConsented(SqlSession session, Proposal proposal, List<JsonNode> written) {
         if (!self.epoch().allows(ProtocolFeature.CONSENT)) {
             return true;
         }
@@ -391,7 +410,7 @@ public final class Reviewer {
                 .flatMap(StoredProposal.Summary::appended)
                 .orElse(now);
         return new ConsentAccessEvaluator(self, session, proposal.header().card())
-                .permitsReaders(proposal, opened.resources(), appended, now);
+                .permitsReaders(proposal, written, appended, now);
     }
 
     private static ReviewVerdict refusal(MandatoryRefusalReason reason) {
@@ -399,13 +418,14 @@ public final class Reviewer {
     }
 
     /**
-     * Signs and stores this organization's approval or refusal. Returns empty if the organization is not a reviewer or
-     * lacks its signing keys. Also returns empty if the response would approve an erasure, because only a user can
-     * approve an erasure.
+     * Signs and stores this organization's approval or refusal. Returns empty if the organization is not a reviewer,
+     * has erased its own copy of the change, or lacks its signing keys. Also returns empty if the response would
+     * approve an erasure, because only a user can approve an erasure.
      */
     private Optional<ReviewResponse> respond(
             SqlSession session, Proposal proposal, ReviewScope basis, ReviewVerdict verdict) {
         if (!isReviewer(proposal.header())
+                || new ErasedCopyTable(session).covers(proposal.header())
                 || (verdict.approves() && proposal.header().erasure().isPresent())) {
             return Optional.empty();
         }

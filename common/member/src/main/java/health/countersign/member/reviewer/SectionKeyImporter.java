@@ -13,30 +13,52 @@ import health.countersign.member.card.MandatoryRefusalReason;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.store.ErasureTable;
 import health.countersign.store.engine.SqlSession;
+import health.countersign.store.ledger.RestrictedChangeTable;
 import health.countersign.store.ledger.SectionKeyTable;
 import health.countersign.store.proposal.ProposalTable;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Imports the keys that a proposal carries for this organization. */
 record SectionKeyImporter(LocalMember self, SqlSession session) {
 
     /**
-     * Stores the keys that a change introduces for its section. If the keys are unusable, returns the reasons to refuse
-     * the change.
+     * Stores the keys that a change introduces: new keys for its section, and its own key if it is restricted. If the
+     * keys are unusable, returns the reasons to refuse the change.
      */
     List<ReviewFinding> importKeys(ProposalSubmitted submitted) {
+        List<ReviewFinding> findings = importSectionKeys(submitted);
+        return findings.isEmpty() ? importRestrictedKey(submitted) : findings;
+    }
+
+    private List<ReviewFinding> importRestrictedKey(ProposalSubmitted submitted) {
+        Header header = submitted.proposal().header();
+        if (header.audience().isEmpty() || header.isWithheldFrom(self.id())) {
+            return List.of();
+        }
+        Optional<Bytes> key = ownWraps(submitted)
+                .filter(wrap -> wrap.purpose() == Wrap.Purpose.RESTRICTED)
+                .findFirst()
+                .flatMap(self::unwrap)
+                .map(Bytes::of);
+        key.ifPresent(secret ->
+                new RestrictedChangeTable(session).addKey(submitted.proposal().id(), secret));
+        return key.isPresent() ? List.of() : List.of(MandatoryRefusalReason.KEY_UNUSABLE.finding());
+    }
+
+    private List<ReviewFinding> importSectionKeys(ProposalSubmitted submitted) {
         Header header = submitted.proposal().header();
         if (!header.createsKeys()) {
             return List.of();
         }
         Map<Wrap.Purpose, byte[]> keys = new EnumMap<>(Wrap.Purpose.class);
         ownWraps(submitted)
-                .filter(wrap -> wrap.section() == header.section())
+                .filter(wrap -> wrap.section() == header.section() && wrap.purpose() != Wrap.Purpose.RESTRICTED)
                 .forEach(wrap -> self.unwrap(wrap).ifPresent(key -> keys.put(wrap.purpose(), key)));
-        if (keys.size() < Wrap.Purpose.values().length) {
+        if (keys.size() < Wrap.Purpose.ofSection().size()) {
             return List.of(MandatoryRefusalReason.KEY_UNUSABLE.finding());
         }
         SectionKeySet received =

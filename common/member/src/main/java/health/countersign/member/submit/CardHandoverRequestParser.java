@@ -42,6 +42,11 @@ public final class CardHandoverRequestParser {
         Handover handover = new Handover(List.copyOf(new TreeSet<>(parties)), fields.bool("history"));
         String reason = fields.has("reason") ? fields.string("reason") : "";
         fields.end();
+        return submission(self, card, reason, handover);
+    }
+
+    /** Returns the submission that carries out a handover. */
+    public static Submission submission(LocalMember self, CardId card, String reason, Handover handover) {
         return Submission.of(card, reason, author(self), DEADLINE, Optional.of(handover));
     }
 

@@ -1,6 +1,7 @@
 package health.countersign.member.submit;
 
 import health.countersign.platform.http.Problem;
+import health.countersign.platform.http.Problems;
 import java.util.Optional;
 
 /** Thrown when a dependency of a change has not appeared in the event log yet. A later retry may succeed. */
@@ -23,6 +24,14 @@ final class DependencyPendingException extends RuntimeException {
         String detail = "There is no card with this id.";
         return new DependencyPendingException(
                 detail, Optional.of(Problem.of(404, "card-unknown", "Card not found", detail)));
+    }
+
+    /** Creates the exception for a card that still has a party that the patient has excluded. */
+    static DependencyPendingException removalOfExcludedParty() {
+        String detail =
+                "An organization that the patient has excluded is being removed from the card. Try again later.";
+        return new DependencyPendingException(
+                detail, Optional.of(Problems.unavailable(detail).problem()));
     }
 
     /**

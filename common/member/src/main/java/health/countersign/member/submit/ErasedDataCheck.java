@@ -8,6 +8,7 @@ import health.countersign.store.ErasureTable;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.EntryTable;
 import health.countersign.store.entry.LinkedCardFinder;
+import health.countersign.store.erased.ErasedCopyTable;
 import health.countersign.store.erased.ErasedDataRegistry;
 import java.util.HashSet;
 import java.util.List;
@@ -54,13 +55,14 @@ public record ErasedDataCheck(SqlSession session) {
     /**
      * Returns whether writing a Patient resource would restore data from a completely erased card. That is the case if
      * the erased card held the same resource, or described the same person. A match on the person alone is ignored if
-     * the person has registered again and the resource is written to the new card.
+     * the person has registered again and the resource is written to the new card. If this organization has erased only
+     * its own copy of a card, that card also counts as erased.
      */
-    private static boolean isErasedPatient(JsonNode patient, Set<CardId> related, ErasedDataRegistry tombstones) {
+    private boolean isErasedPatient(JsonNode patient, Set<CardId> related, ErasedDataRegistry tombstones) {
         return Stream.concat(
                         tombstones.cardsWithPatient(patient).stream(),
                         tombstones.cardsOfPerson(patient).stream().filter(card -> !related.contains(card)))
-                .anyMatch(tombstones::isWholeCard);
+                .anyMatch(card -> tombstones.isWholeCard(card) || new ErasedCopyTable(session).isErased(card));
     }
 
     /** Returns the cards of the same patient from which data has been erased. */

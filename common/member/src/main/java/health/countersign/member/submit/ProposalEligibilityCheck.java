@@ -35,6 +35,7 @@ public record ProposalEligibilityCheck(LocalMember self, Epoch epoch) {
         if (epoch.allows(ProtocolFeature.ERASURE)) {
             requireNotErased(session, submission.card());
         }
+        EmergencyConsentGuard.require(session, submission);
         try {
             epoch.resolve(section, parties, self.id());
         } catch (UnsatisfiablePolicyException e) {
@@ -53,8 +54,8 @@ public record ProposalEligibilityCheck(LocalMember self, Epoch epoch) {
                     "amendment-missing",
                     "Protocol feature not enabled",
                     "This operation requires the protocol feature '" + feature.wire()
-                            + "', which is not enabled yet. To enable it, the consortium's members must sign their"
-                            + " first amendment.");
+                            + "', which is not enabled yet. To enable it, the consortium's members must sign "
+                            + (epoch.amendment().isEmpty() ? "their first amendment." : "another amendment."));
         }
     }
 

@@ -6,6 +6,7 @@ import health.countersign.consortium.keys.SectionKeySet;
 import health.countersign.domain.Bytes;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
+import health.countersign.domain.Confidentiality;
 import health.countersign.domain.ContentReference;
 import health.countersign.domain.Digest;
 import health.countersign.domain.Epoch;
@@ -21,6 +22,7 @@ import health.countersign.domain.Touch;
 import health.countersign.domain.TouchKey;
 import health.countersign.domain.Wrap;
 import health.countersign.member.card.ParsedEntryCache;
+import health.countersign.member.card.RestrictionCheck;
 import health.countersign.member.card.StoredCardView;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.submit.SectionKeyResolver.ResolvedKeys;
@@ -46,6 +48,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -59,7 +62,11 @@ import java.util.stream.Stream;
  *     because a local clock that runs behind could produce a deadline that has already passed.
  */
 public record ProposalSigner(
-        LocalMember self, ParsedEntryCache resources, InstantSource clock, InstantSource logClock) {
+        LocalMember self,
+        ParsedEntryCache resources,
+        SecurityLabelPolicy labels,
+        InstantSource clock,
+        InstantSource logClock) {
     private static final byte[] EMPTY = {};
 
     /**
@@ -118,39 +125,83 @@ public record ProposalSigner(
         Epoch epoch = self.epochContext(session, self.lane(card)).epoch();
         OnlinePrivateKeys own = keys(self, epoch);
         Parties parties = new ProposalEligibilityCheck(self, epoch).require(session, submission);
+        Optional<Confidentiality> level = labels.level(epoch, submission);
         SubmissionDependencyResolver dependencies = dependencies(session, submission);
-        Set<String> facts = Set.copyOf(draft.content().facts());
         Set<ChangeId> requires = dependencies.requires(complete);
-        dependencies.requireBasesTouched(facts);
-        List<OrganizationId> readers = dependencies.readers(epoch, parties, clock.instant(), requires);
+        previous.ifPresent(requires::add);
+        dependencies.requireBasesTouched(Set.copyOf(draft.content().facts()));
+        Instant now = clock.instant();
+        List<OrganizationId> readers = dependencies.readers(epoch, parties, now, requires);
         KeyWrapper wrapper = new KeyWrapper(epoch.document().version(), self.id(), own.approval());
         SectionKeyResolver sections = new SectionKeyResolver(session, epoch, wrapper, card);
         ResolvedKeys resolved = sections.resolve(submission.section(), parties, readers);
-        Optional<ChangeId> opening = opening(session, card);
-        Stream.of(opening, resolved.latest(), previous)
-                .flatMap(Optional::stream)
-                .forEach(requires::add);
-        Header header = new Header(
-                epoch.document().version(),
+        Optional<RestrictedChangeKey> restricted = level.map(of -> RestrictedChangeKey.generate(
+                of,
+                dependencies.audience(epoch, epoch.withReaders(parties, readers), of, now, requires),
                 card,
+                resolved.keys(),
+                wrapper));
+        HeaderExtensions extensions = new HeaderExtensions(
+                submission.handover(),
+                readers,
+                group,
+                Optional.empty(),
+                restricted.map(RestrictedChangeKey::audience),
+                RestrictionCheck.statedIn(submission.resources(), resolved.keys(), epoch));
+        Header header = header(dependencies, draft, parties, resolved, requires, extensions);
+        requireAllowed(session, epoch, header, submission, resolved.keys());
+        List<Wrap> wraps = new ArrayList<>(resolved.wraps());
+        restricted.ifPresent(key -> wraps.addAll(key.wraps()));
+        submission.handover().ifPresent(handover -> wraps.addAll(sections.indexKeys(parties, handover)));
+        byte[] contentKey = resolved.keys().contentKey(restricted.map(RestrictedChangeKey::secret));
+        ProposalSubmitted signed = encryptAndSign(own, header, draft.content(), contentKey, wraps);
+        restricted.ifPresent(key -> key.store(session, signed.proposal().id()));
+        return store(session, signed, draft.content(), resolved.keys());
+    }
+
+    /** Returns the header of a change, without the digest of its ciphertext. */
+    private Header header(
+            SubmissionDependencyResolver dependencies,
+            Draft draft,
+            Parties parties,
+            ResolvedKeys resolved,
+            Set<ChangeId> requires,
+            HeaderExtensions extensions) {
+        Submission submission = draft.submission();
+        Epoch epoch = self.epochContext(dependencies.session(), self.lane(submission.card()))
+                .epoch();
+        Optional<ChangeId> opening = opening(dependencies.session(), submission.card());
+        NavigableSet<ChangeId> required = new TreeSet<>(requires);
+        Stream.of(opening, resolved.latest()).flatMap(Optional::stream).forEach(required::add);
+        return new Header(
+                epoch.document().version(),
+                submission.card(),
                 submission.section(),
                 self.id(),
                 parties,
-                dependencies.touches(resolved.keys(), facts, structural(submission, resolved, opening)),
-                List.copyOf(new TreeSet<>(requires)),
+                dependencies.touches(
+                        resolved.keys(),
+                        Set.copyOf(draft.content().facts()),
+                        structural(submission, resolved, opening)),
+                List.copyOf(required),
                 draft.commitment(),
                 new ContentReference(Digest.of(EMPTY), resolved.keys().sectionKeyId()),
                 policy(epoch, submission),
                 deadline(submission.deadline()),
                 nonce(),
-                new HeaderExtensions(submission.handover(), readers, group, Optional.empty()));
-        List<Wrap> wraps = new ArrayList<>(resolved.wraps());
-        submission.handover().ifPresent(handover -> wraps.addAll(sections.indexKeys(parties, handover)));
-        return store(
-                session,
-                encryptAndSign(own, header, draft.content(), resolved.keys(), wraps),
-                draft.content(),
-                resolved.keys());
+                extensions);
+    }
+
+    private void requireAllowed(
+            SqlSession session, Epoch epoch, Header header, Submission submission, SectionKeySet keys) {
+        new SubmissionRestrictionGuard(epoch, session, clock.instant()).require(header, submission);
+        if (header.audience().isPresent()) {
+            labels.review(
+                    header,
+                    submission,
+                    keys,
+                    StoredCardView.underOwnReview(self, session, resources, header.card(), header.dependencies()));
+        }
     }
 
     private static String policy(Epoch epoch, Submission submission) {
@@ -162,9 +213,10 @@ public record ProposalSigner(
     }
 
     private ProposalSubmitted encryptAndSign(
-            OnlinePrivateKeys own, Header draft, Content content, SectionKeySet keys, List<Wrap> wraps) {
-        Bytes ciphertext = SectionKeyContentCipher.encrypt(keys.section().array(), draft, content.bytes());
-        Header header = draft.withContent(new ContentReference(ciphertext.digest(), keys.sectionKeyId()));
+            OnlinePrivateKeys own, Header draft, Content content, byte[] contentKey, List<Wrap> wraps) {
+        Bytes ciphertext = SectionKeyContentCipher.encrypt(contentKey, draft, content.bytes());
+        Header header = draft.withContent(
+                new ContentReference(ciphertext.digest(), draft.content().key()));
         return new ProposalSubmitted(
                 new Proposal(header, self.sign(own, Proposal.signedBytes(header))), ciphertext, wraps);
     }

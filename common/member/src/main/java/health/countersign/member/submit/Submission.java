@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -77,6 +78,11 @@ public record Submission(
                 Set.of(),
                 deadline,
                 handover);
+    }
+
+    /** Returns the names of the entries, as {@code Type/id}. */
+    Set<String> names() {
+        return entries.stream().map(Content.Entry::name).collect(Collectors.toSet());
     }
 
     /**

@@ -2,8 +2,10 @@ package health.countersign.member.submit;
 
 import health.countersign.consortium.keys.SectionKeySet;
 import health.countersign.domain.ChangeId;
+import health.countersign.domain.Confidentiality;
 import health.countersign.domain.DisclosableField;
 import health.countersign.domain.Epoch;
+import health.countersign.domain.Organization;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Parties;
 import health.countersign.domain.ProtocolFeature;
@@ -19,6 +21,7 @@ import health.countersign.platform.http.Problem;
 import health.countersign.platform.http.ProblemException;
 import health.countersign.rules.CardEntry;
 import health.countersign.rules.resource.ResourceSectionTable;
+import health.countersign.rules.resource.RestrictingConsent;
 import health.countersign.rules.rule.UniquenessKeyBuilder;
 import health.countersign.store.ErasureTable;
 import health.countersign.store.content.Content;
@@ -38,7 +41,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -116,14 +118,35 @@ record SubmissionDependencyResolver(LocalMember self, SqlSession session, Stored
      */
     List<OrganizationId> readers(Epoch epoch, Parties parties, Instant now, Set<ChangeId> requires) {
         ConsentAccessEvaluator consents = new ConsentAccessEvaluator(self, session, submission.card());
-        Map<OrganizationId, ChangeId> permitted = consents.permitted(
-                now, submission.entries().stream().map(Content.Entry::name).collect(Collectors.toSet()));
+        Map<OrganizationId, ChangeId> permitted = consents.permitted(now, submission.names());
         SortedSet<OrganizationId> readers = new TreeSet<>(permitted.keySet());
         readers.addAll(consents.grantedBy(submission.resources(), now));
         readers.removeIf(
                 reader -> epoch.isParty(parties, reader) || !epoch.members().contains(reader));
+        submission.resources().stream()
+                .flatMap(resource -> RestrictingConsent.of(resource, epoch.amendment()).stream())
+                .forEach(restriction -> readers.removeIf(reader -> restriction.appliesTo(reader, now)));
         readers.stream().filter(permitted::containsKey).map(permitted::get).forEach(requires::add);
         return List.copyOf(readers);
+    }
+
+    /**
+     * Returns the audience of a restricted change, in ascending order: this organization, and the recipients of the
+     * change that the patient has named.
+     *
+     * @param requires the change's dependencies; this method adds the change that stored each applicable Consent
+     */
+    List<Organization> audience(
+            Epoch epoch, Parties addressees, Confidentiality level, Instant now, Set<ChangeId> requires) {
+        Map<OrganizationId, ChangeId> named =
+                new ConsentAccessEvaluator(self, session, submission.card()).named(level, now);
+        List<OrganizationId> members = epoch.readers(submission.section(), addressees).stream()
+                .filter(reader -> reader.equals(self.id()) || named.containsKey(reader))
+                .toList();
+        members.stream().filter(named::containsKey).map(named::get).forEach(requires::add);
+        return members.stream()
+                .flatMap(member -> epoch.document().organization(member).stream())
+                .toList();
     }
 
     private void require(FoundReference found, String pointer, Set<ChangeId> needed, boolean complete) {

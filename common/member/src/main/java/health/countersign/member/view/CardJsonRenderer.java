@@ -11,26 +11,30 @@ import health.countersign.domain.Header;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Parties;
 import health.countersign.domain.Section;
+import health.countersign.member.access.AuthoredEntry;
+import health.countersign.member.access.ConsentEffect;
+import health.countersign.member.access.ResourceAccessPolicy;
 import health.countersign.member.card.ConsentAccessEvaluator;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.link.IdentityWarningFinder;
+import health.countersign.platform.auth.Caller;
+import health.countersign.platform.auth.SmartScopeOperation;
 import health.countersign.platform.operations.WallClock;
 import health.countersign.rules.resource.FhirJsonCodec;
 import health.countersign.rules.resource.PermittingConsent;
+import health.countersign.rules.resource.ResourceSectionTable;
 import health.countersign.rules.rule.ClaimReplacementFinder;
-import health.countersign.store.ErasureTable;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.EntryTable;
 import health.countersign.store.entry.EntryTable.EntryVersion;
 import health.countersign.store.entry.LinkedCardFinder;
 import health.countersign.store.entry.PatientIdOrIdentifierKey;
 import health.countersign.store.entry.PatientIndex;
+import health.countersign.store.entry.ResourceRepository;
 import health.countersign.store.ledger.CardTable;
 import health.countersign.store.ledger.CommittedChange;
 import health.countersign.store.ledger.CommittedChangeTable;
 import health.countersign.store.ledger.MissingContentTable;
-import health.countersign.store.ledger.PartialCardTable;
-import health.countersign.store.ledger.PartialCardTable.Cause;
 import health.countersign.store.proposal.ProposalState;
 import health.countersign.store.proposal.ProposalTable;
 import health.countersign.store.proposal.StoredProposal;
@@ -41,11 +45,13 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /**
- * Renders a card and its history as JSON, limited to the data that this organization may see. The history names the
+ * Renders a card and its history as JSON, limited to the data that the caller may see. The history names the
  * author and the signers of every version.
  */
 public record CardJsonRenderer(LocalMember self, ProposalStatusRenderer proposals) {
@@ -59,25 +65,46 @@ public record CardJsonRenderer(LocalMember self, ProposalStatusRenderer proposal
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
     private static final String CLAIM = "Claim";
 
+    /** Returns a card as JSON, as this organization's staff see it with the scope {@code cards:read}. */
+    public Optional<ObjectNode> card(SqlSession session, CardId card) {
+        Caller staff = new Caller(self.id(), Set.of("cards:read"), self.id().value());
+        return card(ResourceAccessPolicy.of(new ResourceRepository(session), staff, SmartScopeOperation.READ), card);
+    }
+
     /**
-     * Returns a card as JSON, with the sections that this organization is allowed to read. Each committed entry is
+     * Returns a card as JSON, with the entries that the caller is allowed to read. Each committed entry is
      * shown with its version and ledger position. Proposed entries are listed separately as unconfirmed. If the card's
      * creation is still pending, all its entries are unconfirmed.
      */
-    public Optional<ObjectNode> card(SqlSession session, CardId card) {
+    public Optional<ObjectNode> card(ResourceAccessPolicy access, CardId card) {
+        SqlSession session = access.session();
         UnconfirmedEntryRenderer unconfirmed = new UnconfirmedEntryRenderer(self, session, proposals, card);
         Optional<Parties> parties = self.visibleParties(session, card).or(unconfirmed::parties);
         if (parties.isEmpty()) {
             return Optional.empty();
         }
-        ObjectNode body = head(session, card, parties.get());
-        CommittedChangeTable changes = new CommittedChangeTable(session);
-        Map<ChangeId, CommittedChangeTable.Receipt> receipts = changes.receipts(card);
+        ObjectNode body = head(access, card, parties.get());
         ObjectNode sections = body.putObject("sections");
         ApprovalRemarkRenderer remarks = proposals.remarks(session, card);
-        unconfirmed.addTo(addSections(sections), card, remarks);
+        unconfirmed.addTo(addSections(sections, access, card), card, remarks, access);
+        addCommitted(sections, access, card, remarks);
+        if (access.isScopeLimited(card)) {
+            // A remark can describe another entry, such as an allergy to a prescribed drug.
+            sections.findParents("remarks").forEach(entry -> ((ObjectNode) entry).putArray("remarks"));
+        }
+        return Optional.of(body);
+    }
+
+    private void addCommitted(
+            ObjectNode sections, ResourceAccessPolicy access, CardId card, ApprovalRemarkRenderer remarks) {
+        SqlSession session = access.session();
+        CommittedChangeTable changes = new CommittedChangeTable(session);
+        Map<ChangeId, CommittedChangeTable.Receipt> receipts = changes.receipts(card);
         Map<ChangeId, Instant> times = new ProposalTable(session).appendTimes(card);
-        List<EntryVersion> entries = new EntryTable(session).current(card);
+        List<EntryVersion> entries = new EntryTable(session)
+                .current(card).stream()
+                        .filter(entry -> allows(access, card, entry))
+                        .toList();
         Map<String, String> replaced = replaced(entries);
         for (EntryVersion entry : entries) {
             ObjectNode node = ((ArrayNode) sections.path(entry.section().wire()).path("entries")).addObject();
@@ -97,20 +124,37 @@ public record CardJsonRenderer(LocalMember self, ProposalStatusRenderer proposal
                 node.put("replacedBy", CLAIM + "/" + replaced.get(entry.id()));
             }
             if (entry.type().equals(PermittingConsent.TYPE)) {
-                addEffect(node, entry);
+                addEffect(
+                        node,
+                        ConsentEffect.of(
+                                session,
+                                card,
+                                entry.change(),
+                                FhirJsonCodec.read(entry.body()),
+                                self.epoch().amendment()));
             }
             node.putRawValue("resource", raw(entry.body()));
         }
-        return Optional.of(body);
     }
 
-    private void addEffect(ObjectNode node, EntryVersion consent) {
-        Optional<PermittingConsent> permit = PermittingConsent.of(
-                        FhirJsonCodec.read(consent.body()), self.epoch().amendment())
-                .filter(found -> found.isInEffect(WallClock.system().instant()));
-        node.put("effect", PermittingConsent.effect(permit.isPresent()));
-        permit.ifPresent(
-                found -> found.readers().stream().map(OrganizationId::value).forEach(node.putArray("readers")::add));
+    private static boolean allows(ResourceAccessPolicy access, CardId card, EntryVersion entry) {
+        if (access.allowsAll(entry.type(), card)) {
+            return true;
+        }
+        return access.allows(entry.type(), card)
+                && new ProposalTable(access.session())
+                        .summary(entry.change())
+                        .filter(change -> access.allows(
+                                new AuthoredEntry(card, entry.type(), entry.id(), change.author(), entry.body())))
+                        .isPresent();
+    }
+
+    private static void addEffect(ObjectNode node, ConsentEffect effect) {
+        node.put("effect", PermittingConsent.effect(effect.enforced()));
+        effect.readers()
+                .ifPresent(ids -> ids.stream().map(OrganizationId::value).forEach(node.putArray("readers")::add));
+        effect.excluded()
+                .ifPresent(ids -> ids.stream().map(OrganizationId::value).forEach(node.putArray("excluded")::add));
     }
 
     /**
@@ -118,15 +162,22 @@ public record CardJsonRenderer(LocalMember self, ProposalStatusRenderer proposal
      *
      * @return each section's {@code unconfirmed} array, which the caller fills with the uncommitted entries
      */
-    private Map<Section, ArrayNode> addSections(ObjectNode sections) {
+    private Map<Section, ArrayNode> addSections(ObjectNode sections, ResourceAccessPolicy access, CardId card) {
         Map<Section, ArrayNode> unconfirmed = new EnumMap<>(Section.class);
         for (Section section : Section.values()) {
             ObjectNode node = sections.putObject(section.wire());
-            node.put("readable", self.reads(section));
+            node.put("readable", self.reads(section) && isInScope(access, card, section));
             node.putArray("entries");
             unconfirmed.put(section, node.putArray("unconfirmed"));
         }
         return unconfirmed;
+    }
+
+    private static boolean isInScope(ResourceAccessPolicy access, CardId card, Section section) {
+        ResourceSectionTable table = ResourceSectionTable.r4();
+        return !access.isScopeLimited(card)
+                || table.types().stream()
+                        .anyMatch(type -> table.sectionOf(type) == section && access.allows(type, card));
     }
 
     private static Map<String, String> replaced(List<EntryVersion> entries) {
@@ -136,19 +187,21 @@ public record CardJsonRenderer(LocalMember self, ProposalStatusRenderer proposal
     }
 
     /** Returns all changes of a card in ledger order, together with its pending and failed proposals. */
-    public Optional<ObjectNode> history(SqlSession session, CardId card) {
+    public Optional<ObjectNode> history(ResourceAccessPolicy access, CardId card) {
+        SqlSession session = access.session();
+        ChangeReportFilter filter = new ChangeReportFilter(self, access);
         Optional<Parties> parties = self.visibleParties(session, card);
         if (parties.isEmpty()) {
             return Optional.empty();
         }
-        ObjectNode body = head(session, card, parties.get());
+        ObjectNode body = head(access, card, parties.get());
         ArrayNode changes = body.putArray("changes");
         for (CommittedChange change : new CommittedChangeTable(session).ofCard(card)) {
-            changes.add(change(session, change));
+            filter.apply(change(session, change)).ifPresent(report -> changes.add(report.body()));
         }
         ArrayNode open = body.putArray("proposals");
         for (StoredProposal.Summary summary : new ProposalTable(session).ofCard(card)) {
-            if (summary.state() != ProposalState.COMMITTED) {
+            if (summary.state() != ProposalState.COMMITTED && filter.lists(summary.change())) {
                 ObjectNode node = open.addObject()
                         .put("change", summary.change().hex())
                         .put("section", summary.section().wire())
@@ -161,69 +214,63 @@ public record CardJsonRenderer(LocalMember self, ProposalStatusRenderer proposal
     }
 
     /** Returns the reports of all pending and failed proposals of a card, in order of arrival. */
-    public Optional<ObjectNode> proposals(SqlSession session, CardId card) {
+    public Optional<ObjectNode> proposals(ResourceAccessPolicy access, CardId card) {
+        SqlSession session = access.session();
+        ChangeReportFilter filter = new ChangeReportFilter(self, access);
         Optional<Parties> parties = self.visibleParties(session, card)
                 .or(new UnconfirmedEntryRenderer(self, session, proposals, card)::parties);
         return parties.map(cardParties -> {
-            ObjectNode body = head(session, card, cardParties);
+            ObjectNode body = head(access, card, cardParties);
             ArrayNode list = body.putArray("proposals");
             new ProposalTable(session)
                     .ofCard(card).stream()
                             .filter(summary -> summary.state() != ProposalState.COMMITTED)
                             .flatMap(summary -> proposals.withEntries(session, summary.change()).stream())
                             .filter(report -> self.isInvolved(report.header()))
+                            .flatMap(report -> filter.apply(report).stream())
                             .forEach(report -> list.add(report.body()));
             return body;
         });
     }
 
-    private ObjectNode change(SqlSession session, CommittedChange change) {
+    private ProposalStatusRenderer.Report change(SqlSession session, CommittedChange change) {
         ChangeId id = change.evidence().id();
-        ObjectNode node = proposals.onLedger(session, change).body();
+        ProposalStatusRenderer.Report report = proposals.onLedger(session, change);
+        ObjectNode node = report.body();
         ArrayNode sealedBy = node.putArray("sealedBy");
         new CommittedChangeTable(session)
                 .sealedBy(change.position().transaction())
                 .forEach(sealedBy::add);
         node.set("entries", ChangeEntryReader.list(new ChangeEntryReader(self, session).stored(id)));
-        return node;
+        return report;
     }
 
-    private ObjectNode head(SqlSession session, CardId card, Parties parties) {
+    private ObjectNode head(ResourceAccessPolicy access, CardId card, Parties parties) {
+        SqlSession session = access.session();
         ObjectNode body = JSON.objectNode();
         body.put("card", card.value());
         body.put("organization", self.id().value());
         ArrayNode listed = body.putArray("parties");
         self.epoch().members(parties).stream().map(OrganizationId::value).forEach(listed::add);
         new ConsentAccessEvaluator(self, session, card)
-                .permitted(WallClock.system().instant()).keySet().stream()
+                .permitted(WallClock.system().instant()).entrySet().stream()
+                        .filter(permit -> allowsConsents(access, card, permit.getValue()))
+                        .map(Map.Entry::getKey)
                         .filter(reader -> !self.epoch().isParty(parties, reader))
                         .map(OrganizationId::value)
                         .forEach(body.putArray("readers")::add);
         ArrayNode joined = body.putArray("joined");
-        new LinkedCardFinder(session).of(card).forEach(each -> joined.add(each.value()));
-        flags(session, card, body.putArray("flags"));
+        Set<CardId> linked = new LinkedCardFinder(session).of(card);
+        linked.stream()
+                .filter(each -> each.equals(card) || (access.lists(card) && access.lists(each)))
+                .forEach(each -> joined.add(each.value()));
+        body.set("flags", new CardFlagRenderer(self, access).render(card, linked));
         return body;
     }
 
-    private void flags(SqlSession session, CardId card, ArrayNode flags) {
-        Stream.concat(
-                        new PartialCardTable(session).of(card).stream(),
-                        self.hasLeft() ? Stream.of(Cause.NO_LONGER_PARTY) : Stream.empty())
-                .distinct()
-                .forEach(cause -> flags.addObject().put("code", cause.wire()));
-        for (CommittedChangeTable.StoredViolation violation : new CommittedChangeTable(session).violations(card)) {
-            ObjectNode flag = flags.addObject().put("code", violation.code());
-            violation.change().ifPresent(change -> flag.put("change", change.hex()));
-            flag.put("transaction", violation.position().transaction());
-        }
-        new ErasureTable(session)
-                .of(card)
-                .forEach(erased -> flags.addObject()
-                        .put("code", "erased")
-                        .put("section", erased.section().wire())
-                        .put("change", erased.change().hex()));
-        flags.addAll(flags(new MissingContentTable(session).of(card)));
-        flags.addAll(identityFlags(session, List.of(card)));
+    /** Returns whether the caller may read the Consents that a change wrote, and so may learn whom they name. */
+    private static boolean allowsConsents(ResourceAccessPolicy access, CardId card, ChangeId change) {
+        return new EntryTable(access.session()).of(change).stream().allMatch(entry -> allows(access, card, entry));
     }
 
     /**
@@ -260,19 +307,23 @@ public record CardJsonRenderer(LocalMember self, ProposalStatusRenderer proposal
      * Returns a page of one patient's cards that this organization may see. It includes linked cards, and cards whose
      * creation is not committed yet.
      */
-    public List<CardId> page(SqlSession session, PatientIdOrIdentifierKey person, Optional<CardId> after, int limit) {
+    public List<CardId> page(
+            ResourceAccessPolicy access, PatientIdOrIdentifierKey person, Optional<CardId> after, int limit) {
+        SqlSession session = access.session();
         if (!self.reads(Section.IDENTITY)) {
             return List.of();
         }
         PatientIndex patients = new PatientIndex(session);
         List<CardId> matches = patients.all(person, Optional.empty(), MAX_CARDS_PER_PERSON);
         if (matches.size() == MAX_CARDS_PER_PERSON) {
-            return patients.all(person, after, limit);
+            return fillPage(last -> patients.all(person, last, limit), access::allowsPatientOf, after, limit);
         }
         LinkedCardFinder joined = new LinkedCardFinder(session);
         return matches.stream()
+                .filter(access::allowsPatientOf)
                 .flatMap(card -> joined.of(card).stream())
                 .distinct()
+                .filter(access::lists)
                 .sorted()
                 .filter(card -> after.map(last -> last.compareTo(card) < 0).orElse(true))
                 .limit(limit)
@@ -280,15 +331,28 @@ public record CardJsonRenderer(LocalMember self, ProposalStatusRenderer proposal
     }
 
     /** Returns a page of the committed cards that this organization may see. */
-    public List<CardId> page(SqlSession session, Optional<CardId> after, int limit) {
+    public List<CardId> page(ResourceAccessPolicy access, Optional<CardId> after, int limit) {
+        SqlSession session = access.session();
+        return fillPage(
+                last -> new CardTable(session).page(last, limit),
+                card -> self.visibleParties(session, card).isPresent() && access.lists(card),
+                after,
+                limit);
+    }
+
+    /** Reads batches of cards until {@code limit} of them have passed the filter, or none are left. */
+    private static List<CardId> fillPage(
+            Function<Optional<CardId>, List<CardId>> batchAfter,
+            Predicate<CardId> filter,
+            Optional<CardId> after,
+            int limit) {
         List<CardId> page = new ArrayList<>();
         Optional<CardId> last = after;
         List<CardId> next;
         do {
-            next = new CardTable(session).page(last, limit);
+            next = batchAfter.apply(last);
             next.stream()
-                    .filter(card -> page.size() < limit
-                            && self.visibleParties(session, card).isPresent())
+                    .filter(card -> page.size() < limit && filter.test(card))
                     .forEach(page::add);
             last = next.isEmpty() ? last : Optional.of(next.get(next.size() - 1));
         } while (page.size() < limit && next.size() == limit);

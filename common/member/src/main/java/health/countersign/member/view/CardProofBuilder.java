@@ -5,7 +5,12 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
+import health.countersign.domain.Citation;
+import health.countersign.domain.Header;
+import health.countersign.member.access.AuthoredEntry;
+import health.countersign.member.access.ResourceAccessPolicy;
 import health.countersign.member.card.ChangeContentDecryptor;
+import health.countersign.member.card.ContentDecryptionResult;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.platform.http.Problems;
 import health.countersign.store.content.ContentMerkleTree;
@@ -17,14 +22,15 @@ import health.countersign.store.proposal.ProposalTable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Builds the data that a client needs to verify a card. The data consists of the card's committed changes, their
- * positions on the ledger, and the content that this organization can read. Each change's content is given as the
+ * positions on the ledger, and the content that the caller may read. Each change's content is given as the
  * salted leaves of a Merkle tree, in the same form as in a pack (a file for offline verification). A verifier can
  * recompute the content hash from the leaves and compare it with the hash in the change's signed header.
  */
-public record CardProofBuilder(LocalMember self, SqlSession session) {
+public record CardProofBuilder(LocalMember self, SqlSession session, ResourceAccessPolicy access) {
     private static final int MAX_PAGE_SIZE = 1_000;
     /**
      * The size limit for the content on one page of changes, in bytes. A page ends after the first change that takes it
@@ -52,16 +58,24 @@ public record CardProofBuilder(LocalMember self, SqlSession session) {
     /**
      * A change with the content that is needed to verify it.
      *
-     * @param leaves the leaves of the Merkle tree over the change's content, or empty if this organization cannot read
-     *     the change. Each leaf consists of a salt and a value. Each resource has seven leaves: one holds the whole
-     *     resource, and six hold selected fields.
+     * @param leaves the content as Merkle tree leaves, or empty unless the caller may read all of it. Each leaf
+     *     is a salt and a value. A resource has one leaf for its whole content and six for selected fields.
+     * @param maskedLeaves the leaves if the caller may read only some of the entries, and otherwise empty. A leaf of
+     *     another entry consists only of its hash.
      */
-    public record DisclosedChange(TransactionRef place, ArrayNode leaves) {
+    public record DisclosedChange(TransactionRef place, ArrayNode leaves, ArrayNode maskedLeaves) {
         public ObjectNode tree() {
-            return JSON.objectNode()
+            ObjectNode tree = JSON.objectNode()
                     .put("change", place.change().hex())
                     .put("transaction", place.transaction())
                     .set("leaves", leaves);
+            return maskedLeaves.isEmpty() ? tree : tree.set("maskedLeaves", maskedLeaves);
+        }
+
+        private long length() {
+            return Stream.concat(leaves.valueStream(), maskedLeaves.valueStream())
+                    .mapToLong(leaf -> leaf.path(1).asText().length())
+                    .sum();
         }
     }
 
@@ -75,9 +89,7 @@ public record CardProofBuilder(LocalMember self, SqlSession session) {
         while (page.size() < refs.size() && length < MAX_BYTES) {
             DisclosedChange opened = disclose(refs.get(page.size()));
             page.add(opened);
-            for (int leaf = 0; leaf < opened.leaves().size(); leaf++) {
-                length += opened.leaves().get(leaf).path(1).textValue().length();
-            }
+            length += opened.length();
         }
         return new Page(page, page.size() < refs.size() || page.size() == MAX_PAGE_SIZE);
     }
@@ -119,16 +131,39 @@ public record CardProofBuilder(LocalMember self, SqlSession session) {
                 .orElseThrow(Problems::notFound);
     }
 
-    private DisclosedChange disclose(TransactionRef transactionRef) {
-        ArrayNode leaves = JSON.arrayNode();
-        new ProposalTable(session)
-                .find(transactionRef.change())
+    private DisclosedChange disclose(TransactionRef place) {
+        return new ProposalTable(session)
+                .find(place.change())
                 .flatMap(proposal -> new ChangeContentDecryptor(self, session)
                         .read(proposal.header(), proposal.ciphertext())
-                        .opened())
-                .ifPresent(opened -> ContentMerkleTree.of(opened.content(), opened.resources())
-                        .forEach((random, value) ->
-                                leaves.addArray().add(random.base64()).add(value.base64())));
-        return new DisclosedChange(transactionRef, leaves);
+                        .opened()
+                        .flatMap(opened -> disclose(place, proposal.header(), opened)))
+                .orElseGet(() -> new DisclosedChange(place, JSON.arrayNode(), JSON.arrayNode()));
+    }
+
+    /** Returns the leaves of a change, or empty if it has entries and the caller may read none of them. */
+    private Optional<DisclosedChange> disclose(
+            TransactionRef place, Header header, ContentDecryptionResult.Opened opened) {
+        List<Boolean> allowed = opened.content().entries().stream()
+                .map(entry -> access.allows(AuthoredEntry.of(header, entry)))
+                .toList();
+        boolean whole = !allowed.contains(false);
+        if (!whole && !allowed.contains(true)) {
+            return Optional.empty();
+        }
+        ContentMerkleTree tree = ContentMerkleTree.of(opened.content(), opened.resources());
+        ArrayNode leaves = JSON.arrayNode();
+        tree.forEach((random, value) -> {
+            int index = leaves.size();
+            if (allowed.get(index / Citation.LEAVES_PER_ENTRY)) {
+                leaves.addArray().add(random.base64()).add(value.base64());
+            } else {
+                leaves.addArray().add(tree.leafHash(index).hex());
+            }
+        });
+        return Optional.of(
+                whole
+                        ? new DisclosedChange(place, leaves, JSON.arrayNode())
+                        : new DisclosedChange(place, JSON.arrayNode(), leaves));
     }
 }

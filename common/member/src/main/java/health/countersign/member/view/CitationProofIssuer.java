@@ -8,10 +8,12 @@ import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Section;
 import health.countersign.fhir.value.FhirReference;
 import health.countersign.member.card.ChangeContentDecryptor;
+import health.countersign.member.card.PeerDisclosurePolicy;
 import health.countersign.member.card.PeerHistoryAccessPolicy;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.platform.http.Problem;
 import health.countersign.platform.http.Problems;
+import health.countersign.platform.operations.WallClock;
 import health.countersign.rules.resource.ResourceSectionTable;
 import health.countersign.store.content.ContentMerkleTree;
 import health.countersign.store.engine.SqlSession;
@@ -28,6 +30,8 @@ import java.util.Set;
 
 /**
  * Issues citations. A citation discloses selected fields of a committed change, with Merkle proofs.
+ *
+ * <p>Restricted entries, and other organizations' entries on a locked card, are treated as if they did not exist.
  *
  * <p>The requester must be one of the organizations that share the card. For selected fields, it needs permission
  * either to write claims or to read the change's section. For the whole content, it needs permission to read the
@@ -48,7 +52,8 @@ public record CitationProofIssuer(LocalMember self, SqlSession session, CitedCon
         return new EntryTable(session)
                 .current(card, reference.type(), reference.id())
                 .or(() -> findByGlobalId(card, reference))
-                .filter(entry -> isEntitled(requester, entry.section()))
+                .filter(entry ->
+                        isEntitled(requester, entry.section()) && disclosure().mayDisclose(entry))
                 .orElseThrow(() -> notConfirmed().exception());
     }
 
@@ -98,6 +103,7 @@ public record CitationProofIssuer(LocalMember self, SqlSession session, CitedCon
         if (!new CommittedChangeTable(session).isCommitted(change)) {
             throw notConfirmed().exception();
         }
+        requireDisclosable(proposal, requester, index, fields);
         if (!requester.equals(self.id())
                 && !new PeerHistoryAccessPolicy(self, session, proposal.header().card())
                         .grantsAccess(proposal.proposal(), requester)) {
@@ -114,6 +120,27 @@ public record CitationProofIssuer(LocalMember self, SqlSession session, CitedCon
                 .filter(leaves -> index < leaves.entryCount())
                 .orElseThrow(Problems::notFound)
                 .cite(change, index, fields);
+    }
+
+    /**
+     * Fails with 404 if the entry must not be disclosed. The organization's own users may still fetch the full content
+     * of a restricted entry, which they can read anyway, because the export of a card needs its proof.
+     */
+    private void requireDisclosable(
+            StoredProposal proposal, OrganizationId requester, int index, Set<DisclosableField> fields) {
+        boolean export = requester.equals(self.id()) && fields.contains(DisclosableField.CONTENT);
+        if (disclosure().isLocked(proposal.header())
+                || (!export
+                        && new EntryTable(session)
+                                .at(proposal.change(), index)
+                                .filter(entry -> disclosure().isConfidential(proposal.header(), entry))
+                                .isPresent())) {
+            throw Problems.notFound();
+        }
+    }
+
+    private PeerDisclosurePolicy disclosure() {
+        return new PeerDisclosurePolicy(self, session, WallClock.system().instant());
     }
 
     private Optional<ContentMerkleTree> open(StoredProposal proposal) {
@@ -162,6 +189,9 @@ public record CitationProofIssuer(LocalMember self, SqlSession session, CitedCon
     private void requireParty(CardId card, OrganizationId requester) {
         if (!self.shares(session, card, requester)) {
             throw Problems.notFound();
+        }
+        if (!requester.equals(self.id()) && disclosure().isRestrictedFor(card, requester)) {
+            throw PeerDisclosurePolicy.restricted();
         }
     }
 

@@ -9,6 +9,7 @@ import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.fhir.value.FhirReference;
 import health.countersign.fhir.value.FieldPath;
+import health.countersign.member.access.ResourceAccessPolicy;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.rules.resource.FhirJsonCodec;
 import health.countersign.rules.resource.ResourceSectionTable;
@@ -57,7 +58,9 @@ public record SubmittedChangeFinder(LocalMember self, ProposalStatusRenderer rep
     private record Matches(List<ChangeId> changes, boolean isComplete) {}
 
     /** Returns the changes that match a search string, newest first. */
-    public TraceResult of(SqlSession session, String text) {
+    public TraceResult of(ResourceAccessPolicy access, String text) {
+        SqlSession session = access.session();
+        ChangeReportFilter filter = new ChangeReportFilter(self, access);
         Matches found = text.matches("[0-9a-f]{64}")
                 ? new Matches(byHash(session, text), true)
                 : new Search(session, text).run();
@@ -68,6 +71,7 @@ public record SubmittedChangeFinder(LocalMember self, ProposalStatusRenderer rep
                 .limit(MAX_CHANGES)
                 .flatMap(change -> reports.withTimeline(session, change).stream())
                 .filter(report -> self.isInvolved(report.header()))
+                .flatMap(report -> filter.apply(report).stream())
                 .forEach(report -> {
                     list.add(report.body());
                     cards.add(report.header().card());

@@ -7,6 +7,8 @@ import health.countersign.domain.CardId;
 import health.countersign.domain.Header;
 import health.countersign.domain.Parties;
 import health.countersign.domain.Section;
+import health.countersign.member.access.AuthoredEntry;
+import health.countersign.member.access.ResourceAccessPolicy;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.reviewer.ResubmittableProposalDetector;
 import health.countersign.store.content.Content;
@@ -53,10 +55,10 @@ final class UnconfirmedEntryRenderer {
     private record ProposalWithEntries(StoredProposal proposal, List<Content.Entry> entries) {}
 
     /**
-     * Adds each proposed but uncommitted entry to the JSON array of its section, if this organization may read that
-     * section.
+     * Adds each proposed but uncommitted entry to the JSON array of its section, if the caller may read that entry.
      */
-    void addTo(Map<Section, ArrayNode> lists, CardId card, ApprovalRemarkRenderer remarks) {
+    void addTo(
+            Map<Section, ArrayNode> lists, CardId card, ApprovalRemarkRenderer remarks, ResourceAccessPolicy access) {
         Map<String, Long> newest = new EntryTable(session).currentOrdinals(card);
         ChangeEntryReader entries = new ChangeEntryReader(self, session);
         List<ProposalWithEntries> all = proposals.stream()
@@ -69,7 +71,8 @@ final class UnconfirmedEntryRenderer {
             ArrayNode list = lists.get(proposal.header().section());
             for (int index = 0; index < proposed.entries().size(); index++) {
                 Content.Entry entry = proposed.entries().get(index);
-                if (!proposal.state().isFinal() || newest.get(entry.name()) == proposal.ord()) {
+                if ((!proposal.state().isFinal() || newest.get(entry.name()) == proposal.ord())
+                        && access.allows(AuthoredEntry.of(proposal.header(), entry))) {
                     list.add(node(proposal, entry)
                             .set("remarks", remarks.of(proposal.change(), proposal::header, List.of(), index)));
                 }

@@ -85,7 +85,13 @@ class RemoteAuditLogClientTest {
 
         assertThat(ask(CLINIC))
                 .isEqualTo(new RedactedAccessLogPage(
-                        List.of(new RedactedAccessRecord(1, new OrganizationId("insurer"), Optional.of("other"))), 2));
+                        List.of(new RedactedAccessRecord(
+                                1,
+                                new OrganizationId("insurer"),
+                                Optional.of("other"),
+                                Optional.empty(),
+                                Optional.empty())),
+                        2));
         assertThat(requests).containsExactly("/v1/cards/" + CARD + "/reads/clinic?limit=5&earlier=7 Bearer t PATRQT");
     }
 

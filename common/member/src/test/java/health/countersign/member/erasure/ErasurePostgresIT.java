@@ -7,12 +7,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import health.countersign.domain.CardId;
 import health.countersign.domain.Event.ProposalSubmitted;
 import health.countersign.domain.Organization;
+import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Parties;
 import health.countersign.domain.Section;
 import health.countersign.member.InMemoryConsortium;
 import health.countersign.member.InMemoryConsortium.MemberNode;
+import health.countersign.member.keyrecovery.KeyExchangeFixture;
 import health.countersign.store.ErasureTable;
 import health.countersign.store.PostgresTestServer;
 import health.countersign.store.engine.ReadModelDatabaseSettings;
+import health.countersign.store.erased.ErasedCopyTable;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -55,6 +59,36 @@ class ErasurePostgresIT {
                         return session.inSavepoint(() -> erasures.unconfirmed(lab.id()));
                     }))
                     .hasSize(1);
+        }
+    }
+
+    @Test
+    void formerReaderErasesItsOwnCopyAndRecoversIt(@TempDir Path directory) throws Exception {
+        try (PostgresTestServer postgres = PostgresTestServer.start();
+                InMemoryConsortium consortium =
+                        new InMemoryConsortium(directory, id -> ReadModelDatabaseSettings.postgres(postgres.fresh()))) {
+            consortium.amend(members -> members);
+            MemberNode author = consortium.member("hospital-a");
+            MemberNode reader = consortium.member("clinic");
+            CardId card = CardId.random();
+            Parties parties = Parties.of(List.of(author.self().id(), new OrganizationId("hospital-b")));
+            consortium.write("hospital-a", InMemoryConsortium.opening(card, parties, InMemoryConsortium.patient()));
+            consortium.write("hospital-a", change(card, InMemoryConsortium.consent("active", "clinic")));
+            KeyExchangeFixture.exchange(List.of(author, reader));
+            consortium.write("hospital-a", change(card, InMemoryConsortium.consent("inactive", "clinic")));
+            assertThat(entries(reader)).isPositive();
+
+            reader.run(session -> {
+                new OwnCopyErasureService(reader.self(), session).erase(card, false, InMemoryConsortium.NOW);
+                ErasedCopyTable copies = new ErasedCopyTable(session);
+                assertThat(copies.unscrubbed()).hasSize(1).allSatisfy(copies::markScrubbed);
+                assertThat(copies.unscrubbed()).isEmpty();
+            });
+            assertThat(entries(reader)).isZero();
+
+            consortium.write("hospital-a", change(card, InMemoryConsortium.consent("active", "clinic")));
+            KeyExchangeFixture.exchange(List.of(author, reader));
+            assertThat(entries(reader)).isEqualTo(entries(author));
         }
     }
 

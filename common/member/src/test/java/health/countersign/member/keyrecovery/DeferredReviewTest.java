@@ -190,8 +190,9 @@ class DeferredReviewTest extends InMemoryConsortiumTestBase {
         MissingContentRequestScheduler keyRequests = new MissingContentRequestScheduler(node.self());
         node.write(keyRequests::dueRequests);
         for (KeyRequest request : node.write(keyRequests::dueRequests)) {
-            MissingKeyAndContentProvider.RecoveryPayload recoveryPayload = hospital.write(
-                            session -> new MissingKeyAndContentProvider(hospital.self(), session).respond(request))
+            MissingKeyAndContentProvider.RecoveryPayload recoveryPayload = hospital.write(session ->
+                            new MissingKeyAndContentProvider(hospital.self(), session, InMemoryConsortium.NOW)
+                                    .respond(request))
                     .orElseThrow();
             Stream.concat(recoveryPayload.keys().stream(), Stream.of(recoveryPayload.contents()))
                     .map(events ->

@@ -404,7 +404,8 @@ class EntitledReadersTest extends InMemoryConsortiumTestBase {
 
     private Optional<MissingKeyAndContentProvider.RecoveryPayload> respondTo(KeyRequest request) {
         MemberNode responder = consortium.member(AUTHOR);
-        return responder.write(session -> new MissingKeyAndContentProvider(responder.self(), session).respond(request));
+        return responder.write(session ->
+                new MissingKeyAndContentProvider(responder.self(), session, InMemoryConsortium.NOW).respond(request));
     }
 
     private boolean sees(String organization, CardId cardId) {

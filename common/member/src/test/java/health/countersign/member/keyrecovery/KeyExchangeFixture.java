@@ -1,9 +1,9 @@
 package health.countersign.member.keyrecovery;
 
+import health.countersign.domain.Event;
 import health.countersign.domain.KeyRequest;
 import health.countersign.member.InMemoryConsortium;
 import health.countersign.member.InMemoryConsortium.MemberNode;
-import health.countersign.member.keyrecovery.MissingKeyAndContentProvider.RecoveryPayload;
 import health.countersign.platform.log.DecodedKafkaRecord;
 import health.countersign.platform.log.Position;
 import health.countersign.platform.log.Topic;
@@ -28,21 +28,27 @@ public final class KeyExchangeFixture {
             for (KeyRequest request : requester.read(keyRequests::dueRequests)) {
                 organizations.stream()
                         .flatMap(responder -> responder
-                                .read(session ->
-                                        new MissingKeyAndContentProvider(responder.self(), session).respond(request))
+                                .read(session -> new MissingKeyAndContentProvider(
+                                                responder.self(), session, InMemoryConsortium.NOW)
+                                        .respond(request))
                                 .stream())
-                        .forEach(recoveryPayload -> deliver(requester, recoveryPayload));
+                        .forEach(payload -> deliver(
+                                requester, Stream.concat(payload.keys().stream(), Stream.of(payload.contents()))));
+                organizations.stream()
+                        .map(responder -> responder.read(session -> new MissingKeyAndContentProvider(
+                                        responder.self(), session, InMemoryConsortium.NOW)
+                                .restrictedChanges(request)))
+                        .forEach(records -> deliver(requester, records.values().stream()));
             }
         }
     }
 
-    private static void deliver(MemberNode requester, RecoveryPayload recoveryPayload) {
-        Stream.concat(recoveryPayload.keys().stream(), Stream.of(recoveryPayload.contents()))
-                .forEach(events -> {
-                    DecodedKafkaRecord record =
-                            new DecodedKafkaRecord(new Position(Topic.KEYS, 0, 0), InMemoryConsortium.NOW, events);
-                    requester.write(session -> new KeyRecoveryReceiver(requester.self(), session)
-                            .importData(record, requester.reviewer()));
-                });
+    private static void deliver(MemberNode requester, Stream<List<Event>> records) {
+        records.forEach(events -> {
+            DecodedKafkaRecord record =
+                    new DecodedKafkaRecord(new Position(Topic.KEYS, 0, 0), InMemoryConsortium.NOW, events);
+            requester.write(session ->
+                    new KeyRecoveryReceiver(requester.self(), session).importData(record, requester.reviewer()));
+        });
     }
 }

@@ -262,8 +262,9 @@ class KeyRecoveryTest extends InMemoryConsortiumTestBase {
         return OTHERS.stream()
                 .filter(other -> rank(other, request).equals(OptionalInt.of(0)))
                 .map(consortium::member)
-                .map(node ->
-                        node.write(session -> new MissingKeyAndContentProvider(node.self(), session).respond(request)))
+                .map(node -> node.write(
+                        session -> new MissingKeyAndContentProvider(node.self(), session, InMemoryConsortium.NOW)
+                                .respond(request)))
                 .flatMap(Optional::stream)
                 .findFirst()
                 .orElseThrow();
@@ -278,7 +279,8 @@ class KeyRecoveryTest extends InMemoryConsortiumTestBase {
 
     private OptionalInt rank(String organization, KeyRequest request) {
         MemberNode node = consortium.member(organization);
-        return node.write(session -> new MissingKeyAndContentProvider(node.self(), session).responderRank(request));
+        return node.write(session ->
+                new MissingKeyAndContentProvider(node.self(), session, InMemoryConsortium.NOW).responderRank(request));
     }
 
     private static ImportResult receive(MemberNode node, List<Event> events) {

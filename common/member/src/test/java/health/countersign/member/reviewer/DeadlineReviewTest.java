@@ -17,6 +17,10 @@ import health.countersign.member.InMemoryConsortium.MemberNode;
 import health.countersign.member.InMemoryConsortiumTestBase;
 import health.countersign.member.card.ParsedEntryCache;
 import health.countersign.member.submit.ProposalSigner;
+import health.countersign.member.submit.SecurityLabelPolicy;
+import health.countersign.platform.auth.PrivacyMode;
+import health.countersign.rules.RuleSet;
+import health.countersign.rules.RuleSettings;
 import health.countersign.store.proposal.ProposalTable;
 import java.time.Duration;
 import java.time.Instant;
@@ -81,7 +85,11 @@ class DeadlineReviewTest extends InMemoryConsortiumTestBase {
     private Instant deadline(Instant localTime, Instant logTime) {
         MemberNode node = consortium.member("hospital-a");
         ProposalSigner signer = new ProposalSigner(
-                node.self(), new ParsedEntryCache(), InstantSource.fixed(localTime), InstantSource.fixed(logTime));
+                node.self(),
+                new ParsedEntryCache(),
+                new SecurityLabelPolicy(RuleSet.of(RuleSettings.defaults()), PrivacyMode.STRICT),
+                InstantSource.fixed(localTime),
+                InstantSource.fixed(logTime));
         ChangeId change =
                 node.write(session -> signer.sign(session, List.of(InMemoryConsortium.opening(CardId.random())), true)
                         .get(0)

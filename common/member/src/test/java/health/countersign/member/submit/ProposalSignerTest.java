@@ -162,7 +162,8 @@ class ProposalSignerTest extends InMemoryConsortiumTestBase {
         InstantSource broken = () -> {
             throw new IllegalArgumentException("a bug");
         };
-        ProposalSigner signer = new ProposalSigner(hospital.self(), new ParsedEntryCache(), broken, broken);
+        ProposalSigner signer = new ProposalSigner(
+                hospital.self(), new ParsedEntryCache(), hospital.signer().labels(), broken, broken);
         List<Submission> valid = List.of(change(card, observation("o1", "final")));
 
         assertThatThrownBy(() -> hospital.write(session -> signer.sign(session, valid, true)))

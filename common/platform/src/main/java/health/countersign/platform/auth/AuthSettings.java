@@ -15,8 +15,13 @@ import java.util.Set;
  * @param audience the required {@code aud} claim, which identifies this service or the APIs of its organization
  * @param issuers the trusted issuers, keyed by a name that the operator chooses
  * @param outbound how this service obtains its own tokens to call the services of other organizations
+ * @param privacy whether a member service enforces the privacy rules that earlier releases did not have
  */
-public record AuthSettings(String audience, Map<String, Issuer> issuers, Optional<PeerServiceCallSettings> outbound) {
+public record AuthSettings(
+        String audience,
+        Map<String, Issuer> issuers,
+        Optional<PeerServiceCallSettings> outbound,
+        @Default("legacy") PrivacyMode privacy) {
     public AuthSettings {
         issuers = Map.copyOf(issuers);
         if (issuers.isEmpty()) {

@@ -10,10 +10,15 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Validates bearer tokens (RFC 7519, signed according to RFC 7515) and identifies their callers. Signatures are
@@ -21,6 +26,9 @@ import java.util.Optional;
  * location is ignored. When in doubt, the token is rejected.
  */
 public final class Authenticator {
+    /** Matches a relative or absolute reference to a member of staff (SMART App Launch 2.2, claim {@code fhirUser}). */
+    private static final Pattern PRACTITIONER = Pattern.compile("(?:.*/)?Practitioner(?:Role)?/[^/]+");
+
     /** The tolerated clock skew: how far an issuer's clock may be ahead of ours. */
     private static final Duration LEEWAY = Duration.ofMinutes(1);
 
@@ -130,15 +138,21 @@ public final class Authenticator {
             return Future.succeededFuture(cached.get().caller());
         }
         return Future.succeededFuture(token).map(UnverifiedJwt::parse).compose(parsed -> {
+            Instant expiry = callerExpiry(parsed);
             Future<Caller> verified = authenticateService(parsed)
                     .map(Future::succeededFuture)
                     .orElseGet(() -> authenticatePinned(parsed));
             return verified.map(caller -> {
                 require(!hasLeft(caller.organization()), Reason.LEFT);
-                cacheCaller(token, caller, parsed.time("exp").orElseThrow(), version);
+                cacheCaller(token, caller, expiry, version);
                 return caller;
             });
         });
+    }
+
+    /** Returns whether a token that {@link #authenticate} has accepted names a person instead of an application. */
+    public static boolean isForPerson(String token) {
+        return UnverifiedJwt.parse(token).isForPerson();
     }
 
     private Future<Caller> authenticatePinned(UnverifiedJwt token) {
@@ -205,8 +219,29 @@ public final class Authenticator {
         });
     }
 
-    private static Caller caller(UnverifiedJwt token, OrganizationId organization, Optional<String> scopeClaim) {
-        return new Caller(organization, token.scopes(scopeClaim), token.subject(), token.claim("patient"));
+    private Caller caller(UnverifiedJwt token, OrganizationId organization, Optional<String> scopeClaim) {
+        Instant now = clock.instant();
+        Optional<Set<String>> guardianOf = token.guardianships()
+                .map(all -> all.stream()
+                        .filter(guardianship -> now.isBefore(guardianship.until()))
+                        .map(Guardianship::patient)
+                        .collect(Collectors.toSet()));
+        // In a guardian's token, the patient claim is only the launch context. It must not make the guardian a patient.
+        Optional<String> patient = token.claim("patient").filter(id -> guardianOf.isEmpty());
+        boolean practitioner =
+                token.claim("fhirUser").filter(PRACTITIONER.asMatchPredicate()).isPresent();
+        return new Caller(organization, token.scopes(scopeClaim), token.subject(), patient, guardianOf, practitioner);
+    }
+
+    /** Returns the time at which the token expires or the next of its guardianships ends, whichever is earlier. */
+    private Instant callerExpiry(UnverifiedJwt token) {
+        Instant now = clock.instant();
+        Stream<Instant> ends =
+                token.guardianships().stream().flatMap(List::stream).map(Guardianship::until);
+        return Stream.concat(token.time("exp").stream(), ends)
+                .filter(now::isBefore)
+                .min(Comparator.naturalOrder())
+                .orElse(now);
     }
 
     /** Requires an access token that is addressed to this service and is currently valid. */

@@ -40,6 +40,12 @@ public record BrowserSignInConfiguration(
         return smart.endSessionEndpoint().isEmpty() || hasOpenId ? smart.pageScope() : OPENID + " " + smart.pageScope();
     }
 
+    /** Returns a copy that requests one more scope. */
+    public BrowserSignInConfiguration withScope(String additional) {
+        return new BrowserSignInConfiguration(
+                authorize, token, client, scope + " " + additional, endSession, idleTimeout);
+    }
+
     public JsonObject toJson() {
         JsonObject tree = new JsonObject()
                 .put("authorize", authorize.toString())

@@ -2,26 +2,44 @@ package health.countersign.platform.auth;
 
 import health.countersign.domain.OrganizationId;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The sender of a request, identified solely by its access token.
  *
  * @param scopes the scopes as they appear in the token
  * @param subject the person or system within the organization
- * @param patient the id of the Patient to which the token's {@code patient/} scopes apply
+ * @param patient the id of the Patient to which the token's {@code patient/} scopes apply; empty for a guardian
+ * @param guardianOf the ids of the Patients for whom a guardian may act now; absent if the caller is not a guardian
+ * @param practitioner whether the token's {@code fhirUser} claim identifies the user as a member of staff
  */
-public record Caller(OrganizationId organization, Set<String> scopes, String subject, Optional<String> patient) {
+public record Caller(
+        OrganizationId organization,
+        Set<String> scopes,
+        String subject,
+        Optional<String> patient,
+        Optional<Set<String>> guardianOf,
+        boolean practitioner) {
+    private static final Pattern STAFF_SCOPE = Pattern.compile("cards:|audit:|user/|system/");
     private static final Map<String, Set<SmartScopeOperation>> CARD_SCOPES = Map.of(
             "cards:read", Set.of(SmartScopeOperation.READ, SmartScopeOperation.SEARCH),
             "cards:write", Set.of(SmartScopeOperation.CREATE, SmartScopeOperation.UPDATE, SmartScopeOperation.DELETE));
 
-    private static final String EVERY_TYPE = "*";
-
     public Caller {
         scopes = Set.copyOf(scopes);
+        guardianOf = guardianOf.map(Set::copyOf);
+        if (patient.isPresent() && guardianOf.isPresent()) {
+            throw new IllegalArgumentException("a caller cannot be both a patient and a guardian");
+        }
+    }
+
+    public Caller(OrganizationId organization, Set<String> scopes, String subject, Optional<String> patient) {
+        this(organization, scopes, subject, patient, Optional.empty(), false);
     }
 
     public Caller(OrganizationId organization, Set<String> scopes, String subject) {
@@ -29,40 +47,85 @@ public record Caller(OrganizationId organization, Set<String> scopes, String sub
     }
 
     /**
+     * Returns whether the token is a patient's own. A clinician's token can name a patient too, as the context in which
+     * an app was launched. Such a token is recognized by its staff scopes or by its {@code fhirUser} claim.
+     */
+    public boolean isPatient() {
+        return patient.isPresent()
+                && !practitioner
+                && scopes.stream().noneMatch(scope -> STAFF_SCOPE.matcher(scope).lookingAt());
+    }
+
+    /** Returns whether the token is a guardian's, even if all of its guardianships have ended. */
+    public boolean isGuardian() {
+        return guardianOf.isPresent();
+    }
+
+    /** Returns the ids of the Patients to which the token's {@code patient/} scopes apply. */
+    public Set<String> patients() {
+        return guardianOf.orElseGet(() -> patient.map(Set::of).orElse(Set.of()));
+    }
+
+    /**
      * Returns whether the token grants the given scope. The scopes {@code cards:read} and {@code cards:write} also
-     * count as granted if the token's SMART scopes give the equivalent access to all patients and all resource types.
+     * count as granted if the token's SMART scopes give the equivalent access to all patients and all resource types. A
+     * guardian's token grants neither scope, because it acts only through its {@code patient/} scopes.
      */
     public boolean hasScope(String scope) {
-        return scopes.contains(scope)
+        return (!isGuardian() && scopes.contains(scope))
                 || (CARD_SCOPES.containsKey(scope)
                         && CARD_SCOPES.get(scope).stream()
-                                .allMatch(permission -> access(permission, EVERY_TYPE) == FhirPermissionExtent.ALL));
+                                .allMatch(
+                                        permission -> access(permission, SmartScope.ANY) == FhirPermissionExtent.ALL));
     }
 
     /** Returns whether the token grants read or write access to any FHIR resource. */
     public boolean hasResourceScope() {
-        return scopes.stream()
-                .anyMatch(scope -> CARD_SCOPES.containsKey(scope)
-                        || SmartScope.parse(scope).isPresent());
+        return scopes.stream().anyMatch(scope -> parse(scope).isPresent());
     }
 
     /**
-     * Returns the extent of the token's access to a resource type. If the result is {@link
-     * FhirPermissionExtent#PATIENT}, then {@link #patient} is present and the request must be restricted to that
-     * patient.
+     * Returns the extent of the token's access to all resources of a type. Scopes with search parameters are ignored.
+     * If the result is {@link FhirPermissionExtent#PATIENT}, the request must be restricted to the {@link #patients}.
      *
      * @param type the resource type, such as {@code Observation}
      */
     public FhirPermissionExtent access(SmartScopeOperation permission, String type) {
-        if (CARD_SCOPES.entrySet().stream()
-                .anyMatch(own -> own.getValue().contains(permission) && scopes.contains(own.getKey()))) {
-            return FhirPermissionExtent.ALL;
-        }
+        return widest(
+                resourceScopes(permission).stream()
+                        .filter(scope -> scope.query().isEmpty()),
+                type);
+    }
+
+    /**
+     * Returns the extent of the token's access to at least some resources of a type. Each resource must still be
+     * checked against the search parameters of the scopes.
+     */
+    public FhirPermissionExtent partialAccess(SmartScopeOperation permission, String type) {
+        return widest(resourceScopes(permission).stream(), type);
+    }
+
+    /** Returns the scopes that grant a permission, with {@code cards:read} and {@code cards:write} in SMART form. */
+    public List<SmartScope> resourceScopes(SmartScopeOperation permission) {
         return scopes.stream()
-                .flatMap(scope -> SmartScope.parse(scope).stream())
-                .map(scope -> scope.access(permission, type))
-                .filter(access -> access != FhirPermissionExtent.PATIENT || patient.isPresent())
+                .flatMap(scope -> parse(scope).stream())
+                .filter(scope -> scope.permissions().contains(permission))
+                .filter(scope -> scope.access() == FhirPermissionExtent.PATIENT
+                        ? !patients().isEmpty()
+                        : !isGuardian())
+                .toList();
+    }
+
+    private static FhirPermissionExtent widest(Stream<SmartScope> scopes, String type) {
+        return scopes.filter(scope -> scope.covers(type))
+                .map(SmartScope::access)
                 .max(Comparator.naturalOrder())
                 .orElse(FhirPermissionExtent.NONE);
+    }
+
+    private static Optional<SmartScope> parse(String scope) {
+        return CARD_SCOPES.containsKey(scope)
+                ? Optional.of(new SmartScope(FhirPermissionExtent.ALL, SmartScope.ANY, CARD_SCOPES.get(scope), ""))
+                : SmartScope.parse(scope);
     }
 }

@@ -30,7 +30,8 @@ import java.util.TreeSet;
  */
 public final class LocalTokenIssuer {
     static final Duration TOKEN_LIFETIME = Duration.ofMinutes(10);
-    private static final Set<String> PATIENT_SCOPES = Set.of("patient/*.read", "patient/Consent.cu");
+    /** The default scopes of patients and guardians. */
+    public static final Set<String> PATIENT_SCOPES = Set.of("patient/*.read", "patient/Consent.cu");
 
     private final String issuer;
     private final IssuerKeyPair key;
@@ -86,8 +87,27 @@ public final class LocalTokenIssuer {
      * @param patient the id of the Patient resource
      */
     public String issueToPatient(String audience, OrganizationId organization, String patient) {
-        Map<String, Object> claims = new HashMap<>(claims(Set.of(audience), organization, patient, PATIENT_SCOPES));
+        return issueToPatient(audience, organization, patient, PATIENT_SCOPES);
+    }
+
+    /** Issues a patient's token with the given scopes, which is valid for ten minutes. */
+    public String issueToPatient(String audience, OrganizationId organization, String patient, Set<String> scopes) {
+        Map<String, Object> claims = new HashMap<>(claims(Set.of(audience), organization, patient, scopes));
         claims.put("patient", patient);
+        return sign(claims);
+    }
+
+    /** Issues a token with which {@code subject} acts for the given patients. It is valid for ten minutes. */
+    public String issueToGuardian(
+            String audience,
+            OrganizationId organization,
+            String subject,
+            List<Guardianship> guardianships,
+            Set<String> scopes) {
+        Map<String, Object> claims = new HashMap<>(claims(Set.of(audience), organization, subject, scopes));
+        claims.put(
+                Guardianship.CLAIM,
+                guardianships.stream().map(Guardianship::toClaim).toList());
         return sign(claims);
     }
 

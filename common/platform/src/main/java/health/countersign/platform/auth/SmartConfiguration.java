@@ -22,6 +22,8 @@ public record SmartConfiguration(String issuer, Optional<URI> jwksUri, SmartSett
             "cards:read",
             "cards:write",
             "citations:read",
+            "emergency:request",
+            "audit:read",
             "reads:read");
 
     /** Returns the SMART configuration, or empty if none of the trusted token issuers has SMART settings. */

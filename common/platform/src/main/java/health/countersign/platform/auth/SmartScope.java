@@ -2,6 +2,7 @@ package health.countersign.platform.auth;
 
 import java.util.Arrays;
 import java.util.EnumSet;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -10,25 +11,35 @@ import java.util.stream.Collectors;
 
 /**
  * A SMART App Launch scope for FHIR resources, in the syntax of version 1 ({@code system/Observation.read}) or version
- * 2 ({@code system/Observation.rs}).
+ * 2 ({@code system/Observation.rs?category=laboratory}).
+ *
+ * @param type a resource type, or {@code *} for all types
+ * @param query the search parameters that a resource must match; empty if the scope covers all resources of the type
  */
-record SmartScope(FhirPermissionExtent access, String type, Set<SmartScopeOperation> permissions) {
+public record SmartScope(FhirPermissionExtent access, String type, Set<SmartScopeOperation> permissions, String query) {
     /**
-     * The syntax of a SMART scope. Each permission letter is optional, but their order is fixed. Scopes with a query
-     * part do not match.
+     * The syntax of a SMART scope. Each permission letter is optional, but their order is fixed. Only version 2 has
+     * search parameters.
      */
-    private static final Pattern SYNTAX =
-            Pattern.compile("(patient|user|system)/(\\*|[A-Z][A-Za-z]*)\\.(read|write|\\*|(?=[cruds])c?r?u?d?s?)");
+    private static final Pattern SYNTAX = Pattern.compile("(patient|user|system)/(\\*|[A-Z][A-Za-z]*)\\."
+            + "(?:(read|write|\\*)|((?=[cruds])c?r?u?d?s?)(?:\\?(.+))?)");
 
-    private static final String ANY = "*";
+    /** The type of a scope that covers all resource types. */
+    public static final String ANY = "*";
 
-    static Optional<SmartScope> parse(String scope) {
+    public SmartScope {
+        permissions = Set.copyOf(permissions);
+    }
+
+    /** Parses a scope. Returns empty if it is not a SMART scope for FHIR resources. */
+    public static Optional<SmartScope> parse(String scope) {
         Matcher matcher = SYNTAX.matcher(scope);
         return matcher.matches()
                 ? Optional.of(new SmartScope(
                         matcher.group(1).equals("patient") ? FhirPermissionExtent.PATIENT : FhirPermissionExtent.ALL,
                         matcher.group(2),
-                        permissions(matcher.group(3))))
+                        permissions(Objects.requireNonNullElse(matcher.group(3), matcher.group(4))),
+                        Objects.requireNonNullElse(matcher.group(5), "")))
                 : Optional.empty();
     }
 
@@ -45,13 +56,8 @@ record SmartScope(FhirPermissionExtent access, String type, Set<SmartScopeOperat
         };
     }
 
-    /**
-     * Returns the access that this SMART scope alone grants for an operation on a resource type. Pass {@code *} as the
-     * type to ask about all resource types.
-     */
-    FhirPermissionExtent access(SmartScopeOperation permission, String requestedType) {
-        return permissions.contains(permission) && (type.equals(ANY) || type.equals(requestedType))
-                ? access
-                : FhirPermissionExtent.NONE;
+    /** Returns whether this scope applies to a resource type. Pass {@link #ANY} to ask about all types. */
+    public boolean covers(String requestedType) {
+        return type.equals(ANY) || type.equals(requestedType);
     }
 }

@@ -23,9 +23,12 @@ public record SmartSettings(
         Optional<URI> authorizationEndpoint,
         Set<String> capabilities,
         Optional<String> pageClient,
-        @Default("cards:read cards:write") String pageScope,
+        @Default(SmartSettings.DEFAULT_PAGE_SCOPE) String pageScope,
         Optional<URI> endSessionEndpoint,
         @Default("15m") Duration pageIdleTimeout) {
+    /** The scopes that the page requests unless the operator names others. */
+    public static final String DEFAULT_PAGE_SCOPE = "cards:read cards:write";
+
     public SmartSettings {
         capabilities = Set.copyOf(capabilities);
         if (pageClient.isPresent() && authorizationEndpoint.isEmpty()) {

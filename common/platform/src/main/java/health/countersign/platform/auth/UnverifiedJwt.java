@@ -61,6 +61,9 @@ record UnverifiedJwt(JWSObject jws, Map<String, Object> claims) {
      */
     private static final List<String> SUBJECT_CLAIMS = List.of("sub", "client_id", "azp", "appid", "iss");
 
+    /** The claims in which identity providers name the application that obtained a token. */
+    private static final List<String> CLIENT_ID_CLAIMS = List.of("client_id", "azp", "cid", "appid");
+
     static UnverifiedJwt parse(String text) {
         try {
             Base64URL[] parts = text.length() > MAX_CHARACTERS ? new Base64URL[0] : JOSEObject.split(text);
@@ -160,11 +163,36 @@ record UnverifiedJwt(JWSObject jws, Map<String, Object> claims) {
         return values.size() == 1 ? values.stream().findFirst() : Optional.empty();
     }
 
+    /** Returns the guardianships in the token, or empty if it is not a guardian's token. */
+    Optional<List<Guardianship>> guardianships() {
+        return Optional.ofNullable(claims.get(Guardianship.CLAIM)).map(Guardianship::parseClaim);
+    }
+
     String subject() {
         return SUBJECT_CLAIMS.stream()
                 .flatMap(name -> claim(name).stream())
                 .findFirst()
                 .orElseThrow(() -> new TokenException(Reason.MALFORMED));
+    }
+
+    /**
+     * Returns whether the token was issued to a person, and not to an application through the client credentials grant.
+     * RFC 9068 gives an application's token the client id as its subject. The other checks recognize Auth0, Keycloak
+     * and Entra ID, which deviate from that.
+     */
+    boolean isForPerson() {
+        Optional<String> subject = claim("sub");
+        return subject.isPresent()
+                && CLIENT_ID_CLAIMS.stream().map(this::claim).noneMatch(subject::equals)
+                && claim("gty")
+                        .filter(grant -> grant.matches("client[-_]credentials"))
+                        .isEmpty()
+                && claim("preferred_username")
+                        .filter(name -> name.startsWith("service-account-"))
+                        .isEmpty()
+                && !claims.containsKey("clientHost")
+                && claim("idtyp").filter("app"::equals).isEmpty()
+                && !(claims.containsKey("tid") && claim("oid").equals(subject));
     }
 
     /** Returns a time claim, which is given in seconds since the Unix epoch, or empty if the claim is absent. */

@@ -33,6 +33,21 @@ public record BearerAuthHandler(Authenticator authenticator) implements Handler<
         return caller;
     }
 
+    /** Fails with 403 unless the verified token of the request was issued to a person. */
+    public static void requirePerson(RoutingContext context) {
+        Caller caller = caller(context);
+        String token = context.request().getHeader("authorization").substring(SCHEME.length());
+        if (!Authenticator.isForPerson(token.strip())) {
+            throw new ProblemException(
+                    403,
+                    "person-required",
+                    "Token does not name a person",
+                    "This request must be made by a person, but the access token was issued to the application '%s'."
+                                    .formatted(caller.subject())
+                            + " Sign in with a personal account.");
+        }
+    }
+
     @Override
     public void handle(RoutingContext context) {
         String header = context.request().getHeader("authorization");

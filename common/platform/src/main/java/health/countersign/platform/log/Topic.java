@@ -19,6 +19,7 @@ import health.countersign.domain.Event.ProposalEndorsed;
 import health.countersign.domain.Event.ProposalExpired;
 import health.countersign.domain.Event.ProposalRejected;
 import health.countersign.domain.Event.ProposalSubmitted;
+import health.countersign.domain.Event.RestrictedKeyGiven;
 import health.countersign.domain.Event.Ticked;
 import health.countersign.domain.Event.TimeAsked;
 import health.countersign.domain.Event.TransactionAssembled;
@@ -131,7 +132,13 @@ public enum Topic {
                         ProposalRejected.class,
                         ProposalExpired.class,
                         TransactionRefused.class);
-            case KEYS -> Set.of(KeysAsked.class, KeysGiven.class, ContentGiven.class, ErasureConfirmed.class);
+            case KEYS ->
+                Set.of(
+                        KeysAsked.class,
+                        KeysGiven.class,
+                        RestrictedKeyGiven.class,
+                        ContentGiven.class,
+                        ErasureConfirmed.class);
             case WRAPS, DEAD_LETTERS, SUBSCRIPTIONS -> Set.of();
         };
     }

@@ -125,6 +125,7 @@ final class SampleEvents {
                 new Event.KeysAsked(
                         new KeyRequest(CONSORTIUM, card(7), Section.MEDICAL, CLINIC, List.of(CHANGE), 1, signature(7))),
                 new Event.KeysGiven(wrap(), wrap()),
+                new Event.RestrictedKeyGiven(CHANGE, wrap()),
                 new Event.ContentGiven(CHANGE, bytes(1, 2, 255)),
                 new Event.AmendmentSigned(amendment()),
                 new Event.EpochAsked(amendment()),

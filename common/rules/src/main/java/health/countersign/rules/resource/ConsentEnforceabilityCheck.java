@@ -7,20 +7,14 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Checks whether Countersign can enforce a FHIR R4 Consent. Countersign can enforce only a Consent that lets its
- * recipients read the whole record. Each element of the Consent must therefore be absent, or have a value that is known
- * not to restrict access.
+ * Checks whether Countersign can enforce a FHIR R4 Consent. It can do so only if the Consent permits or denies access
+ * to the whole record. Each element of the Consent must therefore be absent, or have a value that is known not to limit
+ * the Consent to some of the data.
  *
- * <p>Do not make this check more lenient than it is in a released version. If you did, upgraded organizations could
- * propose Consents that organizations on the older version refuse.
+ * <p>Do not make this check more lenient than it is in a released version, except under a new protocol feature.
+ * Otherwise, upgraded organizations could propose Consents that organizations on the older version refuse.
  */
 final class ConsentEnforceabilityCheck {
-    /**
-     * The {@code Consent.policyRule} text that marks a Consent as emergency access. Do not reword it, because stored
-     * Consents contain this exact text.
-     */
-    private static final String EMERGENCY_POLICY = "Opened in an emergency, without the patient's word";
-
     private static final String HL7 = "http://terminology.hl7.org/CodeSystem/";
     private static final String ACT_CODE = HL7 + "v3-ActCode";
     private static final String EMERGENCY_CATEGORY = "EMRGONLY";
@@ -30,7 +24,11 @@ final class ConsentEnforceabilityCheck {
      * The elements that {@code Consent.provision} may contain. Other elements express finer restrictions, which
      * Countersign cannot enforce because it grants access only to whole sections of a card.
      */
-    private static final Set<String> PROVISION_ELEMENTS = Set.of("type", "actor", "period", "purpose");
+    private static final Set<String> PROVISION_ELEMENTS = Set.of("type", "actor", "period", "purpose", "securityLabel");
+
+    private static final Set<String> DENIAL_ELEMENTS = Set.of("type", "actor", "period", "action");
+    private static final Set<String> SHARING_ACTIONS = Set.of("access", "disclose");
+    private static final String OPT_OUT = "OPTOUT";
 
     private static final Set<String> PERIOD_ELEMENTS = Set.of("start", "end");
     private static final Set<String> TREATMENT_PURPOSES = Set.of("TREAT", EMERGENCY_PURPOSE);
@@ -45,16 +43,51 @@ final class ConsentEnforceabilityCheck {
      * system supports.
      */
     static boolean isEnforceable(JsonNode consent) {
+        return isActivePrivacyConsent(consent)
+                && all(consent.path("category"), ConsentEnforceabilityCheck::isAccessCategory)
+                && isOptIn(consent)
+                && isUnrestricted(consent.path("provision"))
+                && !(isEmergencyOnly(consent) && consent.path("provision").has("securityLabel"));
+    }
+
+    /**
+     * Returns whether a Consent denies access to the whole record, either to the recipients that it names or, if it
+     * names none, to everyone.
+     */
+    static boolean isEnforceableDenial(JsonNode consent) {
+        JsonNode provision = consent.path("provision");
+        boolean denies = provision.isMissingNode()
+                ? codes(consent.path("policyRule"), ACT_CODE).equals(List.of(OPT_OUT))
+                : isUnrestrictedDenial(provision);
+        return denies
+                && isActivePrivacyConsent(consent)
+                && all(
+                        consent.path("category"),
+                        category -> isAccessCategory(category)
+                                || codes(category, ACT_CODE).equals(List.of(OPT_OUT)));
+    }
+
+    private static boolean isUnrestrictedDenial(JsonNode provision) {
+        JsonNode period = provision.path("period");
+        JsonNode actions = provision.path("action");
+        return provision.path("type").asText().equals("deny")
+                && hasOnly(provision, DENIAL_ELEMENTS)
+                && (period.isMissingNode() || hasOnly(period, PERIOD_ELEMENTS))
+                && all(provision.path("actor"), ConsentEnforceabilityCheck::isRecipient)
+                && (actions.isMissingNode()
+                        || actions.valueStream()
+                                .flatMap(action -> codes(action, HL7 + "consentaction").stream())
+                                .anyMatch(SHARING_ACTIONS::contains));
+    }
+
+    private static boolean isActivePrivacyConsent(JsonNode consent) {
         return consent.path("status").asText().equals("active")
                 && !consent.has("implicitRules")
                 && consent.findValue("modifierExtension") == null
                 && isAbsentOrCoded(consent.path("scope"), HL7 + "consentscope", Set.of("patient-privacy"))
-                && all(consent.path("category"), ConsentEnforceabilityCheck::isAccessCategory)
-                && isOptIn(consent)
                 && all(
                         consent.path("verification"),
-                        entry -> entry.path("verified").booleanValue())
-                && isUnrestricted(consent.path("provision"));
+                        entry -> entry.path("verified").booleanValue());
     }
 
     /** Returns whether a Consent permits access in emergencies only. */
@@ -90,7 +123,7 @@ final class ConsentEnforceabilityCheck {
         }
         return rule.has("coding")
                 ? isAbsentOrCoded(rule, ACT_CODE, Set.of("OPTIN"))
-                : rule.path("text").asText().equals(EMERGENCY_POLICY);
+                : rule.path("text").asText().equals(EmergencyConsent.POLICY);
     }
 
     private static boolean isUnrestricted(JsonNode provision) {
@@ -99,6 +132,9 @@ final class ConsentEnforceabilityCheck {
                 && hasOnly(provision, PROVISION_ELEMENTS)
                 && (period.isMissingNode() || hasOnly(period, PERIOD_ELEMENTS))
                 && all(provision.path("purpose"), ConsentEnforceabilityCheck::isTreatment)
+                && all(
+                        provision.path("securityLabel"),
+                        label -> SecurityLabels.level(label).isPresent())
                 && all(provision.path("actor"), ConsentEnforceabilityCheck::isRecipient);
     }
 

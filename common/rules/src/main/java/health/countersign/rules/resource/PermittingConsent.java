@@ -2,21 +2,15 @@ package health.countersign.rules.resource;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.domain.Amendment;
+import health.countersign.domain.Confidentiality;
 import health.countersign.domain.ConsortiumDocument;
-import health.countersign.domain.Organization;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.ProtocolFeature;
 import health.countersign.domain.Role;
 import health.countersign.domain.Section;
 import health.countersign.domain.SectionAccessRules;
-import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.LocalDate;
-import java.time.OffsetDateTime;
-import java.time.Year;
-import java.time.YearMonth;
-import java.time.ZoneOffset;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -27,8 +21,10 @@ import java.util.Set;
  * instance is created only for a Consent whose terms Countersign can fully enforce.
  *
  * @param until the end of the period, exclusive
+ * @param level the highest confidentiality level of the restricted entries that the readers may read, if any
  */
-public record PermittingConsent(List<OrganizationId> readers, Instant from, Instant until) {
+public record PermittingConsent(
+        List<OrganizationId> readers, Instant from, Instant until, Optional<Confidentiality> level) {
 
     /** The FHIR resource type that expresses a consent. */
     public static final String TYPE = "Consent";
@@ -38,10 +34,6 @@ public record PermittingConsent(List<OrganizationId> readers, Instant from, Inst
      * emergency.
      */
     private static final Duration MAX_EMERGENCY = Duration.ofHours(24);
-
-    private static final int YEAR = 4;
-    private static final int MONTH = 7;
-    private static final int DAY = 10;
 
     public PermittingConsent {
         readers = List.copyOf(readers);
@@ -55,7 +47,9 @@ public record PermittingConsent(List<OrganizationId> readers, Instant from, Inst
     public static Optional<PermittingConsent> of(JsonNode consent, Optional<Amendment> amendment) {
         return amendment
                 .filter(latest -> ConsentEnforceabilityCheck.isEnforceable(consent) && areEnforced(latest))
-                .flatMap(latest -> read(consent.path("provision"), latest.document()))
+                .flatMap(latest -> read(consent.path("provision"), latest.document())
+                        .filter(grant -> grant.level.isEmpty()
+                                || latest.features().contains(ProtocolFeature.RESTRICTIONS.wire())))
                 .filter(enforceableConsent -> !ConsentEnforceabilityCheck.isEmergencyOnly(consent)
                         || Duration.between(enforceableConsent.from, enforceableConsent.until)
                                         .compareTo(MAX_EMERGENCY)
@@ -88,42 +82,16 @@ public record PermittingConsent(List<OrganizationId> readers, Instant from, Inst
     }
 
     private static Optional<PermittingConsent> read(JsonNode provision, ConsortiumDocument document) {
-        List<OrganizationId> readers = provision
-                .path("actor")
-                .valueStream()
-                .flatMap(actor -> MemberReferenceResolver.of(actor.path("reference"), document).stream())
-                .map(Organization::id)
-                .distinct()
-                .sorted()
-                .toList();
-        JsonNode period = provision.path("period");
-        try {
-            Instant from = period.has("start") ? toInstant(period.path("start").asText(), 0) : Instant.MIN;
-            Instant until = period.has("end") ? toInstant(period.path("end").asText(), 1) : Instant.MAX;
-            return readers.isEmpty() ? Optional.empty() : Optional.of(new PermittingConsent(readers, from, until));
-        } catch (DateTimeException unreadable) {
-            return Optional.empty();
-        }
+        Optional<Confidentiality> level =
+                SecurityLabels.highest(provision.path("securityLabel").valueStream());
+        return ConsentProvision.of(provision, document)
+                .filter(terms -> !terms.members().isEmpty())
+                .map(terms -> new PermittingConsent(terms.members(), terms.from(), terms.until(), level));
     }
 
-    /**
-     * Converts a FHIR date or dateTime to an instant. A value with a time of day is converted exactly. A year, month or
-     * date becomes the start of that year, month or day in UTC.
-     *
-     * @param shift how many years, months or days to add, depending on the value's precision. For example, {@code
-     *     2026-03} with a shift of 1 becomes the start of April. Ignored if the value has a time of day.
-     */
-    private static Instant toInstant(String text, int shift) {
-        if (text.length() > DAY) {
-            return OffsetDateTime.parse(text).toInstant();
-        }
-        LocalDate day =
-                switch (text.length()) {
-                    case YEAR -> Year.parse(text).plusYears(shift).atDay(1);
-                    case MONTH -> YearMonth.parse(text).plusMonths(shift).atDay(1);
-                    default -> LocalDate.parse(text).plusDays(shift);
-                };
-        return day.atStartOfDay(ZoneOffset.UTC).toInstant();
+    /** Returns whether the readers may also read restricted entries of the given level. */
+    public boolean covers(Confidentiality entries) {
+        return level.filter(highest -> highest.includes(entries)).isPresent();
     }
 
     /** Returns whether the permission is in effect at any time between the two instants. */

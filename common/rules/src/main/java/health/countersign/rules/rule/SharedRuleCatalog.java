@@ -27,6 +27,7 @@ public final class SharedRuleCatalog {
                 refuse(PatientRules.onePatient()),
                 refuse(UpdateBaseVersionRules.hasBaseVersion()),
                 refuse(UpdateBaseVersionRules.targetExists()),
+                refuse(UpdateBaseVersionRules.emergencyOnlyEnded()),
                 refuse(DuplicateBusinessEventRules.allFactsTouched()),
                 refuse(DuplicateBusinessEventRules.noExtraTouches()));
     }

@@ -6,6 +6,8 @@ import health.countersign.fhir.value.FhirReference;
 import health.countersign.rules.CardEntry;
 import health.countersign.rules.ReviewRule;
 import health.countersign.rules.ReviewerCardView;
+import health.countersign.rules.resource.EmergencyConsent;
+import health.countersign.rules.resource.PermittingConsent;
 import java.util.stream.Stream;
 
 /**
@@ -24,15 +26,34 @@ public final class UpdateBaseVersionRules {
                         isOnCard(entry, card) && change.base(entry.name()).isEmpty() ? Stream.of("") : Stream.empty());
     }
 
-    /** Creates the rule that a change can only update an entry that exists on the card. */
+    /**
+     * Creates the rule that a change can only update an entry that exists on the card, possibly in a restricted
+     * version.
+     */
     public static ReviewRule targetExists() {
         return perEntry(
                 "correction-of-nothing",
                 "The change corrects an entry that is not on the card.",
-                (entry, change, card) ->
-                        !isOnCard(entry, card) && change.base(entry.name()).isPresent()
-                                ? Stream.of("")
-                                : Stream.empty());
+                (entry, change, card) -> !isOnCard(entry, card)
+                                && change.base(entry.name())
+                                        .filter(base -> !card.isRestricted(base))
+                                        .isPresent()
+                        ? Stream.of("")
+                        : Stream.empty());
+    }
+
+    /** Creates the rule that the Consent of an emergency access can be ended, but not altered in any other way. */
+    public static ReviewRule emergencyOnlyEnded() {
+        return perEntry(
+                "emergency-rewritten",
+                "The change alters the Consent of an emergency access, which can only be ended.",
+                (entry, change, card) -> entry.type().equals(PermittingConsent.TYPE)
+                        ? card
+                                .findInBase(FhirReference.of(entry.name()))
+                                .filter(base -> EmergencyConsent.isRewritten(base.resource(), entry.resource()))
+                                .map(base -> "")
+                                .stream()
+                        : Stream.empty());
     }
 
     private static boolean isOnCard(CardEntry entry, ReviewerCardView card) {

@@ -2,7 +2,9 @@ package health.countersign.server.page;
 
 import health.countersign.domain.OrganizationId;
 import health.countersign.platform.auth.BrowserSignInConfiguration;
+import health.countersign.platform.auth.PrivacyMode;
 import health.countersign.platform.auth.SmartConfiguration;
+import health.countersign.platform.auth.SmartSettings;
 import health.countersign.platform.http.ApiResponse;
 import health.countersign.platform.http.WebJarReader;
 import health.countersign.platform.http.WebPage;
@@ -18,6 +20,7 @@ import java.util.Optional;
  */
 public final class RecordPage {
     private static final String NPM = "org.webjars.npm";
+    private static final String EMERGENCY_SCOPE = "emergency:request";
 
     /** The static files of the patient record web page. All services in one JVM share them. */
     static final WebPage FILES = WebPage.read(
@@ -29,34 +32,46 @@ public final class RecordPage {
                             "amendment.js",
                             "change.js",
                             "claims.js",
+                            "consent-dialog.js",
+                            "consent-terms.js",
                             "consent.js",
                             "consortium.js",
                             "demographics.js",
                             "difference.js",
                             "duplicates.js",
                             "edit.js",
+                            "emergency-history.js",
                             "emergency.js",
                             "entry.js",
+                            "exclusion-forecast.js",
                             "find.js",
+                            "guardian.js",
                             "hashes.js",
                             "history.js",
                             "join.js",
                             "lane.js",
+                            "limited-record.js",
                             "medical.js",
                             "numbers.js",
                             "paper.js",
                             "parts.js",
+                            "permissions.js",
                             "person.js",
+                            "privacy-notices.js",
+                            "proof-disclosure.js",
                             "proof.js",
                             "proposals.js",
                             "reads.js",
                             "record.js",
                             "resource.js",
+                            "restricted-entries.js",
                             "results.js",
                             "said.js",
                             "server.js",
+                            "sharing.js",
                             "transaction.js",
                             "verify.js",
+                            "view.js",
                             "warnings.js",
                             "words.js"))
             .with("js-sha256.js", WebJarReader.of(NPM, "js-sha256").readAsModule("src/sha256.js"))
@@ -71,14 +86,30 @@ public final class RecordPage {
      *
      * @param smart the sign-in configuration; if empty, users must supply a token
      */
-    public RecordPage(OrganizationId organization, Optional<SmartConfiguration> smart) {
-        Optional<BrowserSignInConfiguration> signIn = BrowserSignInConfiguration.of(smart);
+    public RecordPage(OrganizationId organization, Optional<SmartConfiguration> smart, PrivacyMode privacy) {
+        Optional<BrowserSignInConfiguration> signIn = signIn(smart, privacy);
         this.files = signIn.map(BrowserSignInConfiguration::tokenOrigin)
                 .map(FILES::allowOrigin)
                 .orElse(FILES);
         this.settings = new JsonObject()
                 .put("organization", organization.value())
                 .put("signIn", signIn.map(BrowserSignInConfiguration::toJson).orElseGet(JsonObject::new));
+    }
+
+    /**
+     * Adds the scope for emergency access to the default scopes in strict mode. An identity provider may reject a
+     * sign-in that requests an unknown scope, so the scope is not added in legacy mode, or if the operator has chosen
+     * the scopes.
+     */
+    private static Optional<BrowserSignInConfiguration> signIn(
+            Optional<SmartConfiguration> smart, PrivacyMode privacy) {
+        boolean hasDefaultScopes = smart.map(
+                        configuration -> configuration.smart().pageScope())
+                .filter(SmartSettings.DEFAULT_PAGE_SCOPE::equals)
+                .isPresent();
+        return BrowserSignInConfiguration.of(smart)
+                .map(signIn ->
+                        privacy == PrivacyMode.STRICT && hasDefaultScopes ? signIn.withScope(EMERGENCY_SCOPE) : signIn);
     }
 
     public void mount(Router router) {

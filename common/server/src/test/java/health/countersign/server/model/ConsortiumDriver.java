@@ -7,9 +7,9 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.CardId;
 import health.countersign.domain.Event.ProposalSubmitted;
+import health.countersign.domain.Handover;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.ReviewResponse;
-import health.countersign.fhirapi.FhirReadAndSearchApi;
 import health.countersign.fhirapi.plan.BundlePlan;
 import health.countersign.fhirapi.plan.BundlePlanner;
 import health.countersign.fhirapi.plan.BundleRequest;
@@ -22,8 +22,11 @@ import health.countersign.fhirapi.search.SearchQuery;
 import health.countersign.fhirapi.search.SearchWarning;
 import health.countersign.member.InMemoryConsortium;
 import health.countersign.member.InMemoryConsortium.MemberNode;
+import health.countersign.member.access.ResourceAccessPolicy;
+import health.countersign.member.card.CardRestrictions;
 import health.countersign.member.keyrecovery.KeyExchangeFixture;
 import health.countersign.member.link.ConsentCopyPlanner;
+import health.countersign.member.restriction.RestrictionPlanner;
 import health.countersign.member.submit.ErasedDataCheck;
 import health.countersign.member.submit.ErasedDataCheckMode;
 import health.countersign.member.submit.Submission;
@@ -31,12 +34,16 @@ import health.countersign.platform.auth.Caller;
 import health.countersign.platform.auth.SmartScopeOperation;
 import health.countersign.platform.http.ProblemException;
 import health.countersign.rules.resource.FhirJsonCodec;
+import health.countersign.store.entry.ResourceRepository;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletionException;
+import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 
 /**
@@ -46,9 +53,11 @@ import java.util.stream.Collectors;
 record ConsortiumDriver(InMemoryConsortium consortium) {
     static final List<String> ORGANIZATIONS = List.of("clinic", "hospital-a", "hospital-b");
 
+    static final String GUARDIAN = "guardian";
+
     private static final String BASE_URL = "https://records.example.org/fhir";
     private static final Set<String> STAFF_SCOPES = Set.of("cards:read", "cards:write");
-    private static final int MAX_TASK_ROUNDS = 10;
+    private static final int MAX_TASK_ROUNDS = 20;
 
     /** The result of a search: the ids of the matching resources, and the codes of any warnings. */
     record SearchResult(Set<String> ids, Set<String> warnings) {}
@@ -65,6 +74,26 @@ record ConsortiumDriver(InMemoryConsortium consortium) {
         consortium.commit(change);
     }
 
+    /** Commits a change unless its author rejects it. Returns the code of that rejection, or an empty string. */
+    String tryCommit(String organization, Submission submission) {
+        try {
+            commit(organization, submission);
+            return "";
+        } catch (CompletionException failure) {
+            if (failure.getCause() instanceof ProblemException rejected) {
+                return rejected.problem().code();
+            }
+            throw failure;
+        }
+    }
+
+    /** Returns the restrictions that the ledger shows for a card. */
+    CardRestrictions restrictions(CardId card) {
+        return consortium
+                .member(ORGANIZATIONS.get(0))
+                .read(session -> CardRestrictions.committed(session, card, InMemoryConsortium.NOW));
+    }
+
     /** Sends a batch and commits each entry that is accepted. Returns the number of committed entries. */
     int sendBundle(String organization, List<JsonNode> resources) {
         MemberNode node = consortium.member(organization);
@@ -76,12 +105,13 @@ record ConsortiumDriver(InMemoryConsortium consortium) {
                 Optional.empty(),
                 "",
                 false,
-                ErasedDataCheckMode.EXISTING);
+                ErasedDataCheckMode.EXISTING,
+                Optional.empty());
         BundleRequest request = BundleRequest.read(sender, batch(resources));
         BundlePlan plan = node.read(session -> new BundlePlanner(session, request, type -> true).plan());
         Set<CardId> notOpened = new HashSet<>();
         int committed = 0;
-        for (int index : ChangePartitioner.of(plan.writes()).stream()
+        for (int index : ChangePartitioner.of(plan.writes(), true).stream()
                 .flatMap(List::stream)
                 .toList()) {
             RequestedResourceWrite write = plan.writes().get(index);
@@ -121,27 +151,54 @@ record ConsortiumDriver(InMemoryConsortium consortium) {
         }
     }
 
-    /** Runs the background tasks that exchange keys and copy consents to linked cards, until they have no work left. */
-    void runBackgroundTasks(List<CardId> cards) {
+    /**
+     * Exchanges keys, copies consents to linked cards and carries out restrictions until nothing is left to do.
+     *
+     * @param onHandover receives each handover that removes or restores an excluded party
+     */
+    void runBackgroundTasks(List<CardId> cards, BiConsumer<CardId, Handover> onHandover) {
         for (int round = 0; round < MAX_TASK_ROUNDS; round++) {
             KeyExchangeFixture.exchange(
                     ORGANIZATIONS.stream().map(consortium::member).toList());
-            if (ORGANIZATIONS.stream().noneMatch(organization -> copyConsents(organization, cards))) {
+            if (ORGANIZATIONS.stream()
+                    .noneMatch(organization -> enforceRestrictions(organization, cards, onHandover)
+                            || copyConsents(organization, cards))) {
                 return;
             }
         }
         throw new AssertionError("copying consents to linked cards does not come to an end");
     }
 
+    private boolean enforceRestrictions(
+            String organization, List<CardId> cards, BiConsumer<CardId, Handover> onHandover) {
+        MemberNode node = consortium.member(organization);
+        List<Submission> changes = node.read(session -> cards.stream()
+                .flatMap(card ->
+                        new RestrictionPlanner(node.self(), session, card).next(InMemoryConsortium.NOW).stream())
+                .filter(planned -> planned.rank() == 0)
+                .map(RestrictionPlanner.PlannedChange::submission)
+                .toList());
+        for (Submission change : changes) {
+            commit(organization, change);
+            onHandover.accept(change.card(), change.handover().orElseThrow());
+        }
+        return !changes.isEmpty();
+    }
+
     private boolean copyConsents(String organization, List<CardId> cards) {
         MemberNode node = consortium.member(organization);
         List<Submission> changes = node.read(session -> cards.stream()
                 .map(card -> new ConsentCopyPlanner(node.self(), session).requiredChanges(card, InMemoryConsortium.NOW))
-                .filter(missing -> !missing.isEmpty())
-                .findFirst()
-                .orElse(List.of()));
-        changes.forEach(change -> commit(organization, change));
-        return !changes.isEmpty();
+                .flatMap(List::stream)
+                .toList());
+        for (Submission change : changes) {
+            String outcome = tryCommit(organization, change);
+            assertThat(outcome).as("copy of a Consent").isIn("", "restriction-violated");
+            if (outcome.isEmpty()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     Caller staff(String organization) {
@@ -153,15 +210,30 @@ record ConsortiumDriver(InMemoryConsortium consortium) {
                 new OrganizationId(organization), Set.of("patient/*.read"), "patient", Optional.of(patientId));
     }
 
+    Caller guardian(String organization, String patientId) {
+        return new Caller(
+                new OrganizationId(organization),
+                Set.of("patient/*.read"),
+                GUARDIAN,
+                Optional.empty(),
+                Optional.of(Set.of(patientId)),
+                false);
+    }
+
     SearchResult search(Caller caller, String type, Map<String, String> parameters) {
+        return search(caller, type, parameters, InMemoryConsortium.NOW);
+    }
+
+    /** Runs a search as if the organization's clock showed the given time. */
+    SearchResult search(Caller caller, String type, Map<String, String> parameters, Instant now) {
         MemberNode node = consortium.member(caller.organization().value());
         Map<String, String> all = new HashMap<>(parameters);
         all.put("_count", "200");
         SearchQuery query = new SearchQuery.Parser(type, false).read(all.entrySet());
-        FhirReader.Page page = node.read(session -> FhirReadAndSearchApi.reader(
+        FhirReader.Page page = node.read(session -> new FhirReader(
                         session,
-                        caller,
-                        SmartScopeOperation.SEARCH,
+                        new ResourceAccessPolicy(
+                                new ResourceRepository(session), caller, SmartScopeOperation.SEARCH, now),
                         OrganizationDataVisibility.of(node.self(), false),
                         BASE_URL)
                 .search(query));

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.domain.Bytes;
-import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Handover;
 import health.countersign.domain.OrganizationId;
@@ -18,6 +17,7 @@ import health.countersign.member.emergency.EmergencyAccessGrant;
 import health.countersign.member.erasure.LinkedCardErasureService;
 import health.countersign.member.link.LinkedCardPartyChangePropagator;
 import health.countersign.member.link.SamePatientDecisionPlanner;
+import health.countersign.member.restriction.RestrictionFixtures;
 import health.countersign.member.submit.CardHandoverRequestParser;
 import health.countersign.member.submit.Submission;
 import health.countersign.platform.http.ProblemException;
@@ -67,15 +67,21 @@ record RandomOperationRunner(Random random, ReadAccessReferenceModel model, Cons
         }
     }
 
+    /** Applies one operation. {@link RandomPrivacyOperationRunner} covers the records that have a restriction. */
     String next() {
-        List<Card> open = model.cards.stream().filter(card -> !card.erased).toList();
+        List<Card> open = model.cards.stream()
+                .filter(card -> !card.erased && isUnrestricted(card))
+                .toList();
         int dice = random.nextInt(100);
         if (open.isEmpty() || dice < 10) {
             return reimport(pick(model.cards));
         }
         Card card = pick(open);
         if (dice < 45) {
-            return decide(pick(model.links), dice < 38 ? SamePatientDecision.SAME : SamePatientDecision.DIFFERENT);
+            Link link = pick(model.links);
+            return isUnrestricted(link.one) && isUnrestricted(link.other)
+                    ? decide(link, dice < 38 ? SamePatientDecision.SAME : SamePatientDecision.DIFFERENT)
+                    : writeResult(card);
         }
         if (dice < 63) {
             return dice < 59 ? toggleConsent(card) : openInEmergency(card);
@@ -84,6 +90,11 @@ record RandomOperationRunner(Random random, ReadAccessReferenceModel model, Cons
             return dice < 73 ? handOver(card) : erase(card, dice < 77 ? Section.MEDICAL : Section.IDENTITY);
         }
         return writeResult(card);
+    }
+
+    private boolean isUnrestricted(Card card) {
+        return model.everLinked(card).stream()
+                .allMatch(each -> driver.restrictions(each.id).all().isEmpty());
     }
 
     private String writeResult(Card card) {
@@ -130,21 +141,12 @@ record RandomOperationRunner(Random random, ReadAccessReferenceModel model, Cons
         return "%s %s the consent for %s on %s".formatted(author, active ? "gives" : "ends", reader, card);
     }
 
-    /**
-     * Grants emergency access to an organization that is not a party of the card. The grant starts at the test's fixed
-     * time, but requests for decryption keys are checked against the real clock. The grant's end is therefore moved far
-     * into the future, so that it does not appear expired.
-     */
+    /** Grants emergency access to an organization that is not a party of the card. */
     private String openInEmergency(Card card) {
         String reader = outsider(card);
         EmergencyAccessGrant emergency =
                 new EmergencyAccessGrant(new OrganizationId(reader), "unconscious", InMemoryConsortium.NOW);
-        Content.Entry consent =
-                emergency.submission(card.id, card.patientId).entries().get(0);
-        driver.commit(
-                pick(card.parties),
-                InMemoryConsortium.change(
-                        card.id, replace(consent, emergency.until().toString(), "2999-01-01T00:00:00Z")));
+        driver.commit(pick(card.parties), emergency.submission(card.id, card.patientId));
         card.emergencyReaders.add(reader);
         return reader + " opens " + card + " in an emergency";
     }
@@ -162,7 +164,7 @@ record RandomOperationRunner(Random random, ReadAccessReferenceModel model, Cons
                 node.read(session -> new LinkedCardPartyChangePropagator(node.self(), session).of(own));
         for (Submission handover :
                 Stream.concat(Stream.of(own), linked.stream()).toList()) {
-            Card target = card(handover.card());
+            Card target = model.card(handover.card());
             assertThat(model.linked(card)).as("cards that are handed over").contains(target);
             if (target.parties.contains(author)) {
                 driver.commit(author, handover);
@@ -178,11 +180,7 @@ record RandomOperationRunner(Random random, ReadAccessReferenceModel model, Cons
         assertThat(next)
                 .containsAll(requested)
                 .allMatch(party -> requested.contains(party) || card.parties.contains(party));
-        card.parties.clear();
-        card.parties.addAll(next);
-        if (history) {
-            model.results(Set.of(card)).forEach(result -> result.entitled.addAll(next));
-        }
+        model.handOver(card, next, history);
     }
 
     private String erase(Card card, Section section) {
@@ -192,7 +190,7 @@ record RandomOperationRunner(Random random, ReadAccessReferenceModel model, Cons
         LinkedCardErasureService.ErasureProposals erasureProposals = node.write(session ->
                 new LinkedCardErasureService(node.self(), session).propose(card.id, section, InMemoryConsortium.NOW));
         List<Card> erased = erasureProposals.erasures().stream()
-                .map(erasure -> card(erasure.card()))
+                .map(erasure -> model.card(erasure.card()))
                 .toList();
         assertThat(person).as("cards that may be erased").containsAll(erased);
         if (!erased.containsAll(person)) {
@@ -211,7 +209,7 @@ record RandomOperationRunner(Random random, ReadAccessReferenceModel model, Cons
         List<Result> all =
                 model.results.stream().filter(result -> result.card == card).toList();
         String sender = pick(all).author;
-        if (!card.erased && !card.parties.contains(sender)) {
+        if (!card.erased && (!card.parties.contains(sender) || !isUnrestricted(card))) {
             return sender + " no longer exports " + card;
         }
         List<JsonNode> export = new ArrayList<>(List.of(patient(card).resource()));
@@ -229,23 +227,17 @@ record RandomOperationRunner(Random random, ReadAccessReferenceModel model, Cons
                 "Patient", card.patientId, identifier.formatted(card.label) + DEMOGRAPHICS.get(card.person));
     }
 
-    private static JsonNode observation(Result result) {
-        return InMemoryConsortium.entry("Observation", result.id, """
+    static JsonNode observation(Result result) {
+        Content.Entry entry =
+                InMemoryConsortium.entry("Observation", result.id, """
                 "status":"final","code":{"text":"%s"},"subject":{"reference":"Patient/%s"}\
-                """.formatted(result.label, result.card.patientId))
-                .resource();
+                """.formatted(result.label, result.card.patientId));
+        return (result.restricted ? RestrictionFixtures.labeled("R", entry) : entry).resource();
     }
 
-    private static Content.Entry replace(Content.Entry entry, String text, String replacement) {
+    static Content.Entry replace(Content.Entry entry, String text, String replacement) {
         String body = new String(entry.body().array(), UTF_8).replace(text, replacement);
         return new Content.Entry(entry.type(), entry.id(), Bytes.of(body.getBytes(UTF_8)));
-    }
-
-    private Card card(CardId id) {
-        return model.cards.stream()
-                .filter(card -> card.id.equals(id))
-                .findFirst()
-                .orElseThrow();
     }
 
     /**
@@ -268,7 +260,7 @@ record RandomOperationRunner(Random random, ReadAccessReferenceModel model, Cons
                 .orElse(ORGANIZATIONS.get(0));
     }
 
-    private <T> T pick(Collection<T> choices) {
+    <T> T pick(Collection<T> choices) {
         return List.copyOf(choices).get(random.nextInt(choices.size()));
     }
 }

@@ -2,6 +2,7 @@ package health.countersign.server.model;
 
 import health.countersign.domain.CardId;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -26,11 +27,22 @@ final class ReadAccessReferenceModel {
         final Set<String> parties = new TreeSet<>();
         final Set<String> consentReaders = new TreeSet<>();
         final Set<String> emergencyReaders = new TreeSet<>();
+        final Set<String> excluded = new TreeSet<>();
+
+        /** The organizations that the patient has named as readers of restricted entries. */
+        final Set<String> named = new TreeSet<>();
+
+        boolean optedOut;
+        boolean guardianAllowed;
         boolean erased;
 
         Card(String label, String person) {
             this.label = label;
             this.person = person;
+        }
+
+        boolean restricts(String organization) {
+            return optedOut || excluded.contains(organization);
         }
 
         @Override
@@ -71,13 +83,26 @@ final class ReadAccessReferenceModel {
         final Card card;
         final String author;
         final Set<String> entitled = new HashSet<>();
+
+        /** The organizations that have been allowed to read it for a reason other than an emergency. */
+        final Set<String> lastinglyEntitled = new HashSet<>();
+
+        /** The organizations that the patient has ever named for it. This matters only if it is restricted. */
+        final Set<String> named = new HashSet<>();
+
+        boolean restricted;
         boolean erased;
 
         Result(String label, Card card, String author) {
             this.label = label;
             this.card = card;
             this.author = author;
-            entitled.addAll(card.parties);
+            entitle(card.parties);
+        }
+
+        void entitle(Collection<String> organizations) {
+            entitled.addAll(organizations);
+            lastinglyEntitled.addAll(organizations);
         }
 
         @Override
@@ -112,6 +137,22 @@ final class ReadAccessReferenceModel {
         return reached;
     }
 
+    Card card(CardId id) {
+        return cards.stream().filter(card -> card.id.equals(id)).findFirst().orElseThrow();
+    }
+
+    void handOver(Card card, List<String> parties, boolean history) {
+        card.parties.clear();
+        card.parties.addAll(parties);
+        // A party's copy is never locked, so a new party reads again what it once received in an emergency.
+        results(Set.of(card))
+                .forEach(result ->
+                        parties.stream().filter(result.entitled::contains).forEach(result.lastinglyEntitled::add));
+        if (history) {
+            results(Set.of(card)).forEach(result -> result.entitle(parties));
+        }
+    }
+
     /** Returns the Observations that are on these cards and have not been erased. */
     Set<Result> results(Set<Card> of) {
         return results.stream()
@@ -122,16 +163,25 @@ final class ReadAccessReferenceModel {
     /**
      * Updates the model's read permissions. Call this method after each test step. If an organization may read one card
      * through consent or emergency access, it may also read the Observations on all cards that are linked to that card.
+     * The exception is a card from which the patient has excluded the organization.
      */
     void settle() {
         links.forEach(link -> link.wasEffective |= link.isEffective());
         for (Card card : cards) {
             if (!card.erased) {
                 results(linked(card)).forEach(result -> {
-                    result.entitled.addAll(card.consentReaders);
-                    result.entitled.addAll(card.emergencyReaders);
+                    result.entitle(unrestricted(card.consentReaders, result.card));
+                    result.entitle(unrestricted(card.named, result.card));
+                    result.named.addAll(unrestricted(card.named, result.card));
+                    result.entitled.addAll(unrestricted(card.emergencyReaders, result.card));
                 });
             }
         }
+    }
+
+    private static List<String> unrestricted(Set<String> organizations, Card card) {
+        return organizations.stream()
+                .filter(organization -> !card.restricts(organization))
+                .toList();
     }
 }

@@ -5,6 +5,7 @@ import static health.countersign.processes.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.domain.OrganizationId;
+import health.countersign.platform.auth.PrivacyMode;
 import health.countersign.platform.auth.SmartConfiguration;
 import health.countersign.platform.auth.SmartSettings;
 import health.countersign.platform.http.HttpServerFactory;
@@ -92,6 +93,30 @@ class RecordPageTest {
     }
 
     @Test
+    void modulesInterpretPrivacyChoices() throws Exception {
+        assertThat(NodeJsModuleRunner.withVerifier(directory, "privacy.mjs").run("privacy.mjs", List.of()))
+                .contains("fail 0");
+    }
+
+    @Test
+    void defaultScopesIncludeEmergencyAccessOnlyInStrictMode(Vertx vertx) throws Exception {
+        SmartSettings settings = Settings.of(
+                SmartSettings.class,
+                Map.of(
+                        "token-endpoint", "https://login.example/token",
+                        "authorization-endpoint", "https://login.example/authorize",
+                        "page-client", "records"));
+        Optional<SmartConfiguration> smart =
+                Optional.of(new SmartConfiguration("https://login.example", Optional.empty(), settings));
+
+        serve(vertx, smart, PrivacyMode.STRICT);
+        assertThat(get("/record/settings.json").bodyAsString())
+                .contains("\"cards:read cards:write emergency:request\"");
+        serve(vertx, smart, PrivacyMode.LEGACY);
+        assertThat(get("/record/settings.json").bodyAsString()).contains("\"cards:read cards:write\"");
+    }
+
+    @Test
     void hashFunctionsAgreeWithNode() throws Exception {
         assertThat(NodeJsModuleRunner.withVerifier(directory, "digests.mjs").run("digests.mjs", List.of()))
                 .contains("701 lengths agree");
@@ -115,8 +140,12 @@ class RecordPageTest {
     }
 
     private void serve(Vertx vertx, Optional<SmartConfiguration> smart) throws Exception {
+        serve(vertx, smart, PrivacyMode.STRICT);
+    }
+
+    private void serve(Vertx vertx, Optional<SmartConfiguration> smart, PrivacyMode privacy) throws Exception {
         Router router = HttpServerFactory.router(vertx, Settings.of(HttpSettings.class, Map.of("port", 0)));
-        new RecordPage(CLINIC, smart).mount(router);
+        new RecordPage(CLINIC, smart, privacy).mount(router);
         HttpServer server =
                 await(vertx.createHttpServer().requestHandler(router).listen(0, "127.0.0.1"));
         client = WebClient.create(

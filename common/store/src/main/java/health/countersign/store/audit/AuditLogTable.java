@@ -11,8 +11,10 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The access audit log. Rows are only appended, and are modified only by {@link AuditLogRedactor}. */
@@ -26,26 +28,70 @@ public record AuditLogTable(SqlSession session) {
      */
     public static final String FOR = " for ";
 
-    private static final String SELECT =
-            "SELECT number, hash, at, organization, subject, card, what, reason FROM read_records ";
+    /** Selects all columns, because the verifier also reads backups that predate the column {@code actor}. */
+    static final String SELECT = "SELECT * FROM read_records ";
+
+    private static final int ACTOR_COLUMN = 9;
+
+    private static final String WITHOUT_SUBMISSIONS = AuditAction.SUBMISSIONS.stream()
+            .map(action -> " AND what NOT LIKE '" + action.wire() + " %'")
+            .collect(Collectors.joining());
 
     /**
-     * One read access.
+     * One read or write.
      *
      * @param at epoch milliseconds
      * @param subject the subject of the caller's token
-     * @param what the data that was read, such as {@code card} or {@code citation <change>}
-     * @param reason the purpose that the reader stated
+     * @param what a description of the action, such as {@code card} or {@code write <change>}
+     * @param reason the purpose that the caller stated
+     * @param actor the capacity in which the caller acted; empty if an earlier release wrote the entry
      */
     public record AccessEvent(
-            long at, OrganizationId organization, String subject, CardId card, String what, Optional<String> reason) {
+            long at,
+            OrganizationId organization,
+            String subject,
+            CardId card,
+            String what,
+            Optional<String> reason,
+            Optional<AuditActor> actor) {
+        public AccessEvent(
+                long at,
+                OrganizationId organization,
+                String subject,
+                CardId card,
+                String what,
+                Optional<String> reason) {
+            this(at, organization, subject, card, what, reason, Optional.empty());
+        }
+
         public AccessEvent(long at, OrganizationId organization, String subject, CardId card, String what) {
             this(at, organization, subject, card, what, Optional.empty());
         }
 
-        /** Returns the values from which this audit log entry's hash is computed. */
+        public AuditAction action() {
+            return AuditAction.of(what);
+        }
+
+        /** Returns a copy with a redacted description and purpose. */
+        public AccessEvent withText(String redactedWhat, Optional<String> redactedReason) {
+            return new AccessEvent(at, organization, subject, card, redactedWhat, redactedReason, actor);
+        }
+
+        /** Returns the values that the entry's hash covers. An entry without an actor has the original six values. */
         List<Object> row() {
-            return Arrays.asList(at, organization.value(), subject, card.value(), what, reason.orElse(null));
+            List<Object> columns = columns();
+            return actor.isPresent() ? columns : columns.subList(0, columns.size() - 1);
+        }
+
+        private List<Object> columns() {
+            return Arrays.asList(
+                    at,
+                    organization.value(),
+                    subject,
+                    card.value(),
+                    what,
+                    reason.orElse(null),
+                    actor.map(AuditActor::wire).orElse(null));
         }
     }
 
@@ -74,14 +120,13 @@ public record AuditLogTable(SqlSession session) {
         HashChainPosition position = last();
         List<Object[]> rows = new ArrayList<>();
         for (AccessEvent accessEvent : events) {
-            List<Object> row = accessEvent.row();
-            position = position.next(row);
-            rows.add(Stream.concat(Stream.of(position.length(), position.head()), row.stream())
+            position = position.next(accessEvent.row());
+            rows.add(Stream.concat(Stream.of(position.length(), position.head()), accessEvent.columns().stream())
                     .toArray());
         }
         session.updateAuditLog(
-                "INSERT INTO read_records (number, hash, at, organization, subject, card, what, reason)"
-                        + " VALUES (?, ?, ?, ?, ?, ?, ?, ?)",
+                "INSERT INTO read_records (number, hash, at, organization, subject, card, what, reason, actor)"
+                        + " VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)",
                 rows);
     }
 
@@ -100,17 +145,29 @@ public record AuditLogTable(SqlSession session) {
                 limit);
     }
 
-    /** Returns the number of entries of a card. */
-    public long count(CardId card) {
-        return session.one("SELECT COUNT(*) FROM read_records WHERE card = ?", row -> row.getLong(1), card.value())
+    /**
+     * Returns the number of entries of a card.
+     *
+     * @param withWrites whether the entries of submitted changes are included
+     */
+    public long count(CardId card, boolean withWrites) {
+        return session.one(
+                        "SELECT COUNT(*) FROM read_records WHERE card = ?" + (withWrites ? "" : WITHOUT_SUBMISSIONS),
+                        row -> row.getLong(1),
+                        card.value())
                 .orElseThrow();
     }
 
-    /** Returns a page of a card's entries in recording order, skipping the first {@code offset} entries. */
-    public List<AccessEvent> page(CardId card, long offset, int limit) {
+    /**
+     * Returns a page of a card's entries in recording order, skipping the first {@code offset} entries.
+     *
+     * @param withWrites whether the entries of submitted changes are included
+     */
+    public List<AccessEvent> page(CardId card, boolean withWrites, long offset, int limit) {
         return session
                 .list(
-                        SELECT + "WHERE card = ? ORDER BY number LIMIT ? OFFSET ?",
+                        SELECT + "WHERE card = ?" + (withWrites ? "" : WITHOUT_SUBMISSIONS)
+                                + " ORDER BY number LIMIT ? OFFSET ?",
                         AuditLogTable::mapRow,
                         card.value(),
                         limit,
@@ -132,6 +189,15 @@ public record AuditLogTable(SqlSession session) {
                 after,
                 before.toEpochMilli(),
                 limit);
+    }
+
+    /** Returns the entry with the given sequence number, unless it is a redaction notice. */
+    public Optional<LoggedAccess> find(long number) {
+        return session.one(
+                SELECT + "WHERE number = ? AND card <> ?",
+                AuditLogTable::mapRow,
+                number,
+                AuditLogRedactor.NOTICES.value());
     }
 
     /** Returns the entries of all cards after the given sequence number. */
@@ -171,15 +237,17 @@ public record AuditLogTable(SqlSession session) {
                 .orElse(HashChainPosition.EMPTY);
     }
 
-    private static LoggedAccess mapRow(ResultSet row) throws SQLException {
+    static LoggedAccess mapRow(ResultSet row) throws SQLException {
+        String actor = row.getMetaData().getColumnCount() < ACTOR_COLUMN ? null : row.getString(ACTOR_COLUMN);
         return new LoggedAccess(
-                new HashChainPosition(row.getLong(1), row.getString(2)),
+                new HashChainPosition(row.getLong("number"), row.getString("hash")),
                 new AccessEvent(
-                        row.getLong(3),
-                        new OrganizationId(row.getString(4)),
-                        row.getString(5),
-                        new CardId(row.getString(6)),
-                        row.getString(7),
-                        Optional.ofNullable(row.getString(8))));
+                        row.getLong("at"),
+                        new OrganizationId(row.getString("organization")),
+                        row.getString("subject"),
+                        new CardId(row.getString("card")),
+                        row.getString("what"),
+                        Optional.ofNullable(row.getString("reason")),
+                        Optional.ofNullable(actor).map(name -> AuditActor.valueOf(name.toUpperCase(Locale.ROOT)))));
     }
 }

@@ -71,6 +71,11 @@ public final class ContentMerkleTree {
         leaves.forEach(leaf -> consumer.accept(leaf.random(), leaf.value()));
     }
 
+    /** Returns the hash of the leaf at an index. It reveals nothing about the value, because the leaf is salted. */
+    public Digest leafHash(int index) {
+        return leaves.get(index).hash();
+    }
+
     /** Creates a citation: the given fields of one entry, with Merkle proofs that they are part of the change. */
     public Citation cite(ChangeId change, int entry, Set<DisclosableField> fields) {
         List<Citation.Leaf> opened = fields.stream()

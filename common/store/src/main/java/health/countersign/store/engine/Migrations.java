@@ -19,6 +19,10 @@ record Migrations(Map<String, String> placeholders) {
             "number", "INTEGER",
             "now", "(CAST(unixepoch('subsec') * 1000 AS INTEGER))",
             "clustered", "WITHOUT ROWID",
+            "immutable_actor", """
+            CREATE TRIGGER read_records_actor_is_immutable BEFORE UPDATE OF actor ON read_records
+                BEGIN SELECT RAISE(ABORT, 'only the query and the purpose of an entry can be redacted'); END;
+            """,
             "append_only", """
             CREATE TRIGGER read_records_stay BEFORE DELETE ON read_records
                 BEGIN SELECT RAISE(ABORT, 'what was read stays recorded'); END;
@@ -49,6 +53,8 @@ record Migrations(Map<String, String> placeholders) {
             "now",
             "(CAST(extract(epoch FROM clock_timestamp()) * 1000 AS BIGINT))",
             "clustered",
+            "",
+            "immutable_actor",
             "",
             "redact_only",
             "",

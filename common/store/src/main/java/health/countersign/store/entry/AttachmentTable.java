@@ -13,6 +13,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 
 /**
  * Stores which attachment files the card entries reference, and whether this organization has verified its own copy of
@@ -147,6 +148,14 @@ public record AttachmentTable(SqlSession session) {
                 SELECT + "WHERE a.file = ? AND p.state = 'committed' AND a.state <> 'unreadable' ORDER BY a.ord",
                 Row::of,
                 file.hex());
+    }
+
+    /** Returns the changes of a card whose entries reference any file. */
+    public Set<ChangeId> changesWithFiles(CardId card) {
+        return Set.copyOf(session.list(
+                "SELECT p.change_id FROM proposals p JOIN attachments a ON a.ord = p.ord WHERE p.card = ?",
+                row -> new ChangeId(row.getString(1)),
+                card.value()));
     }
 
     /** Returns all changes whose entries reference a file, including changes that are still undecided. */

@@ -72,6 +72,11 @@ public record EntryTable(SqlSession session) {
                 change.hex());
     }
 
+    /** Returns the entry at a zero-based position of a change. */
+    public Optional<EntryVersion> at(ChangeId change, int position) {
+        return session.one(SELECT + " WHERE p.change_id = ? AND e.place = ?", EntryTable::row, change.hex(), position);
+    }
+
     /**
      * Makes this version the current version of its entry. The caller must also add it to the {@link
      * FhirIdAndSearchIndex}.

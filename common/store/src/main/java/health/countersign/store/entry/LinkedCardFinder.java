@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
+import java.util.stream.Collectors;
 
 /**
  * Finds the cards that belong to one patient and are shown as one record. Two cards are linked if their Patient
@@ -36,6 +37,11 @@ public record LinkedCardFinder(ResourceRepository resources) {
                 .find(PATIENT, id)
                 .<Set<CardId>>map(patient -> of(patient.card()))
                 .orElse(Set.of());
+    }
+
+    /** Returns all cards of the Patients with the given FHIR ids. */
+    public Set<CardId> ofPatients(Set<String> ids) {
+        return ids.stream().flatMap(id -> ofPatient(id).stream()).collect(Collectors.toSet());
     }
 
     /**

@@ -87,13 +87,8 @@ public final class ErasedPatientQueryRedactor {
      */
     public AccessEvent redact(AccessEvent entry) {
         boolean ownCard = entry.card().equals(card);
-        return new AccessEvent(
-                entry.at(),
-                entry.organization(),
-                entry.subject(),
-                entry.card(),
-                redactAction(entry.what(), ownCard),
-                entry.reason().map(purpose -> redactPurpose(purpose, ownCard)));
+        return entry.withText(
+                redactAction(entry.what(), ownCard), entry.reason().map(purpose -> redactPurpose(purpose, ownCard)));
     }
 
     private String redactAction(String action, boolean ownCard) {

@@ -24,7 +24,9 @@ public record MissingContentTable(SqlSession session) {
     private static final String SELECT = "SELECT m.change_id, m.card, m.section, "
             + " COALESCE(NULLIF(p.content, 'closed'), 'unavailable')"
             + " FROM missing_contents m LEFT JOIN proposals p ON p.change_id = m.change_id ";
-    private static final String AWAITED = SELECT + "WHERE m.card = ? AND COALESCE(p.content, '') <> 'damaged'";
+    private static final String AWAITED = SELECT + "WHERE m.card = ? AND COALESCE(p.content, '') <> 'damaged'"
+            + " AND NOT EXISTS (SELECT 1 FROM restricted_entries r WHERE r.card = m.card AND r.change_id ="
+            + " m.change_id)";
     private static final String BACKFILL_DONE_KEY = "missing contents listed";
     private static final int BATCH_SIZE = 500;
 
@@ -70,7 +72,7 @@ public record MissingContentTable(SqlSession session) {
 
     /**
      * Returns whether a card has missing content that can still arrive. Damaged content does not count, because it will
-     * never become readable.
+     * never become readable. Restricted content does not count either, because reviews do not depend on it.
      */
     public boolean isAwaited(CardId card) {
         return session.exists(AWAITED + " LIMIT 1", card.value());

@@ -43,6 +43,12 @@ public record PartialCardTable(SqlSession session) {
                 card.value());
     }
 
+    /** Returns the cards that have the given cause. */
+    public List<CardId> cards(Cause cause) {
+        return session.list(
+                "SELECT card FROM partial_cards WHERE why = ?", row -> new CardId(row.getString(1)), cause.name());
+    }
+
     public void add(CardId card, Cause cause) {
         session.update(
                 "INSERT INTO partial_cards (card, why) VALUES (?, ?) ON CONFLICT DO NOTHING",

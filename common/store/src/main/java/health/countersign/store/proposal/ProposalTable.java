@@ -151,6 +151,7 @@ public record ProposalTable(SqlSession session) {
                 ciphertext.map(Bytes::array).orElse(null));
         if (!state.isFinal()) {
             new TouchVersionTable(session).addPending(proposal, ord);
+            new RestrictionTable(session).add(proposal);
         }
     }
 

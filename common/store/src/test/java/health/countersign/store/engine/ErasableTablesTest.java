@@ -28,6 +28,7 @@ class ErasableTablesTest {
             "early_drafts",
             "early_outcomes",
             "epochs",
+            "erased_copy_states",
             "erased_sections",
             "erasure_receipts",
             "erasure_scopes",
@@ -41,9 +42,18 @@ class ErasableTablesTest {
             "proposals",
             "reads",
             "repeats",
+            "restriction_checks",
+            "restrictions",
             "said_of_batches",
             "transaction_times",
             "transactions");
+
+    /**
+     * The tables of the audit log's file. {@code AuditLogRedactor} erases patient data from {@code read_records}. The
+     * other tables hold only ids, positions, keyed hashes and the key of those hashes.
+     */
+    private static final Set<String> BESIDE_AUDIT_LOG = Set.of(
+            Migrations.HISTORY, "erased_copies", "erased_copy_changes", "read_records", "tombstone_key", "tombstones");
 
     @TempDir
     private Path directory;
@@ -59,6 +69,18 @@ class ErasableTablesTest {
                     .containsExactlyInAnyOrderElementsOf(
                             Stream.concat(WITHOUT_CONTENT.stream(), ChangeContentEraser.tables().stream())
                                     .toList());
+        }
+    }
+
+    @Test
+    void everyTableBesideTheAuditLogIsRedactedOrHoldsNoContent() throws Exception {
+        try (Database database = open()) {
+            List<String> tables = database.read(session ->
+                    session.list("SELECT name FROM other.sqlite_master WHERE type = 'table'", row -> row.getString(1)));
+
+            assertThat(tables)
+                    .as("an erasure deletes no rows beside the audit log, so a new table must hold no patient data")
+                    .containsExactlyInAnyOrderElementsOf(BESIDE_AUDIT_LOG);
         }
     }
 

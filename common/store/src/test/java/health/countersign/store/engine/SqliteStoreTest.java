@@ -57,6 +57,8 @@ class SqliteStoreTest extends StoreContract {
         run(session -> new AuditLogTable(session)
                 .add(new AccessEvent(1, new OrganizationId("clinic"), "a", CardId.random(), "card")));
 
+        assertThatThrownBy(() -> write(session -> session.update("UPDATE read_records SET actor = 'patient'")))
+                .hasMessageContaining("SQLITE_CONSTRAINT_TRIGGER");
         assertThatThrownBy(() -> write(session -> session.update("DELETE FROM read_records")))
                 .hasCauseInstanceOf(StoreException.class);
         assertThatThrownBy(() -> write(session -> session.update("UPDATE read_records SET subject = 'b'")))

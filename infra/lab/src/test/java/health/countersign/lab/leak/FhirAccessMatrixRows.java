@@ -74,7 +74,14 @@ final class FhirAccessMatrixRows {
                     () -> own.expect(HttpMethod.GET, "/fhir/Binary/none" + route.replace(":version", "1"), 404));
         }
         rows.put("POST /fhir", () -> own.expect(HttpMethod.POST, "/fhir", 400));
+        auditEvents(rows, own);
         return rows;
+    }
+
+    private static void auditEvents(Map<String, Runnable> rows, EndpointRequests own) {
+        rows.put("GET /fhir/AuditEvent", () -> own.expect(HttpMethod.GET, "/fhir/AuditEvent", 200));
+        rows.put("GET /fhir/AuditEvent/:id", () -> own.expect(HttpMethod.GET, "/fhir/AuditEvent/0", 404));
+        rows.put("POST /fhir/AuditEvent/_search", () -> own.expect(HttpMethod.POST, "/fhir/AuditEvent/_search", 200));
     }
 
     private static void operations(Map<String, Runnable> rows, EndpointRequests own, String dollar, boolean medical) {

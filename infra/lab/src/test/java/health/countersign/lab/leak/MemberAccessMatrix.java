@@ -82,11 +82,11 @@ public final class MemberAccessMatrix {
         rows.put("GET /v1/cards/:card/proof", () -> expectOnCards("/proof", HttpMethod.GET, this::partyStatus));
         rows.put("GET /v1/cards/:card/lane", () -> expectOnCards("/lane", HttpMethod.GET, this::partyStatus));
         rows.put("GET /v1/cards/:card/changes/:change/proof", this::proofs);
-        rows.put("GET /v1/cards/:card/reads", () -> expectOnCards("/reads", HttpMethod.GET, this::partyStatus));
-        rows.put("GET /v1/cards/:card/reads/:organization", this::anonymizedReads);
-        rows.put("GET /v1/reads/unclaimed", () -> expectOwn(HttpMethod.GET, "/v1/reads/unclaimed", 200));
+
+        addAuditLog();
         addProposals();
         addErasures();
+        addEmergencyReview();
         addConsortium();
         addCitations();
         addDuplicates();
@@ -128,10 +128,24 @@ public final class MemberAccessMatrix {
         rows.put(
                 "GET /v1/attachments/:file",
                 () -> expectOwn(HttpMethod.GET, "/v1/attachments/" + "ab".repeat(32), 403));
+        // The empty body is valid here, but the consortium under test has not enabled the protocol feature 'erasure'.
+        rows.put(
+                "POST /v1/cards/:card/own-copy/erasure",
+                () -> expectOnCards("/own-copy/erasure", HttpMethod.POST, parties -> 422));
         rows.put("GET /v1/erasures", () -> expectOwn(HttpMethod.GET, "/v1/erasures", 200));
         rows.put(
                 "POST /v1/erasures/:change/answer",
                 () -> expectOwn(HttpMethod.POST, "/v1/erasures/" + "ab".repeat(32) + "/answer", 400));
+    }
+
+    private void addEmergencyReview() {
+        String list = "/v1/emergencies";
+        rows.put(
+                "GET /v1/cards/:card/emergencies",
+                () -> expectOnCards("/emergencies", HttpMethod.GET, this::partyStatus));
+        rows.put("GET " + list, () -> expectOwn(HttpMethod.GET, list, 200));
+        rows.put("GET " + list + "/:number", () -> expectOwn(HttpMethod.GET, list + "/0", 404));
+        rows.put("POST " + list + "/:number/review", () -> expectOwn(HttpMethod.POST, list + "/0/review", 400));
     }
 
     private void emergency() {
@@ -144,6 +158,14 @@ public final class MemberAccessMatrix {
      */
     private int emergencyStatus() {
         return canaries.reads(service, Section.MEDICAL, Parties.ALL) ? 400 : 403;
+    }
+
+    private void addAuditLog() {
+        rows.put("GET /v1/cards/:card/reads", () -> expectOnCards("/reads", HttpMethod.GET, this::partyStatus));
+        rows.put("GET /v1/cards/:card/reads/:organization", this::anonymizedReads);
+        rows.put("GET /v1/reads/unclaimed", () -> expectOwn(HttpMethod.GET, "/v1/reads/unclaimed", 200));
+        rows.put("GET /v1/cards/:card/holders", () -> expectOnCards("/holders", HttpMethod.GET, this::partyStatus));
+        rows.put("POST /v1/message-reads", () -> expectOwn(HttpMethod.POST, "/v1/message-reads", 400));
     }
 
     private void addProposals() {
@@ -317,7 +339,9 @@ public final class MemberAccessMatrix {
         if (!canaries.reads(service, change.section(), parties)) {
             return absent;
         }
-        return content && !canaries.reads(caller.organization(), change.section(), parties) ? 403 : 200;
+        // The requests name no billed visit, so a caller that cannot read the section gets only Encounters.
+        boolean needsSection = content || !change.entry().startsWith("Encounter/");
+        return needsSection && !canaries.reads(caller.organization(), change.section(), parties) ? 403 : 200;
     }
 
     private void add(TestCaller caller, HttpMethod method, String path, int status) {

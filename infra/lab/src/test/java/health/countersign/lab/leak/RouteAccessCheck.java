@@ -107,6 +107,8 @@ public final class RouteAccessCheck {
             case READ -> staff("cards:read");
             case WRITE -> staff("cards:write");
             case ERASE -> staff("cards:erase");
+            case EMERGENCY -> staff("emergency:request");
+            case AUDIT -> staff("audit:read");
             case WEBHOOKS -> staff("cards:read", "subscriptions:write");
             case PATIENT -> Optional.of(issuer.patientToken(own, patient));
             case PEER -> Optional.of(peerToken(service));

@@ -26,6 +26,8 @@ final class RouteAccessTable {
         READ,
         WRITE,
         ERASE,
+        EMERGENCY,
+        AUDIT,
         WEBHOOKS,
         PATIENT,
         PEER

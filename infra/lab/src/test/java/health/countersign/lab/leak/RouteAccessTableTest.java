@@ -18,6 +18,7 @@ import health.countersign.member.api.SharedApiDependencies;
 import health.countersign.member.api.SubmissionComponents;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.notification.NotificationVerticle;
+import health.countersign.platform.auth.PrivacyMode;
 import health.countersign.platform.http.ApiRouteLister;
 import health.countersign.platform.http.OpenApiLoader;
 import health.countersign.platform.settings.Settings;
@@ -78,8 +79,8 @@ class RouteAccessTableTest {
     @Test
     void gatewayHasOneRowForEachRouteOfItsRouter(Vertx vertx) throws IOException {
         Router router = Router.router(vertx);
-        new MessagesApi(null, null, null, null).mount(router);
-        new ClaimAndRemittanceApi(null).mount(router);
+        new MessagesApi(null, null, null, null, null).mount(router);
+        new ClaimAndRemittanceApi(null, null).mount(router);
 
         assertThat(routes(Service.GATEWAY)).containsExactlyInAnyOrderElementsOf(ApiRouteLister.mounted(router));
     }
@@ -135,7 +136,7 @@ class RouteAccessTableTest {
         var consortium = founding.found(FoundingTerms.localExample()).consortium();
         LocalMember self = new LocalMember(id, founding.keys(id).ring(), consortium, Ed25519.preferred());
         SharedApiDependencies member = new SharedApiDependencies(
-                self, null, new SubmissionComponents(null, null), null, null, null, null, null);
+                self, null, new SubmissionComponents(null, null), null, null, null, null, null, PrivacyMode.STRICT);
         FhirApi fhir = new FhirApi(member, Settings.of(FhirSettings.class, Map.of()));
         Router router = Router.router(vertx);
         fhir.mountOpen(router, Optional.empty());

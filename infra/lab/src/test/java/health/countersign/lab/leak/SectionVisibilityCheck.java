@@ -4,15 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.app.consortium.ConsortiumDirectoryLayout;
 import health.countersign.client.Response;
+import health.countersign.domain.Citation;
 import health.countersign.domain.ConsortiumDocument;
+import health.countersign.domain.DisclosableField;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Section;
+import health.countersign.json.JsonLimits;
+import health.countersign.json.StrictJson;
 import health.countersign.lab.attack.ConsortiumClients;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -119,12 +124,22 @@ public final class SectionVisibilityCheck {
             Response leaves = get(clients, author, reader, citation + LEAVES);
             Response content = get(clients, author, reader, citation + "content");
             boolean reads = document.reads(reader, Section.of(change.getString("section")));
-            boolean cited = reads || document.writes(reader, Section.BILLING);
+            // The request names no billed visit, so a billing office gets only Encounters.
+            boolean cited =
+                    reads || (document.writes(reader, Section.BILLING) && startsWithVisit(clients, author, card, id));
             assertThat(leaves.status()).as(leaves.problem().toString()).isEqualTo(cited ? 200 : 403);
             assertThat(content.status()).as(content.problem().toString()).isEqualTo(reads ? 200 : 403);
             bodies.addAll(List.of(leaves.body(), content.body()));
         }
         return bodies;
+    }
+
+    private static boolean startsWithVisit(
+            ConsortiumClients clients, OrganizationId author, String card, String change) {
+        String path = "/v1/cards/%s/changes/%s/citation?entry=0&fields=type".formatted(card, change);
+        Object tree =
+                StrictJson.read(get(clients, author, author, path).body().getBytes(), JsonLimits.ofBytes(1_000_000));
+        return Citation.of(tree).value(0, DisclosableField.TYPE).equals(Optional.of("Encounter"));
     }
 
     private static List<String> cards(ConsortiumClients clients, OrganizationId reader) {

@@ -15,6 +15,7 @@ import health.countersign.app.consortium.RandomSecretFile;
 import health.countersign.consortium.keys.FoundingTerms;
 import health.countersign.domain.OrganizationId;
 import health.countersign.lab.ConsortiumFixtures;
+import health.countersign.platform.auth.PrivacyMode;
 import health.countersign.platform.auth.SmartConfiguration;
 import health.countersign.platform.auth.SmartSettings;
 import health.countersign.platform.http.Chromium;
@@ -81,7 +82,11 @@ class LocalIdentityProviderIT {
                 endSessionEndpoint,
                 Duration.ofHours(1));
         Router router = Router.router(vertx);
-        new RecordPage(CLINIC, Optional.of(new SmartConfiguration("local", Optional.empty(), smart))).mount(router);
+        new RecordPage(
+                        CLINIC,
+                        Optional.of(new SmartConfiguration("local", Optional.empty(), smart)),
+                        PrivacyMode.STRICT)
+                .mount(router);
         router.get("/v1/consortium").handler(context -> {
             callers.add(context.request().getHeader("authorization"));
             context.json(new JsonObject(folder.consortium().tree()));

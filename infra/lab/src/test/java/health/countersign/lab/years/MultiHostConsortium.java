@@ -122,6 +122,14 @@ final class MultiHostConsortium implements AutoCloseable {
         }
     }
 
+    /** Removes {@code auth.privacy} from a service's settings, because earlier releases reject unknown settings. */
+    void removePrivacySetting(String id) throws IOException {
+        Path file = settings(id, LabProgramKind.MEDICAL);
+        ObjectNode tree = (ObjectNode) YAML.readTree(file.toFile());
+        tree.withObject("/auth").remove("privacy");
+        YAML.writeValue(file.toFile(), tree);
+    }
+
     Path settings(String id, LabProgramKind program) {
         return path("%s/organizations/%s/%s.yaml".formatted(id, id, program));
     }

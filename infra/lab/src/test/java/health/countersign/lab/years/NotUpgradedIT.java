@@ -66,10 +66,10 @@ class NotUpgradedIT {
                 MultiHostConsortium founded = new MultiHostConsortium(root, infrastructure)) {
             consortium = founded;
             consortium.found();
+            consortium.removePrivacySetting("clinic");
             MemberApiDriver ward = consortium.driver("ward");
             MemberApiDriver clinic = consortium.driver("clinic");
             Card card = ward.open();
-
             DetachedProcess old = downgrade();
             DetachedProcess validator = startRelease(LabProgramKind.VALIDATOR);
             String fingerprint = consortium.propose("ward", "").fingerprint();

@@ -13,11 +13,15 @@ import health.countersign.ledger.Ed25519;
 import health.countersign.member.card.ParsedEntryCache;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.submit.ProposalSigner;
+import health.countersign.member.submit.SecurityLabelPolicy;
 import health.countersign.member.submit.Submission;
+import health.countersign.platform.auth.PrivacyMode;
 import health.countersign.platform.log.EventLog;
 import health.countersign.platform.log.Topic;
 import health.countersign.platform.operations.WallClock;
 import health.countersign.platform.settings.Settings;
+import health.countersign.rules.RuleSet;
+import health.countersign.rules.RuleSettings;
 import health.countersign.server.MemberSettings;
 import health.countersign.store.Database;
 import health.countersign.store.content.Content;
@@ -69,8 +73,12 @@ final class StolenKeyAttacker {
         try (Database view = Database.open(
                 ReadModelDatabaseSettings.sqlite(directory.resolve("view/view.db"), Durability.PROCESS))) {
             Submission opening = opening();
-            ProposalSigner signer =
-                    new ProposalSigner(self, new ParsedEntryCache(), WallClock.system(), () -> Instant.EPOCH);
+            ProposalSigner signer = new ProposalSigner(
+                    self,
+                    new ParsedEntryCache(),
+                    new SecurityLabelPolicy(RuleSet.of(RuleSettings.defaults()), PrivacyMode.STRICT),
+                    WallClock.system(),
+                    () -> Instant.EPOCH);
             proposal = view.write(session ->
                             signer.sign(session, List.of(opening), true).get(0))
                     .join();

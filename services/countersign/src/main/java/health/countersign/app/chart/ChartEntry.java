@@ -11,6 +11,7 @@ import static health.countersign.app.chart.FhirValueFormatter.text;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.platform.operations.WallClock;
+import health.countersign.rules.resource.SecurityLabels;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.List;
@@ -121,6 +122,9 @@ record ChartEntry(String card, JsonNode node) {
         String forbidden = resource().path("doNotPerform").asBoolean() ? "NOT TO BE GIVEN OR DONE" : "";
         return join(
                 ", ",
+                SecurityLabels.of(resource())
+                        .map(level -> "LABELED " + level.name().replace('_', ' '))
+                        .orElse(""),
                 forbidden,
                 join(
                         ", ",

@@ -9,7 +9,8 @@ import picocli.CommandLine.Command;
         description = "Verifies and searches an organization's access audit log.",
         footer = {
             "  countersign reads verify organizations/hospital-a/medical.yaml",
-            "  countersign reads unclaimed --as hospital-a"
+            "  countersign reads unclaimed --as hospital-a",
+            "  countersign reads emergencies --as clinic"
         },
         exitCodeList = {
             "0:Success.",
@@ -17,5 +18,5 @@ import picocli.CommandLine.Command;
             "2:Invalid usage.",
             "3:Cannot read the audit log or reach the service."
         },
-        subcommands = {VerifyAuditLogCommand.class, UnclaimedCitationsCommand.class})
+        subcommands = {VerifyAuditLogCommand.class, UnclaimedCitationsCommand.class, EmergencyReviewCommand.class})
 public final class AuditLogCommand extends CommandGroup {}

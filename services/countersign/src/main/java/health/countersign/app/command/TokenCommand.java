@@ -3,13 +3,22 @@ package health.countersign.app.command;
 import health.countersign.app.command.option.ArgumentCheck;
 import health.countersign.app.command.option.ConsoleCommand;
 import health.countersign.app.command.option.DirectoryOption;
+import health.countersign.app.console.CommandFailure;
 import health.countersign.app.console.Console;
 import health.countersign.app.console.ExitCode;
 import health.countersign.app.consortium.LocalKeyTokenIssuer;
 import health.countersign.app.consortium.LocalTokenScopes;
 import health.countersign.domain.OrganizationId;
+import health.countersign.platform.auth.Guardianship;
+import health.countersign.platform.auth.LocalTokenIssuer;
+import health.countersign.platform.auth.SmartScope;
+import java.time.DateTimeException;
+import java.time.OffsetDateTime;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -28,7 +37,10 @@ import picocli.CommandLine.Parameters;
             "  countersign token hospital-a",
             "  curl -H \"Authorization: Bearer $(countersign token clinic)\" \\",
             "      http://127.0.0.1:8082/v1/cards",
-            "  countersign token billing-office --at hospital-a"
+            "  countersign token billing-office --at hospital-a",
+            "  countersign token clinic --scope user/Patient.rs",
+            "  countersign token clinic --subject mary \\",
+            "      --guardian-of 123=2031-05-01T00:00:00Z"
         },
         exitCodeList = {
             "0:The token was printed.",
@@ -58,8 +70,9 @@ public final class TokenCommand extends ConsoleCommand {
     @Option(
             names = "--scope",
             paramLabel = "SCOPE",
-            description = "Scope of the token. May be repeated. Default: all scopes.")
-    private Set<String> scopes = new TreeSet<>(LocalTokenScopes.ALL);
+            description = "Scope of the token, such as cards:read or user/Patient.rs. May be repeated. Default: all"
+                    + " scopes of staff, or those of a patient.")
+    private Set<String> scopes = new TreeSet<>();
 
     @Option(
             names = "--patient",
@@ -67,14 +80,64 @@ public final class TokenCommand extends ConsoleCommand {
             description = "Issue a patient token that lets this Patient read their own record and give consent.")
     private String patient;
 
+    @Option(
+            names = "--guardian-of",
+            paramLabel = "ID=UNTIL",
+            description = "Issue a token with which the subject acts for this Patient until a time, such as"
+                    + " 123=2031-05-01T00:00:00Z. May be repeated.")
+    private List<String> guardianOf = new ArrayList<>();
+
     @Override
     protected int run(Console console) {
         LocalKeyTokenIssuer issuer = LocalKeyTokenIssuer.of(directory.files());
         OrganizationId id = directory.member("ORGANIZATION", organization);
-        ArgumentCheck.requireOneOf("--scope", scopes, new TreeSet<>(LocalTokenScopes.ALL));
+        ArgumentCheck.requireOneOf(
+                "--scope",
+                scopes.stream()
+                        .filter(scope -> SmartScope.parse(scope).isEmpty())
+                        .toList(),
+                new TreeSet<>(LocalTokenScopes.ALL));
         OrganizationId at = service == null ? id : directory.member("--at", service);
-        String token = service == null ? issuer.token(id, subject, scopes) : issuer.tokenAt(at, id, subject, scopes);
-        console.line(patient == null ? token : issuer.patientToken(at, patient));
+        if (patient != null || !guardianOf.isEmpty()) {
+            console.line(patientOrGuardianToken(issuer, at));
+        } else {
+            Set<String> granted = scopes.isEmpty() ? LocalTokenScopes.ALL : scopes;
+            console.line(
+                    service == null ? issuer.token(id, subject, granted) : issuer.tokenAt(at, id, subject, granted));
+        }
         return ExitCode.OK;
+    }
+
+    /** Issues a token that has only {@code patient/} scopes, so that {@code --scope} cannot make it a staff token. */
+    private String patientOrGuardianToken(LocalKeyTokenIssuer issuer, OrganizationId at) {
+        if (patient != null && !guardianOf.isEmpty()) {
+            throw CommandFailure.usage("use either --patient or --guardian-of, not both");
+        }
+        Set<String> chosen =
+                scopes.stream().filter(scope -> scope.startsWith("patient/")).collect(Collectors.toSet());
+        Set<String> granted = chosen.isEmpty() ? LocalTokenIssuer.PATIENT_SCOPES : chosen;
+        return patient != null
+                ? issuer.patientToken(at, patient, granted)
+                : issuer.guardianToken(
+                        at,
+                        subject,
+                        guardianOf.stream().map(TokenCommand::guardianship).toList(),
+                        granted);
+    }
+
+    private static Guardianship guardianship(String text) {
+        String error =
+                "--guardian-of: '%s' is not a Patient id and a time, such as 123=2031-05-01T00:00:00Z".formatted(text);
+        int separator = text.indexOf('=');
+        if (separator < 1) {
+            throw CommandFailure.usage(error);
+        }
+        try {
+            return new Guardianship(
+                    text.substring(0, separator),
+                    OffsetDateTime.parse(text.substring(separator + 1)).toInstant());
+        } catch (DateTimeException invalid) {
+            throw CommandFailure.usage(error, invalid);
+        }
     }
 }

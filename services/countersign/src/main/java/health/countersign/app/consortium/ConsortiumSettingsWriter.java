@@ -48,6 +48,7 @@ public final class ConsortiumSettingsWriter {
         this.document = document;
         this.localMembers = localMembers;
         LocalKeyTokenIssuer.publish(files);
+        new PrivacyModeFile(files).createIfNew();
     }
 
     /** Opens the directory, and creates the consortium and the token issuer if they do not exist yet. */

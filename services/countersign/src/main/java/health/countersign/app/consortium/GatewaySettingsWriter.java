@@ -117,6 +117,9 @@ public record GatewaySettingsWriter(ConsortiumDirectoryLayout files, Organizatio
                 .putObject("outbound")
                 .put("audience", audience);
         outbound.putObject("local").put("issuer", issuer).put("key", key);
+        new PrivacyModeFile(files)
+                .valueFor(settings())
+                .ifPresent(mode -> tree.withObject("/auth").put("privacy", mode));
         return tree;
     }
 

@@ -2,10 +2,12 @@ package health.countersign.app.consortium;
 
 import health.countersign.app.console.CommandFailure;
 import health.countersign.domain.OrganizationId;
+import health.countersign.platform.auth.Guardianship;
 import health.countersign.platform.auth.LocalTokenIssuer;
 import health.countersign.platform.operations.WallClock;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -83,6 +85,17 @@ public final class LocalKeyTokenIssuer {
      */
     public String patientToken(OrganizationId organization, String patient) {
         return issuer.issueToPatient(audiences().service(organization), organization, patient);
+    }
+
+    /** Issues a patient's token with the given scopes. */
+    public String patientToken(OrganizationId organization, String patient, Set<String> scopes) {
+        return issuer.issueToPatient(audiences().service(organization), organization, patient, scopes);
+    }
+
+    /** Issues a token with which a guardian acts for the given patients at an organization. */
+    public String guardianToken(
+            OrganizationId organization, String subject, List<Guardianship> guardianships, Set<String> scopes) {
+        return issuer.issueToGuardian(audiences().service(organization), organization, subject, guardianships, scopes);
     }
 
     private TokenAudiences audiences() {

@@ -171,6 +171,7 @@ public record OrganizationSettingsWriter(
         auth.put("audience", audiences.service(id()));
         auth.put("issuers", issuers);
         auth.put("outbound", serviceTokens.outbound(id(), ports, audiences));
+        new PrivacyModeFile(files).valueFor(settings(ProgramKind.SERVICE)).ifPresent(mode -> auth.put("privacy", mode));
         return auth;
     }
 

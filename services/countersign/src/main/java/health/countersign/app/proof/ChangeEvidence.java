@@ -3,6 +3,8 @@ package health.countersign.app.proof;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.EndorsedChange;
 import health.countersign.domain.Header;
+import health.countersign.domain.OrganizationId;
+import health.countersign.domain.RestrictedAudience;
 import health.countersign.domain.ReviewFinding;
 import health.countersign.domain.ReviewResponse.Refusal;
 import java.time.Instant;
@@ -81,10 +83,22 @@ public record ChangeEvidence(
             parts.add("refused too late by " + refusals(late));
         }
         parts.add(time.map(at -> "block time " + at).orElse("no block time"));
-        parts.add(content ? "with content" : "without content");
+        header().audience()
+                .ifPresent(audience -> parts.add("restricted (%s) to %s"
+                        .formatted(audience.level().code(), String.join(", ", members(audience)))));
+        parts.add(content ? "with content" : isWithheld() ? "content withheld" : "without content");
         erasedBy.ifPresent(erasure -> parts.add("erased by " + erasure));
         erases().ifPresent(scope -> parts.add("erases the " + scope));
         return String.join("; ", parts);
+    }
+
+    /** Returns whether the change is restricted, and its content still exists but is not in the pack. */
+    private boolean isWithheld() {
+        return header().audience().isPresent() && !content && erasedBy.isEmpty();
+    }
+
+    private static List<String> members(RestrictedAudience audience) {
+        return audience.members().stream().map(OrganizationId::value).toList();
     }
 
     private Optional<String> erases() {
@@ -127,6 +141,10 @@ public record ChangeEvidence(
         tree.put("lateRefusals", refusalTrees(late));
         tree.put("blockTime", time.map(Instant::toString).orElse(null));
         tree.put("content", content);
+        header().audience().ifPresent(audience -> {
+            tree.put("restricted", Map.of("level", audience.level().code(), "audience", members(audience)));
+            tree.put("withheld", isWithheld());
+        });
         erasedBy.ifPresent(erasure -> tree.put("erasedBy", erasure.hex()));
         erases().ifPresent(scope -> tree.put("erases", scope));
         return tree;

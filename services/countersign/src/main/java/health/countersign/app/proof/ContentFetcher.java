@@ -1,5 +1,7 @@
 package health.countersign.app.proof;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import health.countersign.client.ProblemException;
 import health.countersign.client.Response;
 import health.countersign.client.RestClient;
@@ -7,10 +9,13 @@ import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Citation;
 import health.countersign.domain.DisclosableField;
+import health.countersign.domain.Header;
 import health.countersign.domain.MalformedException;
 import health.countersign.json.JsonLimits;
 import health.countersign.json.MalformedJsonException;
 import health.countersign.json.StrictJson;
+import health.countersign.rules.resource.FhirJsonCodec;
+import health.countersign.rules.resource.SecurityLabels;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
@@ -23,8 +28,10 @@ import java.util.stream.Stream;
  * Fetches the content of a card's changes from an organization's service. The service returns each field value together
  * with its random salt, so that the content can be checked against the hash in the change's header. All methods are
  * blocking.
+ *
+ * @param includesRestricted whether to fetch the content of restricted changes
  */
-public record ContentFetcher(RestClient api) {
+public record ContentFetcher(RestClient api, boolean includesRestricted) {
     private static final String ALL_FIELDS =
             Stream.of(DisclosableField.values()).map(DisclosableField::wire).collect(Collectors.joining(","));
 
@@ -32,12 +39,13 @@ public record ContentFetcher(RestClient api) {
      * The part of a card's content that the exporting organization is allowed to read.
      *
      * @param contents the content of each readable change, in ledger order
-     * @param closed the number of changes in sections that the organization is not allowed to read
+     * @param closed the number of changes whose content the service does not disclose
+     * @param restricted the number of readable changes that were left out because they are restricted
      * @param linked the same patient's other cards
      * @param warnings the service's messages about unavailable linked cards, unconfirmed links and possible duplicates
      */
     public record FetchedContents(
-            List<DisclosedContent> contents, long closed, List<CardId> linked, List<String> warnings) {
+            List<DisclosedContent> contents, long closed, long restricted, List<CardId> linked, List<String> warnings) {
         public FetchedContents {
             contents = List.copyOf(contents);
             linked = List.copyOf(linked);
@@ -57,15 +65,46 @@ public record ContentFetcher(RestClient api) {
                 get("/v1/cards/%s/history?attachments=signed".formatted(card)).json();
         JsonArray changes = history.getJsonArray("changes", new JsonArray());
         List<DisclosedContent> contents = new ArrayList<>();
+        long closed = 0;
+        long restricted = 0;
         for (Object each : changes) {
             JsonObject change = (JsonObject) each;
-            int entries = change.getJsonArray("entries", new JsonArray()).size();
-            if (entries > 0) {
-                contents.add(fetch(card, new ChangeId(change.getString("change")), entries));
+            ChangeId id = new ChangeId(change.getString("change"));
+            JsonArray entries = change.getJsonArray("entries", new JsonArray());
+            if (entries.isEmpty()) {
+                closed++;
+            } else if (!includesRestricted && hasLabel(entries) && isRestricted(card, id)) {
+                restricted++;
+            } else {
+                contents.add(fetch(card, id, entries.size()));
             }
         }
-        return new FetchedContents(
-                contents, changes.size() - contents.size(), linked(card, history), warnings(history));
+        return new FetchedContents(contents, closed, restricted, linked(card, history), warnings(history));
+    }
+
+    private static boolean hasLabel(JsonArray entries) {
+        return entries.stream()
+                .map(entry -> ((JsonObject) entry).getJsonObject("resource", new JsonObject()))
+                .flatMap(resource -> FhirJsonCodec.tryRead(resource.toBuffer().getBytes()).stream())
+                .anyMatch(resource -> SecurityLabels.of(resource).isPresent());
+    }
+
+    /**
+     * Returns whether the header of a change has an audience. A label alone is not conclusive, because it has no effect
+     * outside the medical section, or before the consortium has enabled restrictions.
+     */
+    private boolean isRestricted(CardId card, ChangeId change) {
+        Response proof = get("/v1/cards/%s/changes/%s/proof".formatted(card, change));
+        return FhirJsonCodec.read(proof.body().getBytes())
+                .at("/transactions/0/metadata/changes")
+                .valueStream()
+                .map(endorsed -> endorsed.path("header").toString().getBytes(UTF_8))
+                .map(header -> Header.of(StrictJson.read(header, JsonLimits.BODY)))
+                .filter(header -> ChangeId.of(header).equals(change))
+                .findFirst()
+                .orElseThrow(() -> new MalformedException("/transactions", "the proof does not contain the change"))
+                .audience()
+                .isPresent();
     }
 
     private static List<CardId> linked(CardId card, JsonObject history) {

@@ -78,6 +78,16 @@ class PatientChartTest {
     }
 
     @Test
+    void marksLabeledEntriesAndWarnsAboutWithheldOnes() {
+        String condition = entry("Condition", "1", """
+            {"code": {"text": "Depression"}, "meta": {"security": [{"code": "V"}]}}""");
+        String flags = "\"flags\": [{\"code\": \"entries-withheld\", \"message\": \"Entries are withheld.\"}],";
+        card("a", flags, "\"entries\": [%s], \"unconfirmed\": []".formatted(condition), "");
+
+        assertThat(render(false)).contains("Depression LABELED VERY RESTRICTED", "WARNING Entries are withheld.");
+    }
+
+    @Test
     void rendersNegationsAndVariantsFromOtherSystems() {
         String medical = String.join(
                 ",",

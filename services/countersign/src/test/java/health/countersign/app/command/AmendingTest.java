@@ -165,6 +165,57 @@ class AmendingTest {
     }
 
     @Test
+    void keyRotationLeavesNewFeaturesDisabledUntilASeparateAmendment() throws IOException {
+        List<String> released = List.of("attachments", "consent", "erasure", "groups", "handover", "numbers");
+        Epoch first = Epoch.first(founded);
+        Amendment earlier = new Amendment(
+                new AmendmentBuilder(first).build().document(), first.chain(), released, List.of(), List.of());
+        new AmendmentFile(new ConsortiumHistory(founded, first), earlier, Optional.empty())
+                .write(root.resolve("earlier.json"), Ed25519.preferred());
+        String[] all = {"clinic", "billing-office", "hospital-a", "hospital-b", "insurer"};
+        agree("@earlier.json", earlier.fingerprint().hex(), all);
+        service.overrides.put("/version", CanonicalJson.text(Map.of("forms", released)));
+
+        agree(
+                "@data/amendment.json",
+                as("clinic", "amend --new-keys").fingerprint(),
+                "clinic",
+                "insurer",
+                "hospital-a");
+
+        assertThat(service.epoch().version()).isEqualTo(3);
+        assertThat(service.epoch().features()).isEqualTo(released);
+        assertStatusShows("Protocol features that are not enabled: restrictions");
+        as("clinic", "amend --withheld-entries hide").is(ExitCode.USAGE, "enabled the protocol feature 'restrictions'");
+        String enabling = as("clinic", "amend")
+                .is(ExitCode.OK, "new protocol features: restrictions")
+                .fingerprint();
+        as("clinic", "agree @data/amendment.json --fingerprint " + enabling).is(ExitCode.NO, "Upgrade that program");
+    }
+
+    @Test
+    void hidingWithheldEntriesIsShownKeptAndReversed() {
+        enactFirstAmendment();
+        as("clinic", "amend --withheld-entries maybe").is(ExitCode.USAGE, "'maybe' is not one of");
+        as("clinic", "amend --withheld-entries announce").is(ExitCode.USAGE, "would change nothing");
+        String hiding = as("clinic", "amend --withheld-entries hide").fingerprint();
+        as("insurer", "agree @data/amendment.json").is(ExitCode.NO, "New rule: Users are not told");
+        agree("@data/amendment.json", hiding, "clinic", "insurer", "hospital-a");
+
+        String rotation = as("clinic", "amend --new-keys").fingerprint();
+        agree("@data/amendment.json", rotation, "clinic", "insurer", "hospital-a");
+        assertThat(service.epoch().version()).isEqualTo(4);
+        assertThat(service.epoch().announcesWithheldEntries()).isFalse();
+
+        String announcing = as("clinic", "amend --withheld-entries announce")
+                .is(ExitCode.OK, "New rule: Users are told")
+                .fingerprint();
+        agree("@data/amendment.json", announcing, "clinic", "insurer", "hospital-a");
+        assertThat(service.epoch().announcesWithheldEntries()).isTrue();
+        assertStatusShows("Users are told when restricted entries are withheld");
+    }
+
+    @Test
     void openFailsWithoutLedger() {
         String nowhere = "http://127.0.0.1:" + service.port();
         founded.lanes().forEach(lane -> service.overrides.put("/api/v1/transactions/" + lane, "no ledger"));
@@ -333,6 +384,14 @@ class AmendingTest {
         agree("@two.json", waiting, "clinic", "insurer", "hospital-a");
         as("clinic", "amend --new-keys --out @three.json").is(ExitCode.OK);
         assertThat(directory.wrappingKeys()).hasSize(3).doesNotContain(before.get(2));
+    }
+
+    private void assertStatusShows(String line) {
+        service.overrides.put("/v1/consortium/status", """
+                {"amendable": true, "pending": [], "lanes": [], "members": []}
+                """);
+        as("clinic", "status").is(ExitCode.OK, line);
+        service.overrides.remove("/v1/consortium/status");
     }
 
     /**

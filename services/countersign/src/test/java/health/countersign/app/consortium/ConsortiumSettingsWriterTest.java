@@ -14,6 +14,7 @@ import health.countersign.notification.NotificationSettings;
 import health.countersign.platform.auth.AuthSettings;
 import health.countersign.platform.auth.LocalTokenIssuer;
 import health.countersign.platform.auth.PeerServiceCallSettings;
+import health.countersign.platform.auth.PrivacyMode;
 import health.countersign.platform.settings.Settings;
 import health.countersign.server.MemberSettings;
 import health.countersign.store.engine.PostgresSettings;
@@ -70,6 +71,30 @@ class ConsortiumSettingsWriterTest {
             assertThat(validator.kafka().bootstrapServers()).containsExactly("k1:9092", "k2:9092");
             assertThat(notification.auth().audience()).isEqualTo("countersign");
         }
+    }
+
+    @Test
+    void newDirectoryIsStrictAndAnOperatorsChoiceIsPreserved() throws IOException {
+        OrganizationSettingsWriter first = folder.organizations().get(0);
+        Path settings = first.settings(ProgramKind.SERVICE);
+        Files.writeString(settings, Files.readString(settings).replace("privacy: strict", "privacy: legacy"));
+
+        folder.write(ENDPOINTS, ProgramPorts.from(ProgramPorts.DEFAULT_PORT));
+
+        assertThat(member(first).auth().privacy()).isEqualTo(PrivacyMode.LEGACY);
+        assertThat(member(folder.organizations().get(1)).auth().privacy()).isEqualTo(PrivacyMode.STRICT);
+    }
+
+    @Test
+    void directoryOfAnEarlierReleaseStaysInLegacyMode() throws IOException {
+        OrganizationSettingsWriter first = folder.organizations().get(0);
+        Files.delete(files.directory().resolve("privacy"));
+        Files.delete(first.settings(ProgramKind.SERVICE));
+
+        ConsortiumSettingsWriter.openOrCreate(files, FoundingTerms.localExample())
+                .write(ENDPOINTS, ProgramPorts.from(ProgramPorts.DEFAULT_PORT));
+
+        assertThat(member(first).auth().privacy()).isEqualTo(PrivacyMode.LEGACY);
     }
 
     @Test

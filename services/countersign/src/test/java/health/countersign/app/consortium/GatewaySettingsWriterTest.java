@@ -10,6 +10,7 @@ import health.countersign.platform.auth.Authenticator;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.auth.LocalTokenIssuer;
 import health.countersign.platform.auth.PeerServiceCallSettings;
+import health.countersign.platform.auth.PrivacyMode;
 import health.countersign.platform.operations.WallClock;
 import health.countersign.platform.settings.Settings;
 import health.countersign.server.MemberSettings;
@@ -64,6 +65,7 @@ class GatewaySettingsWriterTest {
                 .hasHost("127.0.0.1")
                 .hasPort(service.http().port());
         assertThat(gateway.auth().issuers()).containsOnlyKeys("local");
+        assertThat(gateway.auth().privacy()).isEqualTo(PrivacyMode.STRICT);
         assertThat(gateway.mllp().get(GatewaySettingsWriter.ENDPOINT).role()).isEqualTo(EndpointSettings.Role.BILLING);
     }
 }

@@ -18,6 +18,7 @@ import health.countersign.domain.Header;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Parties;
 import health.countersign.ledger.LedgerConsortiumFixture;
+import health.countersign.ledger.RestrictedLaneFixture;
 import health.countersign.ledger.TestEpoch;
 import health.countersign.ledger.TestLaneBuilder;
 import health.countersign.ledger.Transaction;
@@ -38,6 +39,8 @@ final class AmendedConsortiumFixture {
 
     final CardId card = LedgerConsortiumFixture.card(1);
     final Header opening = FIRST.opening(card, Parties.ALL, HOSPITAL_A);
+
+    final RestrictedLaneFixture restrictions = new RestrictedLaneFixture(card);
 
     /** The builder for the transactions of lane 0. */
     final TestLaneBuilder first = new TestLaneBuilder(FIRST, 0);

@@ -2,23 +2,30 @@ package health.countersign.app.proof;
 
 import static health.countersign.ledger.LedgerConsortiumFixture.CLINIC;
 import static health.countersign.ledger.LedgerConsortiumFixture.HOSPITAL_A;
+import static health.countersign.ledger.LedgerConsortiumFixture.HOSPITAL_B;
 import static health.countersign.ledger.LedgerConsortiumFixture.INSURER;
+import static health.countersign.ledger.RestrictedLaneFixture.WITH_FEATURE;
 import static health.countersign.ledger.TestEpoch.FIRST;
 import static health.countersign.ledger.TestEpoch.SECOND;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.app.console.ExitCode;
+import health.countersign.domain.Amendment;
 import health.countersign.domain.Batch;
 import health.countersign.domain.CanonicalJson;
 import health.countersign.domain.ChangeId;
+import health.countersign.domain.EndorsedChange;
 import health.countersign.domain.ErasureScope;
 import health.countersign.domain.Header;
 import health.countersign.domain.HeaderExtensions;
+import health.countersign.domain.ReviewResponse.Approval;
+import health.countersign.domain.ReviewScope;
 import health.countersign.json.JsonLimits;
 import health.countersign.json.StrictJson;
 import health.countersign.ledger.Ed25519;
 import health.countersign.ledger.LedgerConsortiumFixture;
+import health.countersign.ledger.RestrictedLaneFixture;
 import health.countersign.ledger.TestEpoch;
 import health.countersign.ledger.TestLaneBuilder;
 import health.countersign.ledger.Transaction;
@@ -90,6 +97,90 @@ class AmendedPackTest {
                 .anyMatch(line -> line.contains(ChangeId.of(fixture.opening).hex())
                         && line.endsWith("; erased by " + ChangeId.of(erasure)))
                 .anyMatch(line -> line.endsWith("; without content; erases the card"));
+    }
+
+    @Test
+    void bothVerifiersAcceptRestrictionsAndReportWithheldContent() throws Exception {
+        AmendedConsortiumFixture fixture = advancedTo(WITH_FEATURE);
+        Amendment hiding = WITH_FEATURE.amend().hidingWithheld().agreed();
+        fixture.first.enter(hiding);
+        fixture.restrictions
+                .startSections(fixture.lane)
+                .add(withHeaderApprovalsOnly(fixture.restrictions.restricted()))
+                .enter(hiding)
+                .add(fixture.restrictions.restricted(), fixture.restrictions.exclusion());
+
+        assertThat(verifyWithBoth(fixture.pack(), ExitCode.OK))
+                .filteredOn(line -> line.endsWith("; restricted (V) to clinic, hospital-a; content withheld"))
+                .hasSize(2)
+                .allMatch(line -> line.contains("hospital-b (header)"));
+        assertThat(CanonicalJson.text(tree(fixture.pack())))
+                .contains("\"restricted\":{\"audience\":[\"clinic\",\"hospital-a\"],\"level\":\"V\"}")
+                .contains("\"withheld\":true");
+    }
+
+    @Test
+    void bothVerifiersRejectApprovalsWhoseBasisContradictsTheAudience() throws Exception {
+        AmendedConsortiumFixture fixture = advancedTo(WITH_FEATURE);
+        RestrictedLaneFixture.addUnchecked(
+                fixture.restrictions.startSections(fixture.lane),
+                fixture.restrictions.approvedOnlyBy(HOSPITAL_B, ReviewScope.CONTENT),
+                fixture.restrictions.approvedOnlyBy(CLINIC, ReviewScope.HEADER));
+
+        assertThat(flawCodes(fixture)).containsExactly("answers", "answers");
+    }
+
+    @Test
+    void bothVerifiersRejectRestrictionsBeforeTheFeatureIsEnabled() throws Exception {
+        TestEpoch epoch = RestrictedLaneFixture.WITHOUT_FEATURE;
+        AmendedConsortiumFixture fixture = advancedTo(epoch);
+        Amendment hiding = epoch.amend().hidingWithheld().agreed();
+        fixture.first.add(epoch.seal(epoch.draft(fixture.first.batch(List.of(), List.of(), List.of(), hiding))));
+        RestrictedLaneFixture.addUnchecked(
+                fixture.restrictions.startSections(fixture.lane),
+                fixture.restrictions.restricted(),
+                fixture.restrictions.exclusion());
+
+        assertThat(flawCodes(fixture)).containsExactly("amendment", "form", "form");
+    }
+
+    @Test
+    void bothVerifiersRejectMalformedRestrictions() throws Exception {
+        AmendedConsortiumFixture fixture = advancedTo(WITH_FEATURE);
+        TestLaneBuilder lane = fixture.restrictions.startSections(fixture.lane);
+        Batch restricted = lane.batch(fixture.restrictions.restricted());
+        corrupt(lane, restricted, "\"v\":3", "\"v\":2", "\"level\":\"V\"", "\"level\":\"N\"");
+        corrupt(lane, restricted, "[\"clinic\",\"hospital-a\"]", "[\"clinic\"]", ":\"medical\"", ":\"consent\"");
+        Batch exclusion = lane.batch(fixture.restrictions.exclusion());
+        corrupt(lane, exclusion, "\"from\":0", "\"from\":253402300800000", "253402300800000", "253402300800001");
+        corrupt(lane, exclusion, "\"touch\":\"c", "\"touch\":\"d", ":\"consent\"", ":\"medical\"");
+        Amendment hiding = WITH_FEATURE.amend().hidingWithheld().agreed();
+        Batch epoch = fixture.first.batch(List.of(), List.of(), List.of(), hiding);
+        corrupt(fixture.first, epoch, "\"hidden\"", "\"shown\"", "\"v\":2,\"withheld", "\"v\":1,\"withheld");
+
+        assertThat(flawCodes(fixture)).hasSize(10).containsOnly("metadata");
+    }
+
+    /** Keeps only the approvals of the parties outside the audience, which are enough to satisfy the policy. */
+    private static EndorsedChange withHeaderApprovalsOnly(EndorsedChange change) {
+        List<Approval> approvals = change.approvals().stream()
+                .filter(approval -> approval.basis() == ReviewScope.HEADER)
+                .toList();
+        return new EndorsedChange(change.proposal(), approvals, List.of());
+    }
+
+    private static AmendedConsortiumFixture advancedTo(TestEpoch epoch) {
+        AmendedConsortiumFixture fixture = new AmendedConsortiumFixture();
+        RestrictedLaneFixture.advance(fixture.first, epoch);
+        RestrictedLaneFixture.advance(fixture.lane, epoch);
+        return fixture;
+    }
+
+    private static List<String> flawCodes(AmendedConsortiumFixture fixture) throws Exception {
+        return verifyWithBoth(fixture.pack(), ExitCode.NO).stream()
+                .filter(line -> line.startsWith(" "))
+                .map(line -> line.split(": |, ", -1)[1])
+                .toList();
     }
 
     @ParameterizedTest

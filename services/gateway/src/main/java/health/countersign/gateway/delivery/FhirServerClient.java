@@ -37,13 +37,16 @@ final class FhirServerClient implements FhirServer {
 
     private final MemberServiceConnection service;
     private final String reason;
+    private final Map<String, String> writeHeaders;
     private final boolean newRegistration;
 
-    FhirServerClient(MemberServiceConnection service, String reason) {
-        this(service, reason, false);
+    FhirServerClient(MemberServiceConnection service, String reason, Map<String, String> writeHeaders) {
+        this(service, reason, writeHeaders, false);
     }
 
-    private FhirServerClient(MemberServiceConnection service, String reason, boolean newRegistration) {
+    private FhirServerClient(
+            MemberServiceConnection service, String reason, Map<String, String> writeHeaders, boolean newRegistration) {
+        this.writeHeaders = writeHeaders;
         this.newRegistration = newRegistration;
         this.service = service;
         this.reason = truncate(reason.replaceAll("\\p{Cntrl}", " "), MAX_REASON_LENGTH);
@@ -51,7 +54,7 @@ final class FhirServerClient implements FhirServer {
 
     @Override
     public FhirServer forNewRegistration() {
-        return new FhirServerClient(service, reason, true);
+        return new FhirServerClient(service, reason, writeHeaders, true);
     }
 
     @Override
@@ -62,7 +65,11 @@ final class FhirServerClient implements FhirServer {
                 .map(parameter -> MemberServiceConnection.urlEncode(parameter.getKey()) + "="
                         + MemberServiceConnection.urlEncode(parameter.getValue()))
                 .collect(Collectors.joining("&"));
-        return service.post("/fhir/" + type + "/_search", "application/x-www-form-urlencoded", Buffer.buffer(form))
+        return service.post(
+                        "/fhir/" + type + "/_search",
+                        "application/x-www-form-urlencoded",
+                        Buffer.buffer(form),
+                        Map.of())
                 .compose(reply -> collectPages(type, reply, new ArrayList<>()));
     }
 
@@ -119,7 +126,7 @@ final class FhirServerClient implements FhirServer {
         if (newRegistration) {
             path += (reason.isEmpty() ? "?" : "&") + "registration=new";
         }
-        return service.post(path, "application/fhir+json", bytes).compose(reply -> {
+        return service.post(path, "application/fhir+json", bytes, writeHeaders).compose(reply -> {
             boolean undecided = reply.status() == 504
                     || reply.body()
                             .path("entry")

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.OrganizationId;
 import health.countersign.gateway.journal.JournalEntry;
+import health.countersign.gateway.journal.SensitiveMessageDetails;
 import health.countersign.platform.auth.OutboundTokenProvider;
 import health.countersign.platform.auth.PeerServiceCallSettings;
 import health.countersign.platform.client.BoundedHttpClient;
@@ -16,8 +17,10 @@ import java.net.URI;
 import java.net.URLEncoder;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 
 /**
  * The HTTP client with which the gateway calls its organization's Countersign service. Requests carry the gateway's own
@@ -26,6 +29,9 @@ import java.util.function.Function;
 public final class MemberServiceConnection {
     private static final Duration TIMEOUT = Duration.ofSeconds(40);
     private static final int MAX_BYTES = 64 * 1024 * 1024;
+
+    private static final int MAX_SENDER_LENGTH = 200;
+    private static final Pattern NOT_PRINTABLE = Pattern.compile("[^ -~]+");
 
     private final Vertx vertx;
     private final String address;
@@ -48,7 +54,7 @@ public final class MemberServiceConnection {
 
     /** Returns a FHIR client for requests that are unrelated to the delivery of a particular HL7 v2 or X12 message. */
     public FhirServer fhir() {
-        return new FhirServerClient(this, "");
+        return new FhirServerClient(this, "", Map.of());
     }
 
     /**
@@ -58,7 +64,28 @@ public final class MemberServiceConnection {
      */
     FhirServer fhir(JournalEntry message) {
         return new FhirServerClient(
-                this, message.numbers().isEmpty() ? "" : "Message " + String.join(", ", message.numbers()));
+                this,
+                message.numbers().isEmpty() ? "" : "Message " + String.join(", ", message.numbers()),
+                Map.of("x-original-sender", sender(message)));
+    }
+
+    /** Describes a message's sender for the audit log: the user, if one is known, and the endpoint or format. */
+    private static String sender(JournalEntry message) {
+        String user = message.details()
+                .flatMap(SensitiveMessageDetails::sender)
+                .map(subject -> subject + " via ")
+                .orElse("");
+        String printable = NOT_PRINTABLE.matcher(user + message.format()).replaceAll(found -> urlEncode(found.group()));
+        return printable.substring(0, Math.min(printable.length(), MAX_SENDER_LENGTH));
+    }
+
+    /** Sends a JSON request with a user's credentials instead of the gateway's own. */
+    Future<Reply> postAsUser(String path, Map<String, String> userHeaders, ObjectNode body) {
+        Map<String, String> headers = new HashMap<>(userHeaders);
+        headers.put("content-type", "application/json");
+        return client.post(address + path, headers, Buffer.buffer(body.toString()))
+                .map(reply -> new Reply(reply.status(), json(reply.body())))
+                .recover(failure -> unavailable("The organization's service is unavailable: " + failure.getMessage()));
     }
 
     /**
@@ -98,11 +125,13 @@ public final class MemberServiceConnection {
         return send(token -> client.get(address + path, Map.of("authorization", "Bearer " + token)));
     }
 
-    Future<Reply> post(String path, String contentType, Buffer body) {
-        return send(token -> client.post(
-                address + path,
-                Map.of("authorization", "Bearer " + token, "content-type", contentType, "prefer", "return=minimal"),
-                body));
+    Future<Reply> post(String path, String contentType, Buffer body, Map<String, String> extraHeaders) {
+        return send(token -> {
+            Map<String, String> headers = new HashMap<>(extraHeaders);
+            headers.putAll(Map.of(
+                    "authorization", "Bearer " + token, "content-type", contentType, "prefer", "return=minimal"));
+            return client.post(address + path, headers, body);
+        });
     }
 
     private Future<Reply> send(Function<String, Future<BoundedHttpClient.Reply>> request) {

@@ -1,8 +1,11 @@
 package health.countersign.gateway.delivery;
 
 import health.countersign.gateway.journal.JournalEntry;
+import health.countersign.gateway.journal.ParsedIncomingMessage;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
+import java.util.Collection;
+import java.util.List;
 
 /** A message format that the gateway accepts: how its messages are parsed, acknowledged and converted to FHIR. */
 public interface MessageFormatHandler {
@@ -21,6 +24,29 @@ public interface MessageFormatHandler {
      */
     default int maxConcurrency() {
         return Integer.MAX_VALUE;
+    }
+
+    /** Returns whether the gateway builds this format's messages from cards and sends them to another system. */
+    default boolean isOutbound() {
+        return false;
+    }
+
+    /**
+     * Returns the identifiers of a message's patients, as {@code system|value}.
+     *
+     * @param numbers the message's {@link ParsedIncomingMessage#numbers}
+     * @param patients the message's {@link ParsedIncomingMessage#patients}
+     */
+    default List<String> patientIdentifiers(List<String> numbers, Collection<String> patients) {
+        return List.copyOf(patients);
+    }
+
+    /**
+     * Returns the ids of the Patients that an accepted message matches by other means than {@link #patientIdentifiers}.
+     * Fails with {@link UnavailableException} if the FHIR server is unavailable.
+     */
+    default Future<List<String>> matchPatients(Buffer content, FhirServer fhir) {
+        return Future.succeededFuture(List.of());
     }
 
     /**

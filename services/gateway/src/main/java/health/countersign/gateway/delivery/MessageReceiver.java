@@ -25,8 +25,13 @@ public record MessageReceiver(
      * nothing is stored.
      */
     public Future<Buffer> accept(MessageFormatHandler format, Buffer sent) {
+        return accept(format, sent, Optional.empty());
+    }
+
+    /** Accepts messages like {@link #accept(MessageFormatHandler, Buffer)}, and records the user who sent them. */
+    public Future<Buffer> accept(MessageFormatHandler format, Buffer sent, Optional<String> sender) {
         return read(format, sent)
-                .compose(parsed -> journal.store(format.name(), parsed.messages())
+                .compose(parsed -> journal.store(format.name(), parsed.messages(), sender)
                         .onSuccess(stored -> scheduler.poll())
                         .compose(stored -> vertx.executeBlocking(
                                 () -> parsed.acknowledgment().apply(stored), false)));

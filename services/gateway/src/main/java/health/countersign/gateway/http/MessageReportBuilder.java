@@ -9,8 +9,13 @@ import health.countersign.gateway.journal.JournalEntry;
 import io.vertx.core.Future;
 import java.util.List;
 
-/** Builds the JSON status reports that the gateway's API returns for stored HL7 v2 and X12 messages. */
-record MessageReportBuilder(Journal journal, MemberServiceConnection service) {
+/**
+ * Builds the JSON status reports that the gateway's API returns for stored HL7 v2 and X12 messages.
+ *
+ * @param withPatientData whether the reports include the fields that can name a patient or an entry
+ */
+record MessageReportBuilder(Journal journal, MemberServiceConnection service, boolean withPatientData) {
+    private static final List<String> PATIENT_DATA = List.of("numbers", "patients", "reason", "entries");
     private static final int MAX_CHANGES = 100;
 
     Future<ObjectNode> of(JournalEntry message) {
@@ -28,6 +33,12 @@ record MessageReportBuilder(Journal journal, MemberServiceConnection service) {
         // Omit the error codes from the report, because the text that explains the failed delivery already includes
         // them.
         report.remove("codes");
+        if (!withPatientData) {
+            report.remove(PATIENT_DATA)
+                    .put(
+                            "withheld",
+                            "Patient data is omitted, because the read could not be recorded in the audit log.");
+        }
         return journal.findBlocker(message).map(earlier -> {
             earlier.ifPresent(other -> report.put("heldBackBy", other.id()));
             return report;
@@ -51,12 +62,13 @@ record MessageReportBuilder(Journal journal, MemberServiceConnection service) {
     Future<ObjectNode> withChanges(List<JournalEntry> messages, boolean all) {
         List<String> changes = messages.stream()
                 .flatMap(message -> message.details().stream())
-                .flatMap(details -> details.entries().stream())
-                .map(entry -> entry.substring(entry.lastIndexOf('/') + 1))
+                .flatMap(details -> details.changes().stream())
                 .distinct()
                 .toList();
-        List<Future<ObjectNode>> traces =
-                changes.stream().limit(MAX_CHANGES).map(service::trace).toList();
+        List<Future<ObjectNode>> traces = changes.stream()
+                .limit(withPatientData ? MAX_CHANGES : 0)
+                .map(service::trace)
+                .toList();
         return Future.join(traces)
                 .transform(joined -> of(messages).map(body -> {
                     ArrayNode list = body.putArray("changes");

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.domain.OrganizationId;
 import health.countersign.gateway.delivery.MemberServiceConnection;
 import health.countersign.gateway.delivery.MessageFormatHandler;
+import health.countersign.gateway.delivery.MessageReadAuditor;
 import health.countersign.gateway.delivery.MessageReceiver;
 import health.countersign.gateway.journal.Journal;
 import health.countersign.gateway.journal.JournalEntry;
@@ -32,7 +33,11 @@ import java.util.stream.Stream;
 
 /** The gateway's HTTP API for sending, finding, correcting and erasing HL7 v2 and X12 messages. */
 public record MessagesApi(
-        OrganizationId self, Journal journal, MessageReceiver receiver, MemberServiceConnection service) {
+        OrganizationId self,
+        Journal journal,
+        MessageReceiver receiver,
+        MemberServiceConnection service,
+        MessageReadAuditor auditor) {
     private static final String READ = "cards:read";
     private static final String WRITE = "cards:write";
     private static final int PAGE = 100;
@@ -66,7 +71,8 @@ public record MessagesApi(
                         + receiver.formats().stream()
                                 .map(MessageFormatHandler::name)
                                 .toList() + "."));
-        return receiver.accept(format, Buffer.buffer(JsonBodyParser.bytes(context)))
+        Optional<String> sender = Optional.of(BearerAuthHandler.caller(context).subject());
+        return receiver.accept(format, Buffer.buffer(JsonBodyParser.bytes(context)), sender)
                 .map(response -> new ApiResponse(200, Map.of("content-type", format.mediaType()), response));
     }
 
@@ -88,8 +94,8 @@ public record MessagesApi(
         String filterQuery = name.map(text -> "&number=" + URLEncoder.encode(text, UTF_8))
                 .or(() -> states.map(text -> "&state=" + text))
                 .orElse("");
-        return found.compose(messages -> reports()
-                .of(messages)
+        return found.compose(messages -> auditedReports(context, messages)
+                .compose(reports -> reports.of(messages))
                 .map(body -> messages.size() < PAGE
                         ? json(200, body)
                         : json(200, body)
@@ -111,25 +117,27 @@ public record MessagesApi(
     }
 
     private Future<ApiResponse> get(RoutingContext context) {
-        return findMessage(context).compose(reports()::of).map(body -> json(200, body));
+        return findMessage(context)
+                .compose(message -> auditedReports(context, List.of(message)).compose(reports -> reports.of(message)))
+                .map(body -> json(200, body));
     }
 
     private Future<ApiResponse> content(RoutingContext context) {
         boolean original = context.request().getParam("original", "").equals("true");
+        String reader = BearerAuthHandler.caller(context).subject();
         return findMessage(context)
-                .compose(message -> journal.contentForReader(
-                                message.id(),
-                                original,
-                                BearerAuthHandler.caller(context).subject())
-                        .map(content -> new ApiResponse(
-                                200,
-                                Map.of(
-                                        "content-type",
-                                        receiver.format(message.format())
-                                                .map(MessageFormatHandler::mediaType)
-                                                .orElse("application/octet-stream")),
-                                content.orElseThrow(() -> new ProblemException(
-                                        410, "erased", "Erased", "The message has been erased.")))));
+                .compose(message -> journal.content(message, original)
+                        .map(content -> content.orElseThrow(
+                                () -> new ProblemException(410, "erased", "Erased", "The message has been erased.")))
+                        .compose(content -> auditor.recordMessage(context, message, content)
+                                .compose(v -> journal.recordRead(message.id(), reader))
+                                .map(new ApiResponse(200, Map.of("content-type", mediaType(message)), content))));
+    }
+
+    private String mediaType(JournalEntry message) {
+        return receiver.format(message.format())
+                .map(MessageFormatHandler::mediaType)
+                .orElse("application/octet-stream");
     }
 
     private Future<ApiResponse> resend(RoutingContext context) {
@@ -143,7 +151,7 @@ public record MessagesApi(
                         "message-done",
                         "Nothing to resend",
                         "The message has already been delivered or erased. Send a new message instead.")))
-                .compose(reports()::of)
+                .compose(new MessageReportBuilder(journal, service, true)::of)
                 .map(report -> json(202, report));
     }
 
@@ -192,7 +200,8 @@ public record MessagesApi(
 
     private Future<ApiResponse> trace(RoutingContext context) {
         return journal.findByName(context.pathParam("anything").strip(), 0, PAGE)
-                .compose(messages -> reports().withChanges(messages, messages.size() < PAGE))
+                .compose(messages -> auditedReports(context, messages)
+                        .compose(reports -> reports.withChanges(messages, messages.size() < PAGE)))
                 .map(body -> json(200, body));
     }
 
@@ -204,7 +213,9 @@ public record MessagesApi(
         return ApiResponse.json(status, Buffer.buffer(body.toString()));
     }
 
-    private MessageReportBuilder reports() {
-        return new MessageReportBuilder(journal, service);
+    /** Records the read of the messages' reports, and returns a builder for as much of them as may be shown. */
+    private Future<MessageReportBuilder> auditedReports(RoutingContext context, List<JournalEntry> messages) {
+        return auditor.recordReports(context, messages)
+                .map(withPatientData -> new MessageReportBuilder(journal, service, withPatientData));
     }
 }

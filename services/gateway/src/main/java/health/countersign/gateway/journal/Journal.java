@@ -70,8 +70,16 @@ public final class Journal {
      * already stored, that message's existing entry is returned.
      */
     public Future<List<JournalEntry>> store(String format, List<ParsedIncomingMessage> incoming) {
+        return store(format, incoming, Optional.empty());
+    }
+
+    /** Stores messages like {@link #store(String, List)}, and records the user who sent them in their history. */
+    public Future<List<JournalEntry>> store(
+            String format, List<ParsedIncomingMessage> incoming, Optional<String> sender) {
+        List<SensitiveMessageDetails.Step> history =
+                sender.map(user -> step("sent", user)).stream().toList();
         return write(() -> incoming.stream()
-                .map(incomingMessage -> messages.store(format, incomingMessage))
+                .map(incomingMessage -> messages.store(format, incomingMessage, history))
                 .toList());
     }
 
@@ -84,15 +92,22 @@ public final class Journal {
      * if the message was erased.
      */
     public Future<Optional<Buffer>> content(JournalEntry message) {
-        return run(() -> messages.content(message, false));
+        return content(message, false);
     }
 
-    /** Returns the bytes of a message for a user to view, and records the access in the message's history. */
-    public Future<Optional<Buffer>> contentForReader(String id, boolean original, String reader) {
-        return write(() -> messages.find(id).flatMap(message -> {
-            message.details().ifPresent(details -> messages.saveDetails(message, details.with(step("read", reader))));
-            return messages.content(message, original);
-        }));
+    /** Returns the bytes of a message, either as they first arrived or in their latest version. */
+    public Future<Optional<Buffer>> content(JournalEntry message, boolean original) {
+        return run(() -> messages.content(message, original));
+    }
+
+    /** Records in a message's history that a user has read its content. */
+    public Future<Void> recordRead(String id, String reader) {
+        return write(() -> {
+            messages.find(id)
+                    .ifPresent(message -> message.details()
+                            .ifPresent(details -> messages.saveDetails(message, details.with(step("read", reader)))));
+            return null;
+        });
     }
 
     /**

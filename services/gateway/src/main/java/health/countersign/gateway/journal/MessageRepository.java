@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 record MessageRepository(JournalDatabase file, JournalCipher key, InstantSource clock) {
     private static final JsonMapper JSON = new JsonMapper();
 
-    JournalEntry store(String format, ParsedIncomingMessage incoming) {
+    JournalEntry store(String format, ParsedIncomingMessage incoming, List<SensitiveMessageDetails.Step> history) {
         String id = key.hash("message " + format, incoming.content().getBytes());
         Optional<JournalEntry> existing = find(id);
         if (existing.isEmpty()) {
@@ -39,11 +39,11 @@ record MessageRepository(JournalDatabase file, JournalCipher key, InstantSource 
             // of the queue.
             erase(existing.get());
             file.update("DELETE FROM messages WHERE id = ?", id);
-            return store(format, incoming);
+            return store(format, incoming, history);
         } else {
             return existing.get();
         }
-        return saveContent(find(id).orElseThrow(), incoming, List.of());
+        return saveContent(find(id).orElseThrow(), incoming, history);
     }
 
     /**

@@ -1,6 +1,7 @@
 package health.countersign.gateway.journal;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -14,7 +15,8 @@ import java.util.stream.Stream;
  *     field.
  * @param entries the FHIR resource versions that the message wrote or found already stored, as {@code
  *     Type/id/_history/change}
- * @param history the last hundred actions that users performed on the message: reading, correcting or resending it
+ * @param history the last hundred actions that users performed on the message: sending, reading, correcting or
+ *     resending it
  */
 public record SensitiveMessageDetails(
         String type,
@@ -37,6 +39,22 @@ public record SensitiveMessageDetails(
 
     /** An action that a user performed on a message. {@code by} is the subject of the user's token. */
     public record Step(String at, String action, String by) {}
+
+    /** Returns the distinct ids of the changes in {@link #entries}. */
+    public List<String> changes() {
+        return entries.stream()
+                .map(entry -> entry.substring(entry.lastIndexOf('/') + 1))
+                .distinct()
+                .toList();
+    }
+
+    /** Returns the user who last sent, corrected or resent the message. Returns empty if no user did. */
+    public Optional<String> sender() {
+        return history.stream()
+                .filter(step -> !step.action().equals("read"))
+                .map(Step::by)
+                .reduce((earlier, later) -> later);
+    }
 
     static SensitiveMessageDetails of(ParsedIncomingMessage incomingMessage, List<Step> history) {
         List<String> patients = incomingMessage.patients().stream().sorted().toList();

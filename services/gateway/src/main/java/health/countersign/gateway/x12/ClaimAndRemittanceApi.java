@@ -1,6 +1,7 @@
 package health.countersign.gateway.x12;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.gateway.delivery.MessageReadAuditor;
 import health.countersign.gateway.delivery.UnavailableException;
 import health.countersign.gateway.journal.JournalException;
 import health.countersign.platform.http.ApiResponse;
@@ -17,9 +18,10 @@ import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** The routes through which billing systems send 837 files and fetch 835 files. */
-public record ClaimAndRemittanceApi(ClaimIntake intake) {
+public record ClaimAndRemittanceApi(ClaimIntake intake, MessageReadAuditor auditor) {
     private static final int MAX_WAIT_SECONDS = 20;
 
     /** Adds the routes. Call it after mounting the handler that checks tokens. */
@@ -41,7 +43,8 @@ public record ClaimAndRemittanceApi(ClaimIntake intake) {
     }
 
     private Future<ApiResponse> send(RoutingContext context) {
-        BearerAuthHandler.ownCaller(context, "cards:write", intake.self());
+        String sender = BearerAuthHandler.ownCaller(context, "cards:write", intake.self())
+                .subject();
         boolean withRemittance = context.request().getParam("remittance", "").equals("true");
         if (withRemittance) {
             BearerAuthHandler.ownCaller(context, "cards:read", intake.self());
@@ -49,7 +52,8 @@ public record ClaimAndRemittanceApi(ClaimIntake intake) {
 
         return intake.submit(
                         Buffer.buffer(JsonBodyParser.bytes(context)),
-                        PreferHeaderParser.waitTime(context, MAX_WAIT_SECONDS))
+                        PreferHeaderParser.waitTime(context, MAX_WAIT_SECONDS),
+                        Optional.of(sender))
                 .compose(submission -> {
                     if (submission.file().parts().isEmpty()) {
                         throw new ProblemException(
@@ -60,8 +64,8 @@ public record ClaimAndRemittanceApi(ClaimIntake intake) {
                     }
                     Future<List<InsurerPaymentDecision>> payments =
                             withRemittance ? intake.paymentsFor(submission) : Future.succeededFuture(List.of());
-                    return payments.compose(
-                            paid -> intake.vertx().executeBlocking(() -> report(submission, paid), false));
+                    return payments.compose(paid -> audit(context, paid))
+                            .compose(paid -> intake.vertx().executeBlocking(() -> report(submission, paid), false));
                 });
     }
 
@@ -81,12 +85,23 @@ public record ClaimAndRemittanceApi(ClaimIntake intake) {
             throw Problems.malformed("Specify exactly one of the parameters 'number' and 'since'.");
         }
         return (since.isEmpty() ? intake.paymentsFor(number) : intake.paymentsSince(instant(since)))
+                .compose(payments -> audit(context, payments))
                 .map(payments -> payments.isEmpty()
                         ? new ApiResponse(204, Map.of(), Buffer.buffer())
                         : new ApiResponse(
                                 200,
                                 Map.of("content-type", X12ClaimHandler.MEDIA_TYPE),
                                 Buffer.buffer(intake.remittance(payments))));
+    }
+
+    private Future<List<InsurerPaymentDecision>> audit(RoutingContext context, List<InsurerPaymentDecision> payments) {
+        List<String> patients = payments.stream()
+                .map(payment -> payment.patient().path("id").asText())
+                .distinct()
+                .toList();
+        return payments.isEmpty()
+                ? Future.succeededFuture(payments)
+                : auditor.recordRemittance(context, patients).map(payments);
     }
 
     private static Instant instant(String text) {

@@ -150,7 +150,7 @@ public final class ClaimFolderPoller {
                     "The file exceeds the limit of 10 MB. Split it into smaller files."));
         }
         return blocking(() -> Files.readAllBytes(file))
-                .compose(bytes -> intake.submit(Buffer.buffer(bytes), TIMEOUT)
+                .compose(bytes -> intake.submit(Buffer.buffer(bytes), TIMEOUT, Optional.empty())
                         .compose(report -> blocking(() -> state(file).equals(Optional.of(state))
                                 && writeResponses(file, outputName(file, bytes), report))));
     }

@@ -37,11 +37,13 @@ public record ClaimIntake(
     /**
      * Stores the claims of an X12 file and returns their status. Before returning, it waits until the gateway has tried
      * to deliver each claim, but no longer than {@code wait}.
+     *
+     * @param sender the user who sent the file; empty for a file from the watched folder
      */
-    Future<ClaimFileSubmissionReport> submit(Buffer sent, Duration wait) {
+    Future<ClaimFileSubmissionReport> submit(Buffer sent, Duration wait, Optional<String> sender) {
         Instant until = clock.instant().plus(wait);
         return vertx.executeBlocking(() -> ClaimFile.read(sent, settings), false)
-                .compose(file -> journal.store(X12ClaimHandler.NAME, file.messages())
+                .compose(file -> journal.store(X12ClaimHandler.NAME, file.messages(), sender)
                         .compose(stored -> SequentialFutures.map(stored, message -> awaitAttempt(message, until)))
                         .map(messages -> new ClaimFileSubmissionReport(file, messages, settings.timeZone())));
     }

@@ -45,6 +45,16 @@ public record X12ClaimHandler(X12Settings settings, MemberServiceConnection serv
     }
 
     @Override
+    public Future<List<String>> matchPatients(Buffer content, FhirServer fhir) {
+        return Future.succeededFuture(content)
+                .compose(claim -> ClaimPatientMatcher.find(ClaimFile.singleClaim(claim), fhir))
+                .map(patients -> patients.stream().map(MatchedPatient::id).toList())
+                .recover(failure -> failure instanceof X12Exception
+                        ? Future.succeededFuture(List.of())
+                        : Future.failedFuture(failure));
+    }
+
+    @Override
     public Future<DeliveryResult> deliver(JournalEntry message, Buffer content, FhirServer fhir) {
         Parsed837Claim source = ClaimFile.singleClaim(content);
         ObjectNode claim = Claim837Mapper.of(source);

@@ -9,6 +9,7 @@ import health.countersign.gateway.GatewaySettings;
 import health.countersign.gateway.GatewayVerticle;
 import health.countersign.gateway.hl7v2.wire.MllpFrameDecoder;
 import health.countersign.platform.VerticleDependencies;
+import health.countersign.platform.auth.Guardianship;
 import health.countersign.platform.auth.LocalTokenIssuer;
 import health.countersign.platform.operations.HealthCheckRegistry;
 import health.countersign.platform.operations.WallClock;
@@ -27,6 +28,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -52,6 +54,7 @@ final class GatewayFixture {
     private final Path directory;
     private final LocalTokenIssuer issuer;
     private GatewayVerticle gateway;
+    private String privacy = "legacy";
 
     GatewayFixture(Path directory) throws IOException {
         this.directory = directory;
@@ -78,6 +81,8 @@ final class GatewayFixture {
                         Map.of(
                                 "audience",
                                 "a",
+                                "privacy",
+                                privacy,
                                 "issuers",
                                 Map.of("local", Map.of("issuer", "local", "jwks", "jwks.json")),
                                 "outbound",
@@ -91,6 +96,12 @@ final class GatewayFixture {
                 Settings.read(GatewaySettings.class, directory, settings, Map.of()),
                 new VerticleDependencies(WallClock.system(), metrics, new HealthCheckRegistry(metrics)));
         vertx.deployVerticle(gateway).await();
+    }
+
+    void restartInStrictMode() {
+        stop();
+        privacy = "strict";
+        start(Map.of());
     }
 
     void stop() {
@@ -179,6 +190,17 @@ final class GatewayFixture {
 
     String token(String organization, String scope) {
         return issuer.issue("a", new OrganizationId(organization), "clerk", Set.of(scope));
+    }
+
+    /** Returns a token of the patient with the id {@code anna}. */
+    String patientToken(String scope) {
+        return issuer.issueToPatient("a", SELF, "anna", Set.of(scope));
+    }
+
+    /** Returns a token of a guardian of the patient with the id {@code anna}. */
+    String guardianToken(String scope) {
+        Guardianship guardianship = new Guardianship("anna", Instant.parse("2100-01-01T00:00:00Z"));
+        return issuer.issueToGuardian("a", SELF, "father", List.of(guardianship), Set.of(scope));
     }
 
     HttpResponse<String> http(String method, String path, String body, String token) {

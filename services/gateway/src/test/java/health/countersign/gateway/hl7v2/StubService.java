@@ -34,6 +34,12 @@ final class StubService {
 
     final AtomicInteger writes = new AtomicInteger();
     final AtomicInteger newRegistrations = new AtomicInteger();
+
+    /** The reads that the gateway has recorded. The field {@code authorization} holds the request's header. */
+    final List<ObjectNode> messageReads = Collections.synchronizedList(new ArrayList<>());
+
+    final AtomicInteger messageReadStatus = new AtomicInteger(204);
+    final List<String> senders = Collections.synchronizedList(new ArrayList<>());
     final int port;
 
     StubService(Vertx vertx) {
@@ -47,6 +53,11 @@ final class StubService {
         });
         router.post("/fhir/:type/_search").handler(this::search);
         router.post("/fhir").handler(this::write);
+        router.post("/v1/message-reads").handler(context -> {
+            messageReads.add(((ObjectNode) json(context.body().asString()))
+                    .put("authorization", context.request().getHeader("authorization")));
+            context.response().setStatusCode(messageReadStatus.get()).end();
+        });
         this.port = vertx.createHttpServer()
                 .requestHandler(router)
                 .listen(0, "127.0.0.1")
@@ -120,6 +131,7 @@ final class StubService {
                     .put("status", "200 OK")
                     .put("location", entry.at("/request/url").asText() + "/_history/1");
         }
+        senders.add(context.request().getHeader("x-original-sender"));
         writes.incrementAndGet();
         if (context.queryParam("registration").contains("new")) {
             newRegistrations.incrementAndGet();

@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
 /** {@code countersign erasure}: erases a section or a card. Every organization that holds the data must agree first. */
 @Command(
         name = "erasure",
-        description = "Erases a section or a whole card once all organizations that hold the data agree.",
+        description = "Erases a section or a card once all of its holders agree, or erases your own copy.",
         footer = {
             "  countersign erasure propose 6f1c2f0e-… --section medical",
             "  countersign erasure list",
@@ -36,7 +36,8 @@ import picocli.CommandLine.Parameters;
             ErasureCommand.ListUndecided.class,
             ErasureCommand.Approve.class,
             ErasureCommand.Refuse.class,
-            ErasureStatusCommand.class
+            ErasureStatusCommand.class,
+            OwnCopyErasureCommand.class
         })
 public final class ErasureCommand extends CommandGroup {
     static final String REFUSED = "1:The service rejected the request.";

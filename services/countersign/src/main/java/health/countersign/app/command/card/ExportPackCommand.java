@@ -40,7 +40,8 @@ import picocli.CommandLine.Option;
         description = {
             "Writes a pack that can be verified without network access.",
             "A pack contains the consortium file, the ledger transactions of all lanes, and the contents"
-                    + " of the given cards. It includes only content that the organization is allowed to read."
+                    + " of the given cards. It includes only content that the organization is allowed to read,"
+                    + " and leaves out restricted content unless you pass --restricted."
                     + " Verify it with 'verify --pack' or with infra/verify/Verify.java.",
             "The contents of a pack are not encrypted. Protect the file like any other medical record."
         },
@@ -65,6 +66,11 @@ public final class ExportPackCommand extends ServiceCommand {
             paramLabel = "ID",
             description = "Include the contents of this card and its linked cards. May be repeated.")
     private List<String> cards = List.of();
+
+    @Option(
+            names = "--restricted",
+            description = "Also include the contents of restricted changes that the organization can read.")
+    private boolean restricted;
 
     @Option(
             names = "--out",
@@ -138,7 +144,7 @@ public final class ExportPackCommand extends ServiceCommand {
         }
         Console console = Console.of(spec);
         URI service = caller.service();
-        ContentFetcher fetcher = new ContentFetcher(CallerOptions.client(vertx, service, caller.token()));
+        ContentFetcher fetcher = new ContentFetcher(CallerOptions.client(vertx, service, caller.token()), restricted);
         AttachmentFetcher attachments = new AttachmentFetcher(service, caller.token());
         // Pass 0 (unknown) as the progress total. The number of cards is not known in advance, because the export
         // discovers further cards of the same patients while it runs.

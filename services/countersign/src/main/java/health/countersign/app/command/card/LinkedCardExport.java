@@ -62,6 +62,10 @@ record LinkedCardExport(
     private void report(CardId card, FetchedContents contents) {
         console.line("card %s: %,d changes exported with content, %,d not readable by this organization"
                 .formatted(card, contents.contents().size(), contents.closed()));
+        if (contents.restricted() > 0) {
+            console.line("  restricted changes exported without content: %,d. To include it, pass --restricted"
+                    .formatted(contents.restricted()));
+        }
         contents.linked().forEach(other -> console.line("  linked with card " + other));
         contents.warnings().forEach(warning -> console.line("  warning: " + warning));
     }

@@ -7,6 +7,7 @@ import health.countersign.domain.OrganizationId;
 import health.countersign.domain.PolicyParser;
 import health.countersign.domain.Role;
 import health.countersign.domain.Section;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -64,7 +65,18 @@ final class AmendmentPolicyOptions {
     @Option(names = "--no-partners", description = "Make every member a party to every new card.")
     private boolean noPartners;
 
+    @Option(
+            names = "--withheld-entries",
+            paramLabel = "announce|hide",
+            description = "Whether services tell their users that restricted entries of a card are withheld from"
+                    + " them. By default, the setting is unchanged. A new consortium announces withheld entries.")
+    private String withheldEntries;
+
     void addTo(AmendmentBuilder builder) {
+        if (withheldEntries != null) {
+            ArgumentCheck.requireOneOf("--withheld-entries", Set.of(withheldEntries), List.of("announce", "hide"));
+            builder.hideWithheldEntries(withheldEntries.equals("hide"));
+        }
         addPartners(builder);
         Set<String> named = new TreeSet<>();
         Stream.of(policies, writers, readers).forEach(option -> named.addAll(option.keySet()));

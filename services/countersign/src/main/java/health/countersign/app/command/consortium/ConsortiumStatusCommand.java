@@ -12,6 +12,8 @@ import health.countersign.consortium.amendment.AmendmentFormatter;
 import health.countersign.consortium.amendment.ConsortiumHistory;
 import health.countersign.consortium.founding.AgreementFormatter;
 import health.countersign.domain.ConsortiumDocument;
+import health.countersign.domain.Epoch;
+import health.countersign.domain.ProtocolFeature;
 import health.countersign.ledger.Ed25519;
 import java.util.List;
 import java.util.TreeMap;
@@ -54,6 +56,7 @@ final class ConsortiumStatusCommand extends ServiceCommand {
         console.line("");
         AgreementFormatter.partners(document).forEach(console::line);
         console.line("\nBatches are signed by " + document.sealPolicy().text());
+        showFeatures(console, history.latest());
         List<AmendmentFile> pending = service.pending(history, status);
         pending.forEach(file -> show(console, file));
         if (!status.json().getBoolean("amendable")) {
@@ -70,6 +73,21 @@ final class ConsortiumStatusCommand extends ServiceCommand {
                             : "\nNo pending amendments");
         }
         return ExitCode.OK;
+    }
+
+    private void showFeatures(Console console, Epoch epoch) {
+        if (epoch.allows(ProtocolFeature.RESTRICTIONS)) {
+            console.line(AmendmentFormatter.withheldEntries(!epoch.announcesWithheldEntries()));
+        }
+        List<String> disabled = ProtocolFeature.supportedNames().stream()
+                .filter(feature -> !epoch.features().contains(feature))
+                .toList();
+        if (epoch.amendment().isPresent() && !disabled.isEmpty()) {
+            console.line("\nProtocol features that are not enabled: %s. When all members have upgraded, run: %s"
+                    .formatted(
+                            String.join(", ", disabled),
+                            caller.appendTo(SuggestedCommandLine.of("consortium", "amend"))));
+        }
     }
 
     private static void show(Console console, AmendmentFile file) {

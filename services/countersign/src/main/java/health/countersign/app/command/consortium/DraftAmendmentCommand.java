@@ -19,7 +19,6 @@ import health.countersign.consortium.keys.KeyRing;
 import health.countersign.consortium.keys.OnlinePrivateKeys;
 import health.countersign.domain.Amendment;
 import health.countersign.domain.Amendment.Contact;
-import health.countersign.domain.Epoch;
 import health.countersign.domain.OrganizationId;
 import health.countersign.ledger.Ed25519;
 import java.io.IOException;
@@ -41,8 +40,9 @@ import picocli.CommandLine.Option;
         description = {
             "Drafts an amendment to the members, keys or terms, and shows its effect.",
             "Nothing changes until enough members have signed with 'consortium agree'. Without options,"
-                    + " the command drafts the consortium's first amendment. That amendment changes no members,"
-                    + " keys or terms; signing it confirms that all members have upgraded their software."
+                    + " the amendment enables the protocol features of this release and changes no members, keys"
+                    + " or terms; signing it confirms that the member has upgraded its software. Except for the"
+                    + " first amendment, an amendment with other changes enables no protocol features."
         },
         footer = {
             "  countersign consortium amend --dir data",
@@ -144,16 +144,17 @@ final class DraftAmendmentCommand extends ConsortiumWriteCommandBase {
             newKeys.addTo(builder, history, files(), caller.organization(), offline);
             return builder.build();
         }
-        if (changesNothing(history.latest(), amendment)) {
+        if (!amendment.equals(new AmendmentBuilder(history.latest()).build())) {
+            return amendment;
+        }
+        builder.enableSupportedFeatures();
+        Amendment enabling = builder.build();
+        if (enabling.features().equals(history.latest().features())) {
             throw CommandFailure.usage(
                     "the amendment would change nothing; specify what to change, such as --add, --remove"
                             + " or --policy (see --help)");
         }
-        return amendment;
-    }
-
-    private static boolean changesNothing(Epoch before, Amendment amendment) {
-        return amendment.features().equals(before.features()) && amendment.equals(new AmendmentBuilder(before).build());
+        return enabling;
     }
 
     private Optional<SignedMemberDirectory> contactBundle(ConsortiumHistory history, Amendment amendment)

@@ -84,6 +84,20 @@ class ErasureCommandTest {
     }
 
     @Test
+    void ownCopyPassesTheConfirmationAndNamesWhatIsLostOrNotCovered() {
+        String path = "/v1/cards/%s/own-copy/erasure".formatted(CARD);
+        service.overrides.put(path, """
+                {"card":"%s","changes":3,"parties":["clinic","insurer"],"lost":["%s"],"linkedCards":["second"],
+                "flags":["possibly-same-person"]}""".formatted(CARD, CHANGE));
+
+        erasure(ExitCode.OK, "own-copy " + CARD);
+        assertThat(service.requests).containsEntry(path, "{\"acceptLoss\":false}");
+        assertThat(erasure(ExitCode.OK, "own-copy " + CARD + " --accept-loss"))
+                .contains("clinic, insurer", "restricted change " + CHANGE, "linked card second", "same-person");
+        assertThat(service.requests).containsEntry(path, "{\"acceptLoss\":true}");
+    }
+
+    @Test
     void badArgumentsReachNoService() {
         assertThat(erasure(ExitCode.USAGE, "propose " + CARD)).contains("either --section or");
         assertThat(erasure(ExitCode.USAGE, "propose " + CARD + " --section medical --whole-card"))

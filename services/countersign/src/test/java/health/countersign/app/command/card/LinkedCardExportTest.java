@@ -101,7 +101,7 @@ class LinkedCardExportTest {
 
     private void export(CardId... cards) throws IOException {
         Console console = new Console(new PrintWriter(output), new PrintWriter(new StringWriter()), false);
-        new LinkedCardExport(console, new ContentFetcher(client)::fetch, (card, contents) -> exported.add(card))
+        new LinkedCardExport(console, new ContentFetcher(client, false)::fetch, (card, contents) -> exported.add(card))
                 .export(new TreeSet<>(List.of(cards)));
     }
 

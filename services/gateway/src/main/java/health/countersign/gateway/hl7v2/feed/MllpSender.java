@@ -22,6 +22,7 @@ import io.vertx.core.net.NetClient;
 import io.vertx.core.net.NetClientOptions;
 import io.vertx.core.net.NetSocket;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -65,6 +66,17 @@ public final class MllpSender implements MessageFormatHandler {
     @Override
     public int maxConcurrency() {
         return 1;
+    }
+
+    @Override
+    public boolean isOutbound() {
+        return true;
+    }
+
+    @Override
+    public List<String> patientIdentifiers(List<String> numbers, Collection<String> patients) {
+        // The first number is the control id. The message's patients are ordering keys that are specific to this feed.
+        return numbers.stream().skip(1).toList();
     }
 
     @Override

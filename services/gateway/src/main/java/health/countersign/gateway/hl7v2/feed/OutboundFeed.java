@@ -166,6 +166,11 @@ public final class OutboundFeed {
      */
     private Future<Void> handleMissing(String change) {
         return context.service().trace(change).compose(trace -> {
+            if (trace.at("/changes/0/content").asText().equals("closed")) {
+                // This organization may not read the change, for example because it is restricted.
+                tries = 0;
+                return Future.succeededFuture();
+            }
             boolean awaited =
                     !trace.has("changes") || !trace.at("/changes/0/final").asBoolean(true);
             if (awaited || ++tries < MAX_TRIES) {

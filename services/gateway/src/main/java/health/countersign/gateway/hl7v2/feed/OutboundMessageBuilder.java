@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Reads the resource versions that a change created, and builds a message for each one that has an HL7 v2 equivalent.
@@ -104,18 +105,20 @@ record OutboundMessageBuilder(FhirServer fhir, FeedSettings settings) {
                 .set(2, SegmentMapper.time(change.time()))
                 .toString();
         String noVisit = new SegmentBuilder("PV1").set(2, "N").toString();
+        // An MDM message has no PD1 segment in HL7 v2.5.1. It carries the label in TXA-18.
+        String patient = pid + SegmentMapper.protection(Stream.concat(Stream.of(resource), results.stream()));
         return switch (resource.path(TYPE).asText()) {
-            case "Patient" -> header(change, resource, "ADT", "A31", "ADT_A05") + evn + pid + noVisit;
+            case "Patient" -> header(change, resource, "ADT", "A31", "ADT_A05") + evn + patient + noVisit;
             case "Encounter" -> {
                 String event = EVENTS.getOrDefault(resource.path("status").asText(), "A08");
                 String structure = Map.of("A03", "ADT_A03", "A11", "ADT_A09").getOrDefault(event, "ADT_A01");
-                yield header(change, resource, "ADT", event, structure) + evn + pid + SegmentMapper.visit(resource);
+                yield header(change, resource, "ADT", event, structure) + evn + patient + SegmentMapper.visit(resource);
             }
             case REPORT ->
-                header(change, resource, "ORU", "R01", "ORU_R01") + pid + SegmentMapper.report(resource, results);
+                header(change, resource, "ORU", "R01", "ORU_R01") + patient + SegmentMapper.report(resource, results);
             case "Observation" ->
                 header(change, resource, "ORU", "R01", "ORU_R01")
-                        + pid
+                        + patient
                         + SegmentMapper.report(resource, List.of(resource));
             default ->
                 header(change, resource, "MDM", "T02", "MDM_T02")

@@ -6,6 +6,7 @@ import static health.countersign.gateway.hl7v2.wire.SegmentBuilder.escape;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.fhir.value.ConfidentialityCodes;
 import health.countersign.gateway.hl7v2.map.CodeMappingTables;
 import health.countersign.gateway.hl7v2.wire.SegmentBuilder;
 import java.util.ArrayList;
@@ -63,6 +64,14 @@ final class SegmentMapper {
                 .set(29, time(text(patient, "/deceasedDateTime")))
                 .set(30, deceased ? "Y" : "")
                 .toString();
+    }
+
+    /** Returns a PD1 segment with the protection indicator if any of the resources is labeled, or an empty string. */
+    static String protection(Stream<? extends JsonNode> resources) {
+        return resources.anyMatch(
+                        resource -> ConfidentialityCodes.ofResource(resource).isPresent())
+                ? new SegmentBuilder("PD1").set(12, "Y").toString()
+                : "";
     }
 
     static String visit(JsonNode encounter) {
@@ -190,6 +199,7 @@ final class SegmentMapper {
                         .set(6, time(text(document, "/date")))
                         .set(12, text(document, "/id"), "COUNTERSIGN")
                         .set(17, text(document, "/docStatus").equals("preliminary") ? "IP" : "AU")
+                        .set(18, ConfidentialityCodes.ofResource(document).orElse(""))
                         .set(
                                 19,
                                 Map.of("superseded", "OB", "entered-in-error", "CA")

@@ -148,6 +148,7 @@ final class EncounterAndAdtMapper {
                             FhirJsonBuilder.concept(
                                     CodeMappingTables.HL7 + "condition-ver-status", "entered-in-error"));
                 }
+                ConfidentialityMapper.labelDiagnoses(context, SegmentGroup.of(segment), entry);
                 entries.add(entry);
             }
         }

@@ -63,6 +63,10 @@ public record Hl7ToFhirTranslation(
                                 .map(group -> subject(context, group))
                                 .toList();
                 };
+        ConfidentialityMapper.warnAboutAccessRestrictions(context, all);
+        if (List.of("A37", "A40").contains(message.event())) {
+            ConfidentialityMapper.protectPatient(context, all, List.of());
+        }
         // Check whether the event reason (EVN-4) is NEWREG, which declares a new patient registration. NEWREG is not a
         // standard code. HL7 leaves the codes for EVN-4 to each site, so Countersign defines its own.
         boolean newRegistration = message.first("EVN")
@@ -105,6 +109,7 @@ public record Hl7ToFhirTranslation(
                     case "MDM" -> List.of(MdmMapper.of(context, group, encounter));
                     default -> DftMapper.of(context, group, encounter);
                 });
+        ConfidentialityMapper.protectPatient(context, group, entries);
         PatientResourceUpdates.Role role =
                 switch (code) {
                     case "ADT" ->

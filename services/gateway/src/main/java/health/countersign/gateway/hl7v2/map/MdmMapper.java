@@ -30,7 +30,9 @@ final class MdmMapper {
         String key = identifier.isEmpty()
                 ? context.messageScopedKey(group)
                 : identifier.path("value").asText();
-        return context.fill(new ResourceUpdate("DocumentReference", key, List.of(identifier)), group)
+        ResourceUpdate document = new ResourceUpdate("DocumentReference", key, List.of(identifier));
+        ConfidentialityMapper.labelDocument(context, txa, document);
+        return context.fill(document, group)
                 .set("masterIdentifier", identifier)
                 .set(
                         "status",

@@ -79,6 +79,7 @@ final class ServiceRequestMapper {
         List<ObjectNode> reasons = order.all("DG1").stream()
                 .map(dg1 -> context.types().concept(dg1.first(3), ""))
                 .toList();
+        ConfidentialityMapper.labelDiagnoses(context, order, entry);
         return context.fill(entry.addIdentifiers(entry.identifiers()), order)
                 .set(STATUS, CodeMappingTables.fhir("order-control", control))
                 .set(

@@ -1,4 +1,4 @@
-package health.countersign.restapi;
+package health.countersign.member.audit;
 
 import health.countersign.platform.http.PurposeOfUseParser;
 import health.countersign.store.audit.AuditLogTable.AccessEvent;
@@ -29,17 +29,14 @@ final class PatientAuditLogRedactor {
      */
     private static final Pattern SINGLE_CARD_ACTION = Pattern.compile(
             "(card|history|proposals?|reads|proof|lane|(no )?citation|emergency|erasure|withdrawal|refused"
-                    + "|answer|patient query)( .*)?|fhir (history|\\$everything|\\w+/[\\w.-]+)");
+                    + "|answer|patient query|write|consent|link|handover|holders)"
+                    + "( .*)?|fhir (history|\\$everything|\\w+/[\\w.-]+)");
 
     private PatientAuditLogRedactor() {}
 
     static AccessEvent redact(AccessEvent accessEvent) {
         boolean singleCard = SINGLE_CARD_ACTION.matcher(accessEvent.what()).matches();
-        return new AccessEvent(
-                accessEvent.at(),
-                accessEvent.organization(),
-                accessEvent.subject(),
-                accessEvent.card(),
+        return accessEvent.withText(
                 QUERY.matcher(accessEvent.what()).replaceFirst(""),
                 singleCard ? accessEvent.reason() : accessEvent.reason().map(PurposeOfUseParser::code));
     }

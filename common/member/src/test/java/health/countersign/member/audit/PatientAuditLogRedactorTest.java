@@ -1,4 +1,4 @@
-package health.countersign.restapi;
+package health.countersign.member.audit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

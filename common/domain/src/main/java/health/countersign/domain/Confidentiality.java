@@ -1,0 +1,30 @@
+package health.countersign.domain;
+
+/**
+ * A confidentiality level that limits who may read an entry. The codes are those of HL7's Confidentiality code system.
+ * The constants are in ascending order of protection.
+ */
+public enum Confidentiality {
+    RESTRICTED("R"),
+    VERY_RESTRICTED("V");
+
+    private final String code;
+
+    Confidentiality(String code) {
+        this.code = code;
+    }
+
+    /** Returns the level with the given HL7 code, {@code R} or {@code V}. */
+    public static Confidentiality of(String code) {
+        return JsonTrees.byWireName(values(), Confidentiality::code, code, "confidentiality level");
+    }
+
+    public String code() {
+        return code;
+    }
+
+    /** Returns whether a permission to read this level also permits reading the other level. */
+    public boolean includes(Confidentiality other) {
+        return compareTo(other) >= 0;
+    }
+}

@@ -1,0 +1,2 @@
+/** The audit log as FHIR AuditEvent resources. */
+package health.countersign.fhirapi.audit;

@@ -1,0 +1,131 @@
+package health.countersign.ledger;
+
+import static health.countersign.ledger.LedgerConsortiumFixture.CLINIC;
+import static health.countersign.ledger.LedgerConsortiumFixture.HOSPITAL_A;
+import static health.countersign.ledger.LedgerConsortiumFixture.HOSPITAL_B;
+import static health.countersign.ledger.TestEpoch.FIRST;
+
+import health.countersign.domain.CardId;
+import health.countersign.domain.Digest;
+import health.countersign.domain.EndorsedChange;
+import health.countersign.domain.Header;
+import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Parties;
+import health.countersign.domain.ReviewResponse.Approval;
+import health.countersign.domain.ReviewScope;
+import health.countersign.domain.Section;
+import health.countersign.domain.SharingRestriction;
+import health.countersign.domain.TouchKey;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+
+/** Builds changes with version 3 headers, for the tests of all verifiers. The author is always hospital-a. */
+public record RestrictedLaneFixture(CardId card) {
+    /** Version 3 of the consortium, with a consent section and all protocol features. */
+    public static final TestEpoch WITH_FEATURE = withConsentSection(TestEpoch.SECOND);
+
+    /** Version 3 of the consortium, with a consent section but without the protocol feature {@code restrictions}. */
+    public static final TestEpoch WITHOUT_FEATURE = withConsentSection(FIRST.next(FIRST.amend()
+            .features("attachments", "consent", "erasure", "groups", "handover", "numbers")
+            .agreed()));
+
+    /** The touch key of the Consent that {@link #exclusion} writes. */
+    public static final String CONSENT_KEY = "c".repeat(32);
+
+    private static TestEpoch withConsentSection(TestEpoch before) {
+        return before.next(before.amend()
+                .features(before.epoch().features().toArray(String[]::new))
+                .terms(
+                        Section.CONSENT,
+                        before.epoch().document().terms(Section.IDENTITY).orElseThrow())
+                .agreed());
+    }
+
+    /** Advances a lane from the founding to the given epoch. */
+    public static TestLaneBuilder advance(TestLaneBuilder lane, TestEpoch epoch) {
+        epoch.epoch().amendments().forEach(lane::enter);
+        return lane;
+    }
+
+    /** Adds the changes that start the medical and consent sections of the card. */
+    public TestLaneBuilder startSections(TestLaneBuilder lane) {
+        for (Section section : List.of(Section.MEDICAL, Section.CONSENT)) {
+            String keys = TouchKey.structural(card, TouchKey.keys(section)).hex();
+            lane.add(change(Map.of("section", section.wire(), "touches", List.of(Arrays.asList(keys, null)))));
+        }
+        return lane;
+    }
+
+    /** Returns a very restricted change that the clinic can read, and hospital-b cannot. */
+    public EndorsedChange restricted() {
+        return change(Map.of("v", 3L, "section", "medical", "audience", audience()));
+    }
+
+    /** Returns the {@code audience} field of {@link #restricted}. */
+    public static Map<String, Object> audience() {
+        String key = Digest.of(new byte[] {3}).hex();
+        return Map.of("level", "V", "members", List.of(CLINIC.value(), HOSPITAL_A.value()), "key", key, "index", key);
+    }
+
+    /** Returns a change that excludes hospital-b indefinitely. */
+    public EndorsedChange exclusion() {
+        Map<String, Object> restriction = Map.of(
+                "touch",
+                CONSENT_KEY,
+                "excluded",
+                List.of(HOSPITAL_B.value()),
+                "from",
+                0L,
+                "until",
+                SharingRestriction.NO_END.toEpochMilli());
+        return change(Map.of(
+                "v",
+                3L,
+                "section",
+                "consent",
+                "touches",
+                List.of(Arrays.asList(CONSENT_KEY, null)),
+                "restrictions",
+                List.of(restriction)));
+    }
+
+    /** Returns a restricted change whose only approval has the given basis. */
+    public EndorsedChange approvedOnlyBy(OrganizationId organization, ReviewScope basis) {
+        EndorsedChange change = restricted();
+        byte[] signed = Approval.signedBytes(change.header().consortium(), change.id(), organization, basis, List.of());
+        Approval approval = new Approval(
+                change.id(),
+                organization,
+                basis,
+                List.of(),
+                FIRST.key(organization, "approval").sign(signed));
+        return new EndorsedChange(change.proposal(), List.of(approval), List.of());
+    }
+
+    /** Returns an approved change whose header has the given fields instead of the default ones. */
+    public EndorsedChange change(Map<String, Object> fields) {
+        Map<String, Object> tree =
+                WITH_FEATURE.addition(card, Parties.ALL, HOSPITAL_A).tree();
+        tree.putAll(fields);
+        Section section = Section.of((String) tree.get("section"));
+        tree.put(
+                "policy",
+                WITH_FEATURE
+                        .epoch()
+                        .document()
+                        .terms(section)
+                        .orElseThrow()
+                        .policy()
+                        .text());
+        return WITH_FEATURE.endorsed(Header.of(tree));
+    }
+
+    /** Adds each change in a sealed batch of its own, which need not be valid. */
+    public static TestLaneBuilder addUnchecked(TestLaneBuilder lane, EndorsedChange... changes) {
+        for (EndorsedChange change : changes) {
+            lane.add(lane.epoch().seal(lane.epoch().draft(lane.batch(change))));
+        }
+        return lane;
+    }
+}

@@ -1,0 +1,234 @@
+package health.countersign.member.access;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.domain.Amendment;
+import health.countersign.domain.CardId;
+import health.countersign.domain.ChangeId;
+import health.countersign.domain.Header;
+import health.countersign.domain.Section;
+import health.countersign.fhir.search.IndexedSearchValues;
+import health.countersign.platform.auth.Caller;
+import health.countersign.platform.auth.FhirPermissionExtent;
+import health.countersign.platform.auth.SmartScope;
+import health.countersign.platform.auth.SmartScopeOperation;
+import health.countersign.platform.http.Problems;
+import health.countersign.platform.operations.WallClock;
+import health.countersign.store.engine.SqlSession;
+import health.countersign.store.entry.CurrentResourceVersion;
+import health.countersign.store.entry.LinkedCardFinder;
+import health.countersign.store.entry.ResourceRepository;
+import health.countersign.store.ledger.CommittedChangeTable;
+import health.countersign.store.ledger.LockedCardFinder;
+import health.countersign.store.ledger.MissingContentTable;
+import health.countersign.store.ledger.RestrictedChangeTable;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+
+/**
+ * Decides which entries a caller of this organization may access with one permission. It combines the token's scopes,
+ * the limits of a guardian and the locks on cards. An instance caches its lookups, so it serves only one request.
+ */
+public final class ResourceAccessPolicy {
+    private final ResourceRepository resources;
+    private final Caller caller;
+    private final SmartScopeOperation permission;
+    private final Set<CardId> ownCards;
+    private final ScopeMatcher scopes;
+    private final CardLockFilter locks;
+    private final Optional<GuardianFilter> guardian;
+
+    /**
+     * Creates the policy for one request.
+     *
+     * @param now the time at which restrictions, emergencies and a guardian's Consents are evaluated
+     */
+    public ResourceAccessPolicy(
+            ResourceRepository resources, Caller caller, SmartScopeOperation permission, Instant now) {
+        this.resources = resources;
+        this.caller = caller;
+        this.permission = permission;
+        this.ownCards = new LinkedCardFinder(resources).ofPatients(caller.patients());
+        this.scopes = new ScopeMatcher(caller.resourceScopes(permission), ownCards);
+        this.locks = new CardLockFilter(
+                new LockedCardFinder(resources.session(), caller.organization(), now),
+                caller.isPatient() || caller.isGuardian() ? ownCards : Set.of());
+        this.guardian =
+                caller.guardianOf().map(patients -> new GuardianFilter(resources.session(), caller.subject(), now));
+    }
+
+    /** Returns the policy that applies now. The caller must belong to the organization that owns the store. */
+    public static ResourceAccessPolicy of(ResourceRepository resources, Caller caller, SmartScopeOperation permission) {
+        return new ResourceAccessPolicy(
+                resources, caller, permission, WallClock.system().instant());
+    }
+
+    public Caller caller() {
+        return caller;
+    }
+
+    public SqlSession session() {
+        return resources.session();
+    }
+
+    /** Returns the cards to which the token's {@code patient/} scopes apply. */
+    public Set<CardId> ownCards() {
+        return ownCards;
+    }
+
+    /** Throws a 403 problem if the caller is not allowed to read resources of this type at all. */
+    public void require(String type) {
+        if (!allows(type)) {
+            throw Problems.forbidden("The access token does not have a scope that allows reading this resource type.");
+        }
+    }
+
+    /**
+     * Throws a 403 problem if the caller is not allowed to write a resource to a card.
+     *
+     * @param replaced the stored resource that the write would replace. The caller must be allowed to write it too.
+     */
+    public void requireWrite(String type, CardId card, JsonNode resource, Optional<CurrentResourceVersion> replaced) {
+        if (!allows(type, card)) {
+            throw Problems.forbidden("The access token does not have a scope that allows writing this resource type.");
+        }
+        if (!scopes.covers(type, card, () -> IndexedSearchValues.of(resource))
+                || !replaced.stream().allMatch(stored -> scopes.covers(type, card, stored::search))) {
+            throw Problems.forbidden("The resource, or the version that it replaces, does not match the search"
+                    + " parameters in the scopes of the access token.");
+        }
+        if (guardian.isPresent()
+                && (GuardianFilter.isLabeledConsent(resource)
+                        || replaced.filter(this::isReservedForPatient).isPresent())) {
+            throw Problems.forbidden("A guardian cannot write a Consent with a securityLabel, or change a resource that"
+                    + " the patient has not shared with that guardian.");
+        }
+    }
+
+    private boolean isReservedForPatient(CurrentResourceVersion stored) {
+        AuthoredEntry entry = AuthoredEntry.of(stored, resources.content(stored));
+        return GuardianFilter.isLabeledConsent(AuthoredEntry.parse(entry.body()))
+                || !guardian.orElseThrow().allows(entry);
+    }
+
+    /** Returns whether the scopes cover at least some resources of a type. */
+    public boolean allows(String type) {
+        return switch (scopes.level(type)) {
+            case ALL -> true;
+            case PATIENT -> !ownCards.isEmpty();
+            case NONE -> false;
+        };
+    }
+
+    /** Returns whether the scopes cover at least some resources of a type on a card. */
+    public boolean allows(String type, CardId card) {
+        return scopes.coversSome(type, card);
+    }
+
+    /** Returns whether the caller may access the current version of a resource. */
+    public boolean allows(CurrentResourceVersion resource) {
+        return scopes.covers(resource.type(), resource.card(), resource::search) && isVisible(resource);
+    }
+
+    /** Returns whether the caller may access a version. The scopes must also cover the entry's current version. */
+    public boolean allows(AuthoredEntry entry) {
+        String type = entry.type();
+        CardId card = entry.card();
+        boolean inScope = scopes.coversAll(type, card)
+                || (scopes.covers(type, card, () -> IndexedSearchValues.of(AuthoredEntry.parse(entry.body())))
+                        && resources.onCard(card, Optional.of(type), entry.id()).stream()
+                                .allMatch(current -> scopes.covers(type, card, current::search)));
+        return inScope && isVisible(entry);
+    }
+
+    /** Returns whether the locks and a guardian's limits allow a resource, regardless of the scopes. */
+    public boolean isVisible(CurrentResourceVersion resource) {
+        return (guardian.isEmpty() && locks.servesAll(resource.type(), resource.card()))
+                || isVisible(AuthoredEntry.of(resource, resources.content(resource)));
+    }
+
+    /** Returns whether the locks and a guardian's limits allow a version, regardless of the scopes. */
+    public boolean isVisible(AuthoredEntry entry) {
+        return locks.allows(entry)
+                && guardian.map(filter -> filter.allows(entry)).orElse(true);
+    }
+
+    /**
+     * Returns whether every resource of a type on a card is allowed, so that none has to be checked.
+     *
+     * @param type a resource type, or {@link SmartScope#ANY}
+     */
+    public boolean allowsAll(String type, CardId card) {
+        return guardian.isEmpty() && scopes.coversAll(type, card) && locks.servesAll(type, card);
+    }
+
+    /** Returns the number of allowed resources of a type, or empty if each resource would have to be checked. */
+    public OptionalLong count(String type) {
+        if (caller.access(permission, type) != FhirPermissionExtent.ALL) {
+            return OptionalLong.empty();
+        }
+        long hidden = locks.lockedCards().stream()
+                .flatMap(card -> resources.ofCard(card, type).stream())
+                .filter(resource -> !isVisible(resource))
+                .count();
+        return OptionalLong.of(resources.count(type) - hidden);
+    }
+
+    /** Returns the patients' cards if the caller has only patient-level access to this type, and otherwise empty. */
+    public Optional<Set<CardId>> allowedCards(String type) {
+        return scopes.level(type) == FhirPermissionExtent.PATIENT ? Optional.of(ownCards) : Optional.empty();
+    }
+
+    /** Returns whether the scopes cover only some types or resources of a card. */
+    public boolean isScopeLimited(CardId card) {
+        return !scopes.coversAll(SmartScope.ANY, card);
+    }
+
+    /** Returns why a card is locked for this caller, or empty if it is not. */
+    public Optional<LockedCardFinder.Cause> lock(CardId card) {
+        return locks.cause(card);
+    }
+
+    /** Returns whether a card appears in lists. A locked card with nothing to serve does not. */
+    public boolean lists(CardId card) {
+        return locks.servesAnything(card);
+    }
+
+    /** Returns whether the caller may learn whose card this is. */
+    public boolean allowsPatientOf(CardId card) {
+        return allowsAll("Patient", card)
+                || resources.ofCard(card, "Patient").stream().anyMatch(this::allows);
+    }
+
+    /** Returns whether a change is restricted, and this organization is not allowed to read it. */
+    public boolean isWithheld(Header header) {
+        return header.isWithheldFrom(caller.organization())
+                && new RestrictedChangeTable(session()).key(ChangeId.of(header)).isEmpty();
+    }
+
+    /** Returns whether the caller may be told that restricted entries are withheld from this organization. */
+    public boolean announcesWithheldEntries() {
+        return guardian.isEmpty()
+                && resources.latestAmendment().filter(Amendment::hidesWithheld).isEmpty();
+    }
+
+    /** Returns whether a change is restricted, and the caller must not be told that it exists. */
+    public boolean conceals(Header header) {
+        return isWithheld(header)
+                ? !announcesWithheldEntries()
+                : header.audience()
+                        .flatMap(audience -> guardian.filter(filter -> !filter.allows(header.card(), audience.level())))
+                        .isPresent();
+    }
+
+    /** Returns whether to warn the caller about missing content. Withheld content is not missing. */
+    public boolean reports(MissingContentTable.MissingContent missing) {
+        return missing.section() != Section.MEDICAL
+                || new CommittedChangeTable(session())
+                        .find(missing.change())
+                        .map(change -> change.evidence().header())
+                        .filter(header -> isWithheld(header) || conceals(header))
+                        .isEmpty();
+    }
+}

@@ -1,0 +1,73 @@
+package health.countersign.member.card;
+
+import health.countersign.domain.ChangeId;
+import health.countersign.domain.Header;
+import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Proposal;
+import health.countersign.domain.Section;
+import health.countersign.domain.TouchKey;
+import health.countersign.member.identity.LocalMember;
+import health.countersign.platform.operations.WallClock;
+import health.countersign.store.engine.SqlSession;
+import health.countersign.store.ledger.CommittedChangeTable;
+import health.countersign.store.proposal.ProposalTable;
+import health.countersign.store.proposal.StoredProposal;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Decides which organizations may read and write the restricted entries of a card. */
+public record RestrictedEntryAccess(LocalMember self, SqlSession session) {
+
+    /**
+     * Returns whether a change's confidentiality level allows an organization to read the change. A committed
+     * restricted change may be read by its audience, and by the organizations that the patient currently names.
+     */
+    public boolean mayRead(Proposal change, OrganizationId organization) {
+        Header header = change.header();
+        return !header.isWithheldFrom(organization)
+                || (self.document().reads(organization, header.section())
+                        && new ConsentAccessEvaluator(self, session, header.card())
+                                .named(
+                                        header.audience().orElseThrow().level(),
+                                        WallClock.system().instant())
+                                .containsKey(organization)
+                        && new PeerHistoryAccessPolicy(self, session, header.card())
+                                .grantsAccess(change, organization));
+    }
+
+    /**
+     * Returns whether a change modifies only items that its author may modify without a review of the content. A
+     * restricted change may replace only its author's own medical entries, and only its author may replace a restricted
+     * version.
+     */
+    public static boolean touchesOnlyOwnEntries(SqlSession session, Header header) {
+        if (header.section() != Section.MEDICAL || header.erasure().isPresent()) {
+            return true;
+        }
+        boolean restricted = header.audience().isPresent();
+        return !(restricted && touchesOtherSections(header))
+                && header.contentTouches().stream()
+                        .flatMap(touch -> touch.base().stream())
+                        .distinct()
+                        .flatMap(base -> findHeader(session, base).stream())
+                        .filter(base -> restricted || base.audience().isPresent())
+                        .allMatch(base -> base.author().equals(header.author()) && base.section() == Section.MEDICAL);
+    }
+
+    private static boolean touchesOtherSections(Header header) {
+        return Stream.of(Section.values())
+                .anyMatch(section ->
+                        header.structuralTouch(TouchKey.erasure(section)).isPresent()
+                                || (section != header.section()
+                                        && header.structuralTouch(TouchKey.keys(section))
+                                                .isPresent()));
+    }
+
+    /** Returns the header of a committed or proposed change. */
+    static Optional<Header> findHeader(SqlSession session, ChangeId change) {
+        return new CommittedChangeTable(session)
+                .find(change)
+                .map(committed -> committed.evidence().header())
+                .or(() -> new ProposalTable(session).find(change).map(StoredProposal::header));
+    }
+}

@@ -1,0 +1,75 @@
+package health.countersign.member.restriction;
+
+import health.countersign.domain.Epoch;
+import health.countersign.domain.Handover;
+import health.countersign.domain.Header;
+import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Parties;
+import health.countersign.domain.Section;
+import health.countersign.domain.SharingRestriction;
+import health.countersign.domain.TouchKey;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * What a card's ledger history says about the parties that were removed because the patient excluded them. It is
+ * computed from headers alone, so all parties get the same result.
+ */
+final class ExcludedPartyHistory {
+
+    private final Epoch epoch;
+    private final Map<TouchKey, SharingRestriction> restrictions = new HashMap<>();
+    private final Set<OrganizationId> removed = new HashSet<>();
+    private boolean historyWithheld;
+
+    /** Reads the headers of a card's committed changes, in ledger order. */
+    ExcludedPartyHistory(Epoch epoch, List<Header> headers) {
+        this.epoch = epoch;
+        headers.forEach(this::apply);
+    }
+
+    /** Returns the organizations that were removed while they were excluded, and have not been parties since. */
+    Set<OrganizationId> removed() {
+        return Set.copyOf(removed);
+    }
+
+    /**
+     * Returns whether a handover may share the card's history. Such a handover shares the history with all parties. It
+     * is therefore not allowed if an organization was deliberately added without the history.
+     */
+    boolean mayShareHistory() {
+        return !historyWithheld;
+    }
+
+    private void apply(Header header) {
+        if (header.erases().contains(Section.CONSENT)) {
+            // The erasure ends the restrictions, but it does not say that the patient wants the organizations back.
+            restrictions.clear();
+            removed.clear();
+        }
+        header.touches().forEach(touch -> restrictions.remove(touch.key()));
+        header.restrictions().forEach(restriction -> restrictions.put(restriction.touch(), restriction));
+        header.handover().ifPresent(handover -> apply(header.parties(), handover));
+    }
+
+    private void apply(Parties before, Handover handover) {
+        for (OrganizationId party : handover.parties()) {
+            if (removed.remove(party)) {
+                // These restrictions have expired. They must not explain a later removal of the same organization.
+                restrictions
+                        .values()
+                        .removeIf(restriction -> restriction.excluded().contains(party));
+            }
+        }
+        epoch.members(before).stream()
+                .filter(party -> !handover.parties().contains(party))
+                .filter(party -> restrictions.values().stream()
+                        .anyMatch(restriction -> restriction.excluded().contains(party)))
+                .forEach(removed::add);
+        boolean adds = handover.parties().stream().anyMatch(party -> !epoch.isParty(before, party));
+        historyWithheld = !handover.history() && (historyWithheld || adds);
+    }
+}

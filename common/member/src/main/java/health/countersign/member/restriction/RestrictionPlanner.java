@@ -1,0 +1,148 @@
+package health.countersign.member.restriction;
+
+import health.countersign.domain.CardId;
+import health.countersign.domain.Epoch;
+import health.countersign.domain.Handover;
+import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Parties;
+import health.countersign.domain.ProtocolFeature;
+import health.countersign.domain.Section;
+import health.countersign.domain.SharingRestriction;
+import health.countersign.member.card.CardRestrictions;
+import health.countersign.member.identity.LocalMember;
+import health.countersign.member.submit.CardHandoverRequestParser;
+import health.countersign.member.submit.Submission;
+import health.countersign.rules.resource.FhirJsonCodec;
+import health.countersign.rules.resource.PermittingConsent;
+import health.countersign.rules.resource.RestrictingConsent;
+import health.countersign.store.content.Content;
+import health.countersign.store.engine.SqlSession;
+import health.countersign.store.entry.EntryTable;
+import health.countersign.store.ledger.CardTable;
+import health.countersign.store.ledger.CommittedChangeTable;
+import health.countersign.store.proposal.RestrictionTable;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Plans the next change that brings a card in line with the patient's restrictions. That change does one of two things:
+ *
+ * <ul>
+ *   <li>It rewrites a denying Consent that was recorded before the consortium enabled restrictions, so that a header
+ *       publishes the restriction.
+ *   <li>It hands the card over, to remove excluded parties or to restore those whose exclusion has ended.
+ * </ul>
+ */
+public record RestrictionPlanner(LocalMember self, SqlSession session, CardId card) {
+
+    private static final Duration DEADLINE = Duration.ofDays(1);
+
+    /**
+     * A change that this organization is allowed to propose.
+     *
+     * @param rank this organization's position among those that could propose the change; rank 0 goes first
+     */
+    public record PlannedChange(Submission submission, int rank) {}
+
+    /** Returns the next change, or empty if the card needs none or if this organization cannot propose it. */
+    public Optional<PlannedChange> next(Instant now) {
+        Epoch epoch = self.epochContext(session, self.lane(card)).epoch();
+        return new CardTable(session)
+                .parties(card)
+                .filter(parties -> epoch.allows(ProtocolFeature.RESTRICTIONS) && epoch.isParty(parties, self.id()))
+                .flatMap(parties -> {
+                    CardRestrictions restrictions = CardRestrictions.committed(session, card, now);
+                    return unpublished(epoch, now)
+                            .or(() -> handover(epoch, parties, restrictions))
+                            .flatMap(change -> rank(epoch, parties, restrictions, change));
+                });
+    }
+
+    /** Returns the next time at which a restriction of the card starts or ends. */
+    Optional<Instant> nextBoundary(Instant now) {
+        return new RestrictionTable(session)
+                .current(card).stream()
+                        .flatMap(stored ->
+                                Stream.of(stored.terms().from(), stored.terms().until()))
+                        .filter(time -> time.isAfter(now) && time.isBefore(SharingRestriction.NO_END))
+                        .min(Comparator.naturalOrder());
+    }
+
+    private Optional<Submission> unpublished(Epoch epoch, Instant now) {
+        return new EntryTable(session)
+                .current(card, PermittingConsent.TYPE).stream()
+                        .filter(consent -> RestrictingConsent.of(FhirJsonCodec.read(consent.body()), epoch.amendment())
+                                .filter(restriction -> restriction.until().isAfter(now))
+                                .isPresent())
+                        .filter(consent -> new CommittedChangeTable(session)
+                                .find(consent.change())
+                                .filter(change -> change.evidence()
+                                        .header()
+                                        .restrictions()
+                                        .isEmpty())
+                                .isPresent())
+                        .findFirst()
+                        .map(this::rewrite);
+    }
+
+    private Submission rewrite(EntryTable.EntryVersion consent) {
+        Content.Entry entry = new Content.Entry(consent.type(), consent.id(), consent.body());
+        return new Submission(
+                card,
+                Optional.empty(),
+                Section.CONSENT,
+                "restriction is now enforced",
+                List.of(entry),
+                List.of(entry.resource()),
+                Set.of(),
+                List.of(),
+                Map.of(consent.name(), Optional.of(consent.change())),
+                Set.of(),
+                DEADLINE,
+                Optional.empty());
+    }
+
+    private Optional<Submission> handover(Epoch epoch, Parties parties, CardRestrictions restrictions) {
+        if (restrictions.isOptedOut() || !new RestrictionTable(session).hasAny(card)) {
+            return Optional.empty();
+        }
+        ExcludedPartyHistory history = new ExcludedPartyHistory(
+                epoch,
+                new CommittedChangeTable(session)
+                        .ofCard(card).stream()
+                                .map(change -> change.evidence().header())
+                                .toList());
+        Set<OrganizationId> removed = history.removed();
+        List<OrganizationId> before = epoch.members(parties);
+        List<OrganizationId> after = epoch.members().stream()
+                .filter(member ->
+                        (before.contains(member) || removed.contains(member)) && !restrictions.excludes(member))
+                .toList();
+        if (after.equals(before) || !epoch.canBeWritten(Section.IDENTITY, Parties.of(after))) {
+            return Optional.empty();
+        }
+        boolean restores = !before.containsAll(after);
+        return Optional.of(CardHandoverRequestParser.submission(
+                self,
+                card,
+                restores ? "the patient's restriction has ended" : "the patient has restricted sharing",
+                new Handover(after, restores && history.mayShareHistory())));
+    }
+
+    private Optional<PlannedChange> rank(
+            Epoch epoch, Parties parties, CardRestrictions restrictions, Submission change) {
+        int rank = epoch.members(parties).stream()
+                .filter(party -> epoch.document().writes(party, change.section())
+                        && epoch.canApprove(change.section(), parties, party))
+                .sorted(Comparator.comparing(restrictions::excludes))
+                .toList()
+                .indexOf(self.id());
+        return rank < 0 ? Optional.empty() : Optional.of(new PlannedChange(change, rank));
+    }
+}

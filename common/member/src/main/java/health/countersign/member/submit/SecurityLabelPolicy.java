@@ -1,0 +1,102 @@
+package health.countersign.member.submit;
+
+import health.countersign.consortium.keys.SectionKeySet;
+import health.countersign.domain.ChangeId;
+import health.countersign.domain.Confidentiality;
+import health.countersign.domain.Epoch;
+import health.countersign.domain.Header;
+import health.countersign.domain.ProtocolFeature;
+import health.countersign.domain.ReviewFinding;
+import health.countersign.domain.Section;
+import health.countersign.domain.Touch;
+import health.countersign.domain.TouchKey;
+import health.countersign.platform.auth.PrivacyMode;
+import health.countersign.platform.http.ProblemException;
+import health.countersign.rules.CardEntry;
+import health.countersign.rules.ProposedChange;
+import health.countersign.rules.ReviewerCardView;
+import health.countersign.rules.RuleSet;
+import health.countersign.rules.resource.SecurityLabels;
+import health.countersign.store.content.Content;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Decides whether a submission becomes a restricted change, and reviews such a change before it is signed. Other
+ * organizations may be unable to read a restricted change, so the author's own review can be the only one.
+ *
+ * @param rules the review rules of this organization
+ */
+public record SecurityLabelPolicy(RuleSet rules, PrivacyMode mode) {
+
+    /**
+     * Returns the confidentiality level of the change, or empty if the change is not restricted. In legacy mode, a
+     * label that cannot be enforced is ignored, and a change with different labels gets the highest level.
+     *
+     * @throws ProblemException in strict mode, if the change cannot be protected exactly as its labels ask
+     */
+    Optional<Confidentiality> level(Epoch epoch, Submission submission) {
+        Optional<Confidentiality> level = SecurityLabels.of(submission.resources());
+        if (level.isPresent() && mode == PrivacyMode.STRICT) {
+            requireEnforceable(epoch, submission, level);
+        }
+        return level.filter(
+                any -> submission.section() == Section.MEDICAL && epoch.allows(ProtocolFeature.RESTRICTIONS));
+    }
+
+    private static void requireEnforceable(Epoch epoch, Submission submission, Optional<Confidentiality> level) {
+        if (submission.section() != Section.MEDICAL) {
+            throw new ProblemException(
+                    422,
+                    "label-not-enforceable",
+                    "Security label cannot be enforced",
+                    ("An entry of the %s section is labeled restricted, but only medical entries can be restricted."
+                                    + " Nothing was shared. To share the entry with the card's parties,"
+                                    + " remove the label.")
+                            .formatted(submission.section()));
+        }
+        ProposalEligibilityCheck.require(epoch, ProtocolFeature.RESTRICTIONS);
+        if (!submission.resources().stream().map(SecurityLabels::of).allMatch(level::equals)) {
+            throw new ProblemException(
+                    422,
+                    "labels-mixed",
+                    "Entries have different confidentiality levels",
+                    "All entries of a change have the same readers. Submit a separate change for each"
+                            + " confidentiality level.");
+        }
+    }
+
+    /**
+     * Applies the review rules to a restricted change.
+     *
+     * @throws ProblemException if a rule refuses the change
+     */
+    void review(Header header, Submission submission, SectionKeySet keys, ReviewerCardView card) {
+        Map<TouchKey, Optional<ChangeId>> bases =
+                header.touches().stream().collect(Collectors.toMap(Touch::key, Touch::base));
+        Map<String, Optional<ChangeId>> touches = Stream.concat(
+                        submission.entries().stream().map(Content.Entry::name), submission.facts().stream())
+                .collect(Collectors.toMap(name -> name, name -> bases.get(keys.touch(name))));
+        List<CardEntry> entries = submission.resources().stream()
+                .map(resource -> CardEntry.proposed(resource, header.section()))
+                .toList();
+        ProposedChange change = new ProposedChange(
+                header.card(), header.section(), header.author(), submission.reason(), entries, touches, List.of());
+        List<ReviewFinding> refusals = rules.review(change, card).refusals();
+        if (!refusals.isEmpty()) {
+            Map<String, String> catalog = rules.catalog();
+            String reasons = refusals.stream()
+                    .map(finding ->
+                            "%s at '%s': %s".formatted(finding.code(), finding.pointer(), catalog.get(finding.code())))
+                    .collect(Collectors.joining(" "));
+            throw new ProblemException(
+                    422,
+                    "restricted-change-refused",
+                    "Restricted change refused",
+                    "This organization's review rules refuse the restricted change. " + reasons);
+        }
+    }
+}

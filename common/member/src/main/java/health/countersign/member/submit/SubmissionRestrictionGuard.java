@@ -1,0 +1,80 @@
+package health.countersign.member.submit;
+
+import health.countersign.domain.Epoch;
+import health.countersign.domain.Header;
+import health.countersign.domain.ProtocolFeature;
+import health.countersign.member.card.CardRestrictions;
+import health.countersign.member.card.RestrictedEntryAccess;
+import health.countersign.member.card.RestrictionCheck;
+import health.countersign.member.card.RestrictionCheck.Violation;
+import health.countersign.platform.http.ProblemException;
+import health.countersign.store.engine.SqlSession;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.Set;
+
+/** Rejects a change before it is signed if it contradicts the patient's restrictions, and tells the caller why. */
+record SubmissionRestrictionGuard(Epoch epoch, SqlSession session, Instant now) {
+
+    /**
+     * Checks a change.
+     *
+     * @throws DependencyPendingException if the change has to wait until an excluded party has been removed
+     * @throws ProblemException if the change is not allowed
+     */
+    void require(Header header, Submission submission) {
+        if (!epoch.allows(ProtocolFeature.RESTRICTIONS)) {
+            return;
+        }
+        if (!RestrictedEntryAccess.touchesOnlyOwnEntries(session, header)) {
+            throw new ProblemException(
+                    409,
+                    "restricted-entry-foreign",
+                    "Entry belongs to another organization",
+                    "Only the organization that last wrote an entry can restrict it, or update it while it is"
+                            + " restricted. Write a new entry instead.");
+        }
+        RestrictionCheck check = new RestrictionCheck(
+                epoch,
+                session,
+                card -> CardRestrictions.forAuthor(
+                        session, card, now, card.equals(header.card()) ? submission.names() : Set.of()));
+        Optional<Violation> violation =
+                check.ofHeader(header).or(() -> check.ofContent(header, submission.resources(), now));
+        if (violation.isPresent()) {
+            throw failure(violation.get());
+        }
+    }
+
+    private static RuntimeException failure(Violation violation) {
+        return switch (violation) {
+            case HANDOVER_PENDING -> DependencyPendingException.removalOfExcludedParty();
+            case PAUSED ->
+                new ProblemException(
+                        409,
+                        "sharing-paused",
+                        "Sharing is paused",
+                        "The card accepts no new entries. Either the patient has opted out of sharing, or too few"
+                                + " parties remain to countersign without the excluded organizations. Send the change"
+                                + " again after the restriction has ended or a replacement party has been added.");
+            case HANDOVER ->
+                violated("The new parties include an organization with which the patient does not share this card.");
+            case READER ->
+                violated("The Consent permits an organization with which the patient does not share this"
+                        + " card. End that restriction first.");
+            case LINK ->
+                violated("The cards cannot be linked, because the patient does not share one of them with a"
+                        + " party of the other.");
+            case NAMES_AUTHOR ->
+                violated("An organization cannot name itself as a reader of restricted entries. The patient can name it"
+                        + " at another party, such as the author of the entries.");
+            case OWN_EXCLUSION ->
+                violated("An excluded organization cannot alter its own exclusion. The patient can end it at"
+                        + " another party.");
+        };
+    }
+
+    private static ProblemException violated(String detail) {
+        return new ProblemException(409, "restriction-violated", "Patient has restricted sharing", detail);
+    }
+}

@@ -1,0 +1,152 @@
+// Builds and classifies the FHIR Consents with which a patient controls access to a record.
+
+import { many } from './said.js';
+
+/** @typedef {import('./view.js').Entry} Entry */
+/** @typedef {'R' | 'V'} Level restricted or very restricted; V includes R */
+/** @typedef {{policy: 'OPTIN' | 'OPTOUT', provision: object}} Terms */
+
+const ORGANIZATIONS = 'https://countersign.health/organizations';
+const GUARDIANS = 'https://countersign.health/guardians';
+/** Marks the copy of a Consent that the service has made for a linked card. Its value is `card/id/version`. */
+const COPY_OF = 'https://countersign.health/copy-of';
+const HL7 = 'http://terminology.hl7.org/CodeSystem';
+const CONFIDENTIALITY = `${HL7}/v3-Confidentiality`;
+/** The names of that code system that the service accepts. */
+const CONFIDENTIALITY_SYSTEMS = [CONFIDENTIALITY, 'http://hl7.org/fhir/v3/Confidentiality', 'urn:oid:2.16.840.1.113883.5.25'];
+
+/** HL7's code for emergency treatment. */
+export const EMERGENCY_PURPOSE = 'ETREAT';
+
+/** @type {(system: string, value: string) => object} */
+const recipient = (system, value) => ({
+  role: { coding: [{ system: `${HL7}/v3-ParticipationType`, code: 'IRCP' }] },
+  reference: { identifier: { system, value } },
+});
+
+/** @type {(actor: object, limits: {lastDay?: string, level?: Level}) => Terms} */
+const permit = (actor, { lastDay, level }) => ({
+  policy: 'OPTIN',
+  provision: {
+    type: 'permit',
+    ...lastDay && { period: { end: lastDay } },
+    actor: [actor],
+    ...level && { securityLabel: [{ system: CONFIDENTIALITY, code: level }] },
+  },
+});
+
+/** @type {(organization: string, limits: {lastDay?: string, level?: Level}) => Terms} */
+export const organizationPermit = (organization, limits) => permit(recipient(ORGANIZATIONS, organization), limits);
+
+/** @type {(subject: string, level: Level) => Terms} */
+export const guardianPermit = (subject, level) => permit(recipient(GUARDIANS, subject), { level });
+
+/** @type {(organization: string) => Terms} */
+export const exclusion = (organization) => ({ policy: 'OPTIN', provision: { type: 'deny', actor: [recipient(ORGANIZATIONS, organization)] } });
+
+/** @type {Terms} */
+export const OPT_OUT = { policy: 'OPTOUT', provision: { type: 'deny' } };
+
+/** @type {(patient: string, terms: Terms) => object} */
+export const consentResource = (patient, { policy, provision }) => ({
+  resourceType: 'Consent',
+  status: 'active',
+  scope: { coding: [{ system: `${HL7}/consentscope`, code: 'patient-privacy' }] },
+  category: [{ coding: [{ system: 'http://loinc.org', code: '59284-0', display: 'Patient Consent' }] }],
+  patient: { reference: `Patient/${patient}` },
+  dateTime: new Date().toISOString(),
+  policyRule: { coding: [{ system: `${HL7}/v3-ActCode`, code: policy }] },
+  provision,
+});
+
+/** @type {(consent: any, system: string) => string[]} */
+const actors = (consent, system) => many(consent.provision?.actor).map((actor) => actor?.reference?.identifier)
+  .filter((identifier) => identifier?.system === system).map((identifier) => identifier.value);
+
+/** @type {(consent: any) => string[]} */
+export const namedMembers = (consent) => actors(consent, ORGANIZATIONS);
+
+/** @type {(consent: any) => string[]} */
+export const namedGuardians = (consent) => actors(consent, GUARDIANS);
+
+/** @type {(codings: any[]) => Level | undefined} */
+const highestLevel = (codings) => /** @type {Level[]} */ (['V', 'R'])
+  .find((level) => codings.some((coding) => coding?.code === level && CONFIDENTIALITY_SYSTEMS.includes(coding.system ?? CONFIDENTIALITY)));
+
+/**
+ * Returns the confidentiality level of a resource, or nothing if it is not labeled restricted.
+ *
+ * @type {(resource: any) => Level | undefined}
+ */
+export const confidentiality = (resource) => highestLevel([
+  ...many(resource.meta?.security),
+  ...resource.resourceType === 'DocumentReference' ? many(resource.securityLabel).flatMap((label) => many(label?.coding)) : [],
+]);
+
+/** @type {(consent: any) => Level | undefined} */
+export const permittedLevel = (consent) => highestLevel(many(consent.provision?.securityLabel));
+
+/** @type {(consent: any) => boolean} */
+export const permitsMembers = (consent) => consent.provision?.type === 'permit' && namedMembers(consent).length > 0;
+
+/** @type {(consent: any) => boolean} */
+export const isEmergency = (consent) => permitsMembers(consent) && many(consent.provision.purpose)[0]?.code === EMERGENCY_PURPOSE;
+
+/**
+ * Returns whether a Consent is an exclusion or an opt-out that the service currently enforces.
+ *
+ * @type {(entry: Entry) => boolean}
+ */
+export const isRestriction = (entry) => entry.effect === 'enforced' && entry.excluded !== undefined;
+
+/** @type {(entry: Entry) => boolean} */
+export const isOptOut = (entry) => isRestriction(entry) && entry.excluded?.length === 0;
+
+/**
+ * Returns whether a Consent currently lets an organization or a guardian read restricted entries.
+ *
+ * @type {(entry: Entry) => boolean}
+ */
+export const isRestrictedEntryPermit = (entry) => entry.effect === 'enforced' && !isRestriction(entry) && permittedLevel(entry.resource) !== undefined;
+
+/**
+ * Returns whether the end of a period has passed. A date without a time is in UTC, and includes its last day.
+ *
+ * @param {unknown} end
+ */
+function isPast(end) {
+  if (typeof end !== 'string') return false;
+  return end.includes('T') ? Date.parse(end) < Date.now() : end < new Date().toISOString().slice(0, end.length);
+}
+
+/**
+ * Returns whether a Consent has ended. A Consent that the service enforces has not, whatever this computer's clock says.
+ *
+ * @type {(entry: Entry) => boolean}
+ */
+export const hasEnded = ({ effect, resource }) => effect !== 'enforced'
+  && (['inactive', 'rejected'].includes(resource.status) || isPast(resource.provision?.period?.end));
+
+/**
+ * Returns each Consent of a record once. A copy is left out only if its original is shown and has the same effect.
+ *
+ * @param {import('./record.js').Record} record
+ * @returns {Entry[]}
+ */
+export function consentsOf(record) {
+  /** @type {Entry[]} */
+  const all = record.of('Consent');
+  const effects = new Map(all.map((entry) => [`${entry.card}/${entry.id}`, entry.effect]));
+  return all.filter((entry) => {
+    const original = many(entry.resource.extension).find((extension) => extension.url === COPY_OF)?.valueString?.split('/').slice(0, 2).join('/');
+    const isCopy = effects.has(original) && !original.startsWith(`${entry.card}/`) && !original.includes('/linked-');
+    return !isCopy || effects.get(original) !== entry.effect;
+  });
+}
+
+/**
+ * Returns the organizations that the patient currently excludes.
+ *
+ * @type {(record: import('./record.js').Record) => string[]}
+ */
+export const excludedMembers = (record) => [...new Set(consentsOf(record).filter(isRestriction).flatMap((entry) => entry.excluded ?? []))];

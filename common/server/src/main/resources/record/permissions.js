@@ -1,0 +1,59 @@
+// Reads from a token's claims who the user is and which parts of the page the token can use. The page uses this only to
+// leave out controls that would fail. The service enforces the permissions.
+
+import { many } from './said.js';
+
+/** @typedef {{patient?: string, guardian_of?: unknown, scope?: string | string[], scp?: string | string[], roles?: string | string[]}} Claims */
+
+/** A SMART App Launch scope, with its resource type and its permissions. A query may follow. */
+const SMART_SCOPE = /^(?:patient|user|system)\/(\w+|\*)\.(read|write|\*|c?r?u?d?s?)(\?.*)?$/;
+
+/** @type {Record<string, string>} */
+const VERSION_1_PERMISSIONS = { read: 'rs', write: 'cud', '*': 'cruds' };
+
+/** @type {(claims: Claims) => string[]} */
+const scopes = ({ scope, scp, roles }) => many(scope ?? scp ?? roles).flatMap((each) => String(each).split(' '));
+
+/** @param {Claims} claims */
+const smartScopes = (claims) => scopes(claims).flatMap((scope) => {
+  const [, type, permissions, query] = SMART_SCOPE.exec(scope) ?? [];
+  return type ? [{ type, permissions: VERSION_1_PERMISSIONS[permissions] ?? permissions, query }] : [];
+});
+
+/** @type {(claims: Claims, type: string, permission: string) => boolean} */
+const permits = (claims, type, permission) => smartScopes(claims)
+  .some((scope) => [type, '*'].includes(scope.type) && scope.permissions.includes(permission));
+
+/** @type {(claims: Claims) => boolean} */
+export const isGuardian = (claims) => many(claims.guardian_of).length > 0;
+
+/** @type {(claims: Claims) => boolean} */
+export const isPatientOrGuardian = (claims) => Boolean(claims.patient) || isGuardian(claims);
+
+/**
+ * Returns whether the token reads only some resource types or categories. A token whose scopes the page cannot find is
+ * not treated as limited.
+ *
+ * @param {Claims} claims
+ */
+export function isScopeLimited(claims) {
+  const reading = smartScopes(claims).filter((scope) => scope.permissions.includes('r'));
+  return reading.length > 0 && !scopes(claims).includes('cards:read') && !reading.some((scope) => scope.type === '*' && !scope.query);
+}
+
+/**
+ * Returns whether the token reads at least some entries of one of the resource types.
+ *
+ * @type {(claims: Claims, ...types: string[]) => boolean}
+ */
+export const mayRead = (claims, ...types) => !isScopeLimited(claims) || types.some((type) => permits(claims, type, 'r'));
+
+/**
+ * Returns whether the page offers to correct entries. Corrections use the REST API, which needs `cards:write`.
+ *
+ * @type {(claims: Claims) => boolean}
+ */
+export const mayCorrect = (claims) => !isPatientOrGuardian(claims) && (!isScopeLimited(claims) || scopes(claims).includes('cards:write'));
+
+/** @type {(claims: Claims) => boolean} */
+export const mayWriteConsents = (claims) => mayCorrect(claims) || (permits(claims, 'Consent', 'c') && permits(claims, 'Consent', 'u'));

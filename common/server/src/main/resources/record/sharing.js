@@ -1,0 +1,112 @@
+// The part in which a patient excludes an organization or opts out of sharing, and reverses either.
+
+import {
+  consentCards, consentPatients, consentWriter, consequenceList, endButton, mayManageConsents, memberSelect, openConsentDialog, selectableMembers,
+} from './consent-dialog.js';
+import { consentsOf, excludedMembers, exclusion, isOptOut, isRestriction, OPT_OUT } from './consent-terms.js';
+import { el } from './element.js';
+import { name, source } from './entry.js';
+import { button, list, part, quiet } from './parts.js';
+import { dayOrTime } from './said.js';
+import { words } from './words.js';
+
+/** @typedef {import('./view.js').View} View */
+/** @typedef {import('./view.js').Entry} Entry */
+/** @typedef {ReturnType<typeof import('./exclusion-forecast.js').forecastExclusion>} Forecast */
+
+/**
+ * Returns what the user must know before excluding an organization.
+ *
+ * @param {View} view
+ * @param {string} organization
+ * @param {Forecast} forecast
+ */
+function exclusionConsequences({ consortium, record }, organization, { pauses, blockedSections }) {
+  const who = consortium.name(organization);
+  const sections = blockedSections.map((section) => words.sections[section] ?? section).join(', ');
+  const isOwn = organization === record.organization;
+  return [
+    pauses && el('p', { class: 'alarm' }, words.exclusionPauses(who)),
+    isOwn && el('p', { class: 'alarm' }, words.exclusionOfHost(who)),
+    consequenceList([
+      words.exclusionStopsSharing(who),
+      words.exclusionBlocksEmergency(who),
+      !pauses && sections !== '' && words.exclusionBlocksSections(who, sections),
+      consentCards(record).length > 1 && words.restrictionLinked,
+      words.restrictionIsVisible,
+      !isOwn && words.restrictionIsReversible,
+    ]),
+  ].filter(Boolean);
+}
+
+/**
+ * @param {View} view
+ * @param {{id: string, name: string}[]} members
+ */
+async function openExclusionDialog(view, members) {
+  const { forecastExclusion } = await import('./exclusion-forecast.js');
+  const { consortium, record } = view;
+  const consequences = el('div', { 'aria-live': 'polite' });
+  const member = memberSelect(members, () => consequences.replaceChildren(...member.value
+    ? exclusionConsequences(view, member.value, forecastExclusion(consortium, consentCards(record), [...excludedMembers(record), member.value]))
+    : []));
+  const write = consentWriter(view);
+  openConsentDialog(view, {
+    title: words.exclude,
+    content: [el('label', {}, words.consentWho, member), consequences],
+    confirm: words.excludeConfirm,
+    send: () => write(consentPatients(record)[0], exclusion(member.value)),
+  });
+}
+
+/** @param {View} view */
+function openOptOutDialog(view) {
+  const write = consentWriter(view);
+  openConsentDialog(view, {
+    title: words.optOut,
+    content: el('div', {}, el('p', { class: 'alarm' }, words.optOutPauses), consequenceList([
+      words.optOutLocks,
+      words.optOutBlocksEmergency,
+      consentCards(view.record).length > 1 && words.restrictionLinked,
+      words.restrictionIsVisible,
+      words.restrictionIsReversible,
+    ])),
+    confirm: words.optOutConfirm,
+    send: () => write(consentPatients(view.record)[0], OPT_OUT),
+  });
+}
+
+/**
+ * @param {Entry} entry
+ * @param {View} view
+ */
+function restrictionRow(entry, view) {
+  const until = dayOrTime(entry.resource.provision?.period?.end);
+  if (isOptOut(entry)) {
+    return [name(entry, view, words.optOutHeading), el('div', {}, words.optOutEffect(until)), source(entry, view),
+      endButton(entry, view, words.optOutEnd, words.optOutEndAsk)];
+  }
+  const who = view.consortium.names(entry.excluded);
+  // Reviewers refuse a change with which an organization lifts its own exclusion.
+  const end = entry.excluded?.includes(view.record.organization)
+    ? quiet(words.exclusionEndElsewhere) : endButton(entry, view, words.exclusionEnd, words.exclusionEndAsk(who));
+  return [name(entry, view, words.exclusionOf(who)), el('div', {}, words.exclusionEffect(who, until)), source(entry, view), end];
+}
+
+/**
+ * Returns the part, or false if the record has no restriction and the user cannot add one.
+ *
+ * @param {View} view
+ */
+export function sharingPart(view) {
+  const { consortium, record } = view;
+  const restrictions = consentsOf(record).filter(isRestriction);
+  const excluded = excludedMembers(record);
+  const mayRestrict = consortium.enforcesRestrictions && mayManageConsents(view) && consentPatients(record).length > 0;
+  const members = selectableMembers(view, (id) => !excluded.includes(id));
+  return (restrictions.length > 0 || mayRestrict) && part(words.sharing,
+    list(restrictions, (/** @type {Entry} */ entry) => restrictionRow(entry, view), words.noRestrictions),
+    mayRestrict && el('p', { class: 'buttons' },
+      members.length > 0 && button(words.exclude, () => openExclusionDialog(view, members)),
+      !restrictions.some(isOptOut) && button(words.optOut, () => openOptOutDialog(view))));
+}

@@ -1,0 +1,52 @@
+// The context that every part of a displayed record receives.
+
+import { isGuardian, isPatientOrGuardian, isScopeLimited } from './permissions.js';
+
+/**
+ * An entry of a card, as `/v1/cards/{card}` returns it. Only a Consent has `effect` and `excluded`.
+ *
+ * @typedef {{card: string, type: string, id: string, version: string, at?: number, resource: any, effect?: string, excluded?: string[]}} Entry
+ */
+
+/**
+ * @typedef {object} View
+ * @property {import('./permissions.js').Claims} claims
+ * @property {boolean} isPatient whether the user is the patient or a guardian of the patient
+ * @property {boolean} isGuardian
+ * @property {boolean} isLimited whether the token's scopes cover only some of the entries
+ * @property {import('./server.js').Server} server
+ * @property {import('./consortium.js').Consortium} consortium
+ * @property {import('./record.js').Record} record
+ * @property {() => void} refresh reads and displays the record again
+ */
+
+/**
+ * @param {Omit<View, 'isPatient' | 'isGuardian' | 'isLimited'>} context
+ * @returns {View}
+ */
+export const createView = (context) => ({
+  ...context,
+  isPatient: isPatientOrGuardian(context.claims),
+  isGuardian: isGuardian(context.claims),
+  isLimited: isScopeLimited(context.claims) || context.record.cardsWithFlag('scope-limited').length > 0,
+});
+
+/**
+ * Wraps a request so that several parts of one view share its response. A failed request is sent again on the next call.
+ *
+ * @template T
+ * @param {(view: View) => Promise<T>} load
+ * @returns {(view: View) => Promise<T>}
+ */
+export function oncePerView(load) {
+  /** @type {WeakMap<View, Promise<T>>} */
+  const responses = new WeakMap();
+  return (view) => {
+    const response = responses.get(view) ?? load(view).catch((problem) => {
+      responses.delete(view);
+      throw problem;
+    });
+    responses.set(view, response);
+    return response;
+  };
+}

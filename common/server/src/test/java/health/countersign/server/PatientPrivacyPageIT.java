@@ -1,0 +1,398 @@
+package health.countersign.server;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static health.countersign.platform.http.JsonTemplates.json;
+import static health.countersign.processes.Eventually.until;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.AriaRole;
+import health.countersign.platform.auth.Guardianship;
+import health.countersign.platform.http.Chromium;
+import health.countersign.rules.resource.SecurityLabels;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Tests in a real browser, at the width of a small phone, how a patient controls who reads her record. */
+class PatientPrivacyPageIT extends MemberApiTestBase {
+    private static final int PHONE_WIDTH = 375;
+    private static final String HOST = "hospital-a";
+    private static final String HOSPITAL_B = "hospital-b";
+    private static final String CLINIC = "clinic";
+    private static final String GUARDIAN = "maria";
+    private static final String VERIFIED = "signed and others countersigned";
+
+    @AutoClose
+    private Chromium chromium;
+
+    private Page page;
+    private String card;
+
+    @BeforeAll
+    void amendAndOpenBrowser() throws Exception {
+        // The clinic asks the parties in an emergency, and the host asks all holders for their audit logs.
+        restart(CLINIC);
+        restart(HOST);
+        amend();
+        chromium = Chromium.start();
+    }
+
+    @BeforeEach
+    void openPhone() {
+        page = chromium.page(PHONE_WIDTH);
+    }
+
+    @AfterEach
+    void closePhone() {
+        page.close();
+    }
+
+    @Test
+    void patientExcludesAnOrganizationAndReadmitsIt() throws Exception {
+        card = register(patient, "Solberg", HOSPITAL_B, CLINIC);
+        commit(HOSPITAL_B, card, condition(patient, "Fracture"));
+        openAsPatient();
+        choose("Exclude an organization", HOSPITAL_B);
+        assertThat(dialog()).containsText("Hospital B will get no emergency access");
+        assertThat(dialog()).not().containsText("pause");
+        confirm("Yes, exclude it");
+        assertThat(part("Limits on sharing")).containsText("Hospital B gets no new entries");
+        until(() -> !parties().contains(HOSPITAL_B));
+        awaitFlag(HOSPITAL_B, "excluded");
+
+        openAsStaff(HOSPITAL_B);
+        assertThat(summary()).containsText("locked here, because the patient has excluded Hospital B");
+        assertThat(summary().locator(".alarm")).hasCount(1);
+        assertThat(part("Problems")).containsText("Fracture");
+        assertThat(page.locator("main")).not().containsText("Asthma");
+        assertNoVerificationFailure();
+        checkPage();
+
+        openAsPatient();
+        assertThat(part("Who has changed this record here"))
+                .containsText("You, Hospital A (the patient)changed a consent");
+        assertThat(part("Who has changed this record here")).containsText("wrote entries");
+        assertThat(part("Who has read this record elsewhere")).containsText("Hospital B (medical)wrote entries");
+        checkPage();
+        end("End this exclusion");
+        assertThat(part("Limits on sharing")).containsText("No organization is excluded.");
+        until(() -> parties().contains(HOSPITAL_B));
+        // The readmitted hospital recovers the changes that were committed during its exclusion.
+        until(() -> !section(HOSPITAL_B, card, "consent").isEmpty()
+                && read(HOSPITAL_B, "/v1/cards/" + card).getJsonArray("flags").isEmpty());
+        openAsStaff(HOSPITAL_B);
+        assertThat(part("Problems")).containsText("Asthma");
+        assertNoVerificationFailure();
+    }
+
+    @Test
+    void browserVerifiesRecordWithExclusionAndRestrictedEntry() throws Exception {
+        card = register(patient, "Varga", HOSPITAL_B, CLINIC);
+        commit(HOST, card, restricted("R", "Depression"));
+        openAsPatient();
+        choose("Exclude an organization", CLINIC);
+        confirm("Yes, exclude it");
+        until(() -> !parties().contains(CLINIC));
+        committed(HOSPITAL_B, commit(HOST, card, condition(patient, "Gout")));
+
+        openAsPatient();
+        assertThat(part("Restricted entries")).containsText("Depression restricted");
+        assertThat(summary()).containsText("No entry is missing.");
+        assertNoVerificationFailure();
+
+        openAsStaff(HOSPITAL_B);
+        assertThat(part("Problems")).containsText("Gout");
+        assertThat(summary()).containsText("Apart from the withheld entries, no entry is missing.");
+        assertThat(summary()).containsText("1 change was not shared with this organization.");
+        assertThat(page.locator("main")).not().containsText("Depression");
+        assertNoVerificationFailure();
+        assertThat(chromium.errors()).isEmpty();
+        checkPage();
+    }
+
+    @Test
+    void patientIsWarnedBeforeAnExclusionPausesHerRecord() throws Exception {
+        card = register(patient, "Okafor", HOSPITAL_B);
+        openAsPatient();
+        choose("Exclude an organization", "insurer");
+        assertThat(dialog()).containsText("too few organizations remain to countersign: billing, insurance.");
+        dialog().getByLabel("Organization").selectOption(HOST);
+        assertThat(dialog()).containsText("you will have to go to another organization");
+        dialog().getByLabel("Organization").selectOption(HOSPITAL_B);
+        assertThat(dialog()).containsText("This will pause the record.");
+        confirm("Yes, exclude it");
+
+        assertThat(summary()).containsText("paused: nobody can add entries. Without the excluded Hospital B, too few");
+        checkPage();
+        end("End this exclusion");
+        assertThat(summary()).not().containsText("paused");
+    }
+
+    @Test
+    void patientOptsOutAndStaffResumeSharingForHer() throws Exception {
+        card = register(patient, "Lindqvist", HOSPITAL_B);
+        openAsPatient();
+        click("Stop all sharing");
+        assertThat(dialog()).containsText("No organization will get emergency access");
+        confirm("Yes, stop sharing");
+        assertThat(summary()).containsText("paused: nobody can add entries. The patient has opted out of sharing.");
+        assertThat(part("Problems")).containsText("Asthma");
+
+        awaitFlag(HOSPITAL_B, "opted-out");
+        requestEmergency(consortium.token(CLINIC));
+        assertThat(page.locator("main")).containsText("The patient does not share this record with your organization");
+
+        openAsStaff(HOSPITAL_B);
+        assertThat(summary()).containsText("locked here, because the patient has opted out");
+        assertThat(page.locator("main")).not().containsText("Asthma");
+        assertNoVerificationFailure();
+        end("Resume sharing");
+        assertThat(part("Problems")).containsText("Asthma");
+        assertThat(summary()).not().containsText("paused");
+    }
+
+    @Test
+    void patientNamesAnOrganizationForRestrictedEntries() throws Exception {
+        card = register(patient, "Haddad", HOSPITAL_B);
+        committed(HOSPITAL_B, commit(HOST, card, restricted("V", "Depression")));
+        openAsStaff(HOSPITAL_B);
+        assertThat(summary()).containsText("restricted entries that are withheld");
+        assertThat(summary()).containsText("Apart from the withheld entries, no entry is missing.");
+        assertThat(page.locator("main")).not().containsText("Depression");
+        assertNoVerificationFailure();
+
+        openAsPatient();
+        assertThat(part("Restricted entries")).containsText("Depression very restricted");
+        choose("Let an organization read them", CLINIC);
+        assertThat(dialog()).containsText("It will also be able to read the rest of the record.");
+        dialog().getByLabel("Organization").selectOption(HOSPITAL_B);
+        dialog().getByLabel("Which entries").selectOption("V");
+        confirm("Yes, allow it");
+        assertThat(part("Restricted entries")).containsText("Hospital BMay read restricted and very restricted");
+        until(() -> section(HOSPITAL_B, card, "medical").encode().contains("Depression"));
+        openAsStaff(HOSPITAL_B);
+        assertThat(part("Problems")).containsText("Depression very restricted");
+        assertNoVerificationFailure();
+
+        openAsPatient();
+        end("End this permission");
+        assertThat(part("Restricted entries")).containsText("No other organization and no guardian.");
+    }
+
+    @Test
+    void guardianSeesRestrictedEntriesOnlyWhileThePatientAllowsIt() throws Exception {
+        String sibling = UUID.randomUUID().toString();
+        register(sibling, "Novak", HOSPITAL_B);
+        card = register(patient, "Berger", HOSPITAL_B);
+        commit(HOST, card, restricted("R", "Anxiety"));
+        Instant end = Instant.parse("2100-01-01T00:00:00Z");
+        String guardian = consortium.guardianToken(
+                HOST, GUARDIAN, List.of(new Guardianship(patient, end), new Guardianship(sibling, end)));
+
+        open(HOST, guardian, "");
+        click(AriaRole.LINK, "Novak");
+        assertThat(page.locator("h1")).hasText("Novak");
+        click(AriaRole.LINK, "People in your care");
+        click(AriaRole.LINK, "Berger");
+        assertThat(part("Problems")).containsText("Asthma");
+        assertNoVerificationFailure();
+        assertThat(page.locator("main")).not().containsText("Anxiety");
+        assertThat(page.locator("main")).not().containsText("estricted");
+        checkPage();
+
+        openAsPatient();
+        assertThat(part("Who has read this record here")).containsText(GUARDIAN + ", Hospital A (a guardian)");
+        click("Let a guardian see them");
+        dialog().getByLabel("user ID").fill(GUARDIAN);
+        confirm("Yes, allow it");
+        open(HOST, guardian, "?card=" + card);
+        assertThat(part("Problems")).containsText("Anxiety restricted");
+        assertThat(page.getByText("End this permission")).hasCount(0);
+
+        openAsPatient();
+        end("End this permission");
+        open(HOST, guardian, "?card=" + card);
+        assertThat(part("Problems")).containsText("Asthma");
+        assertThat(page.locator("main")).not().containsText("Anxiety");
+    }
+
+    @Test
+    void patientSeesAnEmergencyWithItsReasonAndEndsIt() throws Exception {
+        card = register(patient, "Moreau", HOSPITAL_B);
+        requestEmergency(consortium.tokenWithScopes(CLINIC, "cards:read"));
+        assertThat(page.locator("main")).containsText("needs a personal account with the permission");
+        requestEmergency(consortium.token(CLINIC));
+        assertThat(part("Problems")).containsText("Asthma");
+
+        for (String party : List.of(HOST, "insurer")) {
+            until(() -> !section(party, card, "consent").isEmpty());
+        }
+        openAsStaff("insurer");
+        assertThat(part("Emergency access")).containsText("Clinic opened this record in an emergency");
+        assertThat(page.locator("main")).not().containsText("Unconscious");
+
+        until(() ->
+                get(HOST, "/v1/cards/" + card + "/emergencies").bodyAsString().contains("Unconscious"));
+        openAsPatient();
+        assertThat(page.locator(".emergency")).containsText("“Unconscious after a fall”. The access lasts until");
+        checkPage();
+        part("Emergency access").getByText("End this access").click();
+        confirm("Yes, end it");
+        assertThat(part("Emergency access")).containsText("“Unconscious after a fall”. The access has ended.");
+        assertThat(part("Who has read this record elsewhere")).containsText("Clinic (medical)");
+
+        awaitFlag(CLINIC, "emergency-ended");
+        openAsStaff(CLINIC);
+        assertThat(summary()).containsText("locked here, because the emergency access has ended");
+        assertThat(page.locator("h1")).hasText("Locked record");
+        assertThat(page.locator("main")).not().containsText("Asthma");
+    }
+
+    @Test
+    void receptionistSeesOnlyDemographicsAndAppointments() throws Exception {
+        card = register(patient, "Tanaka", HOSPITAL_B);
+        JsonObject appointment = json("""
+                {resourceType: 'Appointment', id: 'visit', status: 'booked', description: 'Annual checkup',
+                 start: '2027-03-01T09:00:00Z', end: '2027-03-01T09:30:00Z',
+                 participant: [{actor: ?, status: 'accepted'}]}
+                """, reference("Patient/" + patient));
+        // The receptionist may see only one entry of this change, so its proof has masked leaves.
+        JsonObject mixed = change(condition(patient, "Migraine"), appointment);
+        committed(HOST, expect(202, post(HOST, changes(card), mixed)).bodyAsJsonObject());
+
+        open(HOST, consortium.tokenWithScopes(HOST, "user/Patient.rs", "user/Appointment.cruds"), "");
+        page.getByRole(AriaRole.SEARCHBOX).fill("Tanaka");
+        click("Search");
+        click(AriaRole.LINK, "Tanaka");
+
+        assertThat(part("Appointments")).containsText("Annual checkup");
+        assertThat(page.locator("main")).containsText("only part of this record. Left out: Allergies, Medicines");
+        assertThat(summary()).containsText("All 2 entries are what their authors " + VERIFIED);
+        page.getByText("Show the history").click();
+        assertThat(part("History")).containsText("Annual checkup");
+        assertThat(page.locator("main")).not().containsText("Asthma");
+        assertThat(page.locator("main")).not().containsText("Migraine");
+        assertThat(page.locator(".alarm")).hasCount(0);
+        assertThat(chromium.errors()).isEmpty();
+        checkPage();
+    }
+
+    /** Creates a card with a Patient and a Condition. Its parties are the host, the given ones, and the payers. */
+    private static String register(String id, String family, String... medicalParties) {
+        List<String> parties = Stream.concat(Stream.of(HOST, "billing-office", "insurer"), Stream.of(medicalParties))
+                .sorted()
+                .toList();
+        JsonObject opening = change(patient(id).put("name", JsonArray.of(JsonObject.of("family", family))))
+                .put("parties", new JsonArray(parties));
+        String created = committed(HOST, post(HOST, "/v1/cards", opening).bodyAsJsonObject())
+                .getString("card");
+        commit(HOST, created, condition(id, "Asthma"));
+        return created;
+    }
+
+    private static JsonObject condition(String patientId, String text) {
+        return json(
+                "{resourceType: 'Condition', id: ?, code: {text: ?}, subject: ?}",
+                UUID.randomUUID().toString(),
+                text,
+                reference("Patient/" + patientId));
+    }
+
+    private JsonObject restricted(String level, String text) {
+        return condition(patient, text)
+                .put("meta", json("{security: [{system: ?, code: ?}]}", SecurityLabels.SYSTEM, level));
+    }
+
+    private JsonArray parties() {
+        return read(HOST, "/v1/cards/" + card).getJsonArray("parties");
+    }
+
+    private void awaitFlag(String organization, String code) {
+        until(() -> read(organization, "/v1/cards/" + card).getJsonArray("flags").stream()
+                .anyMatch(flag -> code.equals(((JsonObject) flag).getString("code"))));
+    }
+
+    private void open(String organization, String token, String query) {
+        // A navigation that changes only the fragment would return before the page has reloaded.
+        page.navigate("about:blank");
+        page.navigate("http://127.0.0.1:%d/record/%s#token=%s".formatted(consortium.port(organization), query, token));
+    }
+
+    private void openAsPatient() {
+        open(HOST, consortium.patientToken(HOST, patient), "");
+    }
+
+    private void openAsStaff(String organization) {
+        open(organization, consortium.token(organization), "?card=" + card);
+    }
+
+    private void requestEmergency(String token) {
+        open(CLINIC, token, "");
+        click("Emergency");
+        page.getByLabel("Why do you need this record now?").fill("Unconscious after a fall");
+        page.getByLabel("Card id or link").fill(card);
+        click("Go on");
+    }
+
+    private void choose(String button, String organization) {
+        click(button);
+        dialog().getByLabel("Organization").selectOption(organization);
+    }
+
+    private void end(String button) throws IOException {
+        click(button);
+        confirm("Yes, end it");
+    }
+
+    /** Confirms the open dialog, waits for the approval, and closes the dialog, which reloads the record. */
+    private void confirm(String button) throws IOException {
+        checkPage();
+        click(button);
+        assertThat(dialog()).containsText("The other organizations have agreed.");
+        page.waitForResponse("**/v1/cards/" + card + "?*", () -> click("Close"));
+    }
+
+    private void assertNoVerificationFailure() {
+        assertThat(summary()).containsText(VERIFIED);
+        assertThat(summary()).containsText("Not checked: whether");
+        assertThat(summary()).not().containsText("✕");
+    }
+
+    /** Checks that the page is accessible and needs no horizontal scrolling. */
+    private void checkPage() throws IOException {
+        assertThat(Chromium.a11yViolations(page)).isEmpty();
+        assertThat(page.evaluate("document.documentElement.scrollWidth")).isEqualTo(PHONE_WIDTH);
+    }
+
+    private void click(String button) {
+        click(AriaRole.BUTTON, button);
+    }
+
+    private void click(AriaRole role, String name) {
+        page.getByRole(role, new Page.GetByRoleOptions().setName(name).setExact(true))
+                .click();
+    }
+
+    private Locator part(String title) {
+        return page.getByRole(AriaRole.REGION, new Page.GetByRoleOptions().setName(title));
+    }
+
+    private Locator summary() {
+        return page.locator(".person");
+    }
+
+    private Locator dialog() {
+        return page.getByRole(AriaRole.DIALOG);
+    }
+}

@@ -1,0 +1,132 @@
+package health.countersign.server.page;
+
+import static health.countersign.ledger.LedgerConsortiumFixture.CLINIC;
+import static health.countersign.ledger.LedgerConsortiumFixture.HOSPITAL_A;
+import static health.countersign.ledger.LedgerConsortiumFixture.HOSPITAL_B;
+import static health.countersign.ledger.RestrictedLaneFixture.CONSENT_KEY;
+import static health.countersign.ledger.RestrictedLaneFixture.WITHOUT_FEATURE;
+import static health.countersign.ledger.RestrictedLaneFixture.WITH_FEATURE;
+import static health.countersign.ledger.RestrictedLaneFixture.addUnchecked;
+import static health.countersign.ledger.RestrictedLaneFixture.audience;
+import static health.countersign.ledger.TestEpoch.FIRST;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import health.countersign.domain.Amendment;
+import health.countersign.domain.CanonicalJson;
+import health.countersign.domain.CardId;
+import health.countersign.domain.ContentCommitmentCalculator;
+import health.countersign.domain.EndorsedChange;
+import health.countersign.domain.MerkleTree;
+import health.countersign.domain.Parties;
+import health.countersign.domain.ReviewScope;
+import health.countersign.ledger.LedgerConsortiumFixture;
+import health.countersign.ledger.RestrictedLaneFixture;
+import health.countersign.ledger.TestEpoch;
+import health.countersign.ledger.TestLaneBuilder;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests the browser's verification modules on cards with restricted changes and exclusions. */
+class RestrictedRecordVerificationTest {
+    private static final CardId CARD = LedgerConsortiumFixture.card(1);
+    private static final RestrictedLaneFixture CHANGES = new RestrictedLaneFixture(CARD);
+    private static final String SCRIPT = "restrictions.mjs";
+    private static final String ENTRY_KEY = "a".repeat(32);
+    private static final byte[] SALT = new byte[32];
+
+    @TempDir
+    private Path directory;
+
+    @Test
+    void browserVerifiesRestrictionsLikeVerifier() throws Exception {
+        EndorsedChange exclusion = CHANGES.exclusion();
+        EndorsedChange lifting = CHANGES.change(Map.of(
+                "section",
+                "consent",
+                "touches",
+                List.of(List.of(CONSENT_KEY, exclusion.id().hex()))));
+        TestLaneBuilder misstated = addUnchecked(
+                start(WITH_FEATURE),
+                CHANGES.approvedOnlyBy(HOSPITAL_B, ReviewScope.CONTENT),
+                CHANGES.approvedOnlyBy(CLINIC, ReviewScope.HEADER));
+        Map<String, Object> lanes = Map.of(
+                "relabeled", withVerdicts(relabeled()),
+                "hiding",
+                        withVerdicts(relabeled()
+                                .enter(WITH_FEATURE.amend().hidingWithheld().agreed())),
+                "excluded", withVerdicts(start(WITH_FEATURE).add(exclusion)),
+                "lifted", withVerdicts(start(WITH_FEATURE).add(exclusion).add(lifting)),
+                "misstated", withVerdicts(misstated),
+                "switchedOff", withVerdicts(addUnchecked(start(WITHOUT_FEATURE), CHANGES.restricted(), exclusion)));
+        Map<String, Object> input = Map.of(
+                "consortium", FIRST.consortium().tree(),
+                "card", CARD.value(),
+                "lanes", lanes,
+                "leaves", leaves(),
+                "hidingTooEarly",
+                        WITHOUT_FEATURE.amend().hidingWithheld().agreed().tree());
+        Files.write(directory.resolve("input.json"), CanonicalJson.bytes(input));
+
+        assertThat(NodeJsModuleRunner.withVerifier(directory, SCRIPT).run(SCRIPT, List.of()))
+                .isEmpty();
+    }
+
+    /** Builds a lane with a change that has two entries, followed by a restricted version of one of them. */
+    private static TestLaneBuilder relabeled() {
+        EndorsedChange shared = CHANGES.change(Map.of(
+                "section",
+                "medical",
+                "commitment",
+                ContentCommitmentCalculator.of(values().map(value -> MerkleTree.leaf(SALT, value))
+                                .toList())
+                        .hex(),
+                "touches",
+                List.of(Arrays.asList(ENTRY_KEY, null), Arrays.asList("b".repeat(32), null))));
+        EndorsedChange relabeled = CHANGES.change(Map.of(
+                "v",
+                3L,
+                "section",
+                "medical",
+                "audience",
+                audience(),
+                "touches",
+                List.of(List.of(ENTRY_KEY, shared.id().hex()))));
+        return start(WITH_FEATURE).add(shared).add(relabeled);
+    }
+
+    /** Returns the Merkle leaves of the entries Observation/a and Observation/b, each with its salt. */
+    private static List<List<String>> leaves() {
+        Base64.Encoder base64 = Base64.getUrlEncoder().withoutPadding();
+        return values().map(value -> List.of(base64.encodeToString(SALT), base64.encodeToString(value)))
+                .toList();
+    }
+
+    private static Stream<byte[]> values() {
+        return Stream.of("a", "b")
+                .flatMap(id -> Stream.of("{}", "Observation", id, "", "", "", ""))
+                .map(value -> value.getBytes(UTF_8));
+    }
+
+    private static TestLaneBuilder start(TestEpoch epoch) {
+        TestLaneBuilder lane =
+                new TestLaneBuilder(FIRST, 1).add(FIRST.endorsed(FIRST.opening(CARD, Parties.ALL, HOSPITAL_A)));
+        return CHANGES.startSections(RestrictedLaneFixture.advance(lane, epoch));
+    }
+
+    private static Object withVerdicts(TestLaneBuilder lane) {
+        Map<String, Object> input = new HashMap<>(AmendedRecordTest.withVerdicts(lane, lane.epoch()));
+        input.put(
+                "amendments",
+                lane.epoch().epoch().amendments().stream().map(Amendment::tree).toList());
+        return input;
+    }
+}

@@ -1,0 +1,71 @@
+package health.countersign.store.ledger;
+
+import health.countersign.domain.Bytes;
+import health.countersign.domain.CardId;
+import health.countersign.domain.ChangeId;
+import health.countersign.domain.Header;
+import health.countersign.domain.Proposal;
+import health.countersign.store.engine.SqlSession;
+import java.util.Optional;
+import java.util.Set;
+
+/** Stores which committed changes are restricted, and the keys of those that this organization may read. */
+public record RestrictedChangeTable(SqlSession session) {
+
+    /** Records a committed change if it is restricted. */
+    public void add(Proposal change) {
+        Header header = change.header();
+        if (header.audience().isPresent()) {
+            session.updateEach(
+                    "INSERT INTO restricted_entries (card, touch, change_id) VALUES (?, ?, ?) ON CONFLICT DO NOTHING",
+                    header.contentTouches().stream()
+                            .map(touch -> new Object[] {
+                                header.card().value(),
+                                touch.key().hex(),
+                                change.id().hex()
+                            })
+                            .toList());
+        }
+    }
+
+    /** Returns the committed restricted changes of a card that have not been erased. */
+    public Set<ChangeId> of(CardId card) {
+        return Set.copyOf(session.list(
+                "SELECT change_id FROM restricted_entries WHERE card = ?",
+                row -> new ChangeId(row.getString(1)),
+                card.value()));
+    }
+
+    /** Returns whether the current version of any entry of a card is withheld from this organization. */
+    public boolean hasWithheldEntries(CardId card) {
+        return session.exists(
+                "SELECT 1 FROM restricted_entries r JOIN current_touches t ON t.card = r.card AND t.touch = r.touch"
+                        + " AND t.change_id = r.change_id WHERE r.card = ?"
+                        + " AND NOT EXISTS (SELECT 1 FROM restricted_keys k WHERE k.change_id = r.change_id) LIMIT 1",
+                card.value());
+    }
+
+    /**
+     * Removes an entry from the current state of its card, because a version that this organization cannot read has
+     * replaced it. The earlier versions remain in the card's history.
+     */
+    public void withholdEntry(CardId card, String type, String id) {
+        session.update("DELETE FROM current_entries WHERE card = ? AND type = ? AND id = ?", card.value(), type, id);
+        session.update("DELETE FROM resources WHERE card = ? AND id = ? AND type = ?", card.value(), id, type);
+    }
+
+    public void addKey(ChangeId change, Bytes key) {
+        session.update(
+                "INSERT INTO restricted_keys (change_id, secret) VALUES (?, ?) ON CONFLICT DO NOTHING",
+                change.hex(),
+                key.array());
+    }
+
+    /** Returns the key of a restricted change, if this organization has received it. */
+    public Optional<Bytes> key(ChangeId change) {
+        return session.one(
+                "SELECT secret FROM restricted_keys WHERE change_id = ?",
+                row -> Bytes.of(row.getBytes(1)),
+                change.hex());
+    }
+}

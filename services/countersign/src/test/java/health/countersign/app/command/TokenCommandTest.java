@@ -1,0 +1,65 @@
+package health.countersign.app.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import health.countersign.app.console.ExitCode;
+import health.countersign.app.consortium.ConsortiumDirectoryLayout;
+import health.countersign.app.consortium.ProgramAddresses;
+import health.countersign.domain.OrganizationId;
+import health.countersign.platform.auth.LocalTokenIssuer;
+import health.countersign.platform.operations.WallClock;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class TokenCommandTest {
+    @TempDir
+    private Path directory;
+
+    @BeforeEach
+    void createIssuer() throws IOException {
+        ConsortiumDirectoryLayout files = new ConsortiumDirectoryLayout(directory);
+        LocalTokenIssuer.loadOrCreate(files.issuerKey(), "test", WallClock.system());
+        URI unused = URI.create("http://127.0.0.1:1");
+        Files.createDirectories(files.addresses().getParent());
+        new ProgramAddresses("127.0.0.1:1", unused, unused, unused, Map.of(new OrganizationId("clinic"), unused))
+                .write(files.addresses());
+    }
+
+    @Test
+    void issuesSmartScopesAndRejectsMisspelledScopes() {
+        assertThat(claims("--scope user/Observation.rs?category=laboratory").getString("scope"))
+                .isEqualTo("user/Observation.rs?category=laboratory");
+        run("--scope cards:raed").is(ExitCode.USAGE, "cards:read");
+    }
+
+    @Test
+    void issuesGuardianTokenOnlyWithEndTimes() {
+        JsonObject claims =
+                claims("--subject mary --guardian-of a=2031-05-01T00:00:00Z --guardian-of b=2032-05-01T00:00:00Z");
+
+        assertThat(claims.getString("sub")).isEqualTo("mary");
+        assertThat(claims.getJsonArray("guardian_of"))
+                .containsExactly(
+                        JsonObject.of("patient", "a", "until", "2031-05-01T00:00:00Z"),
+                        JsonObject.of("patient", "b", "until", "2032-05-01T00:00:00Z"));
+        run("--guardian-of a").is(ExitCode.USAGE, "a Patient id and a time");
+    }
+
+    private CommandResult run(String options) {
+        return CommandResult.runAt(directory, "token clinic --dir @ " + options);
+    }
+
+    private JsonObject claims(String options) {
+        String payload = run(options).ok().text().strip().split("\\.", -1)[1];
+        return new JsonObject(new String(Base64.getUrlDecoder().decode(payload), StandardCharsets.UTF_8));
+    }
+}

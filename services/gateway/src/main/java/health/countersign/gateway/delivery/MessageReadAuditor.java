@@ -1,0 +1,144 @@
+package health.countersign.gateway.delivery;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.gateway.journal.JournalEntry;
+import health.countersign.gateway.journal.ParsedIncomingMessage;
+import health.countersign.gateway.journal.SensitiveMessageDetails;
+import health.countersign.platform.auth.PrivacyMode;
+import health.countersign.platform.http.BearerAuthHandler;
+import health.countersign.platform.http.Problems;
+import health.countersign.platform.http.PurposeOfUseParser;
+import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.ext.web.RoutingContext;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Records reads of stored messages in the audit log of the organization's service. Send the response only after the
+ * returned future succeeds. If the read cannot be recorded, it is denied in strict privacy mode. In legacy mode it is
+ * allowed and written to the application log. Call this class on the event loop.
+ */
+public record MessageReadAuditor(MemberServiceConnection service, MessageReceiver receiver, PrivacyMode privacy) {
+    private static final Logger LOG = LoggerFactory.getLogger(MessageReadAuditor.class);
+    private static final String PATIENTS = "patients";
+
+    /** Records that the request's user reads the given content of a stored message. */
+    public Future<Void> recordMessage(RoutingContext context, JournalEntry message, Buffer content) {
+        Optional<MessageFormatHandler> format = receiver.format(message.format());
+        // A format that is no longer in the settings may have been a feed.
+        ObjectNode read = request(
+                message.id(), format.map(MessageFormatHandler::isOutbound).orElse(true));
+        message.details().ifPresent(details -> addChanges(read, details));
+        if (format.isEmpty()) {
+            message.details().ifPresent(details -> addIdentifiers(read, details.patients()));
+            return record(context, read, Future.succeededFuture());
+        }
+        return record(context, read, addPatients(read, format.get(), content));
+    }
+
+    /**
+     * Records that the request's user reads the status reports of stored messages. The future does not fail, because
+     * operators need the reports most when the organization's service is unavailable.
+     *
+     * @return whether the reports may include patient data
+     */
+    public Future<Boolean> recordReports(RoutingContext context, List<JournalEntry> messages) {
+        if (messages.stream().allMatch(message -> message.details().isEmpty())) {
+            return Future.succeededFuture(true);
+        }
+        ObjectNode read = request("status", false);
+        for (JournalEntry message : messages) {
+            message.details().ifPresent(details -> {
+                addChanges(read, details);
+                addIdentifiers(
+                        read,
+                        receiver.format(message.format())
+                                .map(format -> format.patientIdentifiers(details.numbers(), details.patients()))
+                                .orElse(details.patients()));
+            });
+        }
+        return post(context, read)
+                .recover(failure -> handleUnrecorded(context, read, failure))
+                .map(true)
+                .otherwise(false);
+    }
+
+    /** Records that the request's user reads an X12 835 remittance about the Patients with the given ids. */
+    public Future<Void> recordRemittance(RoutingContext context, List<String> patients) {
+        ObjectNode read = request("remittance", false);
+        patients.forEach(read.withArrayProperty(PATIENTS)::add);
+        return record(context, read, Future.succeededFuture());
+    }
+
+    private static ObjectNode request(String message, boolean outbound) {
+        ObjectNode read =
+                FhirServer.JSON.createObjectNode().put("message", message).put("outbound", outbound);
+        List.of("identifiers", PATIENTS, "changes").forEach(read::putArray);
+        return read;
+    }
+
+    private static void addChanges(ObjectNode read, SensitiveMessageDetails details) {
+        details.changes().forEach(read.withArrayProperty("changes")::add);
+    }
+
+    private static void addIdentifiers(ObjectNode read, List<String> identifiers) {
+        identifiers.forEach(read.withArrayProperty("identifiers")::add);
+    }
+
+    /** Parses the content again, because the original of a corrected message can be about another patient. */
+    private Future<Void> addPatients(ObjectNode read, MessageFormatHandler format, Buffer content) {
+        return receiver.read(format, content).compose(parsed -> {
+            List<ParsedIncomingMessage> messages = parsed.messages();
+            messages.forEach(
+                    message -> addIdentifiers(read, format.patientIdentifiers(message.numbers(), message.patients())));
+            return messages.size() == 1 && messages.get(0).rejection().isEmpty()
+                    ? format.matchPatients(content, service.fhir())
+                            .onSuccess(ids -> ids.forEach(read.withArrayProperty(PATIENTS)::add))
+                            .mapEmpty()
+                    : Future.succeededFuture();
+        });
+    }
+
+    private Future<Void> record(RoutingContext context, ObjectNode read, Future<Void> prepared) {
+        return prepared.compose(v -> post(context, read))
+                .recover(failure -> failure instanceof UnavailableException
+                        ? handleUnrecorded(context, read, failure)
+                        : Future.failedFuture(failure));
+    }
+
+    private Future<Void> post(RoutingContext context, ObjectNode read) {
+        Map<String, String> headers =
+                new HashMap<>(Map.of("authorization", context.request().getHeader("authorization")));
+        PurposeOfUseParser.of(context.request()).ifPresent(purpose -> headers.put("x-purpose-of-use", purpose));
+        return service.postAsUser("/v1/message-reads", headers, read).compose(MessageReadAuditor::requireRecorded);
+    }
+
+    private static Future<Void> requireRecorded(MemberServiceConnection.Reply reply) {
+        return switch (reply.status()) {
+            case 204 -> Future.succeededFuture();
+            case 403 ->
+                Future.failedFuture(
+                        Problems.forbidden(reply.body().path("detail").asText()));
+            default ->
+                Future.failedFuture(
+                        new UnavailableException("The organization's service returned HTTP " + reply.status() + "."));
+        };
+    }
+
+    private Future<Void> handleUnrecorded(RoutingContext context, ObjectNode read, Throwable failure) {
+        if (privacy == PrivacyMode.STRICT) {
+            return Future.failedFuture(
+                    Problems.unavailable("The read could not be recorded in the audit log. " + failure.getMessage()));
+        }
+        LOG.atWarn()
+                .addKeyValue("subject", BearerAuthHandler.caller(context).subject())
+                .addKeyValue("messageId", read.path("message").asText())
+                .log("served message data without an audit log entry, because auth.privacy is legacy");
+        return Future.succeededFuture();
+    }
+}

@@ -1,0 +1,164 @@
+package health.countersign.gateway.hl7v2;
+
+import static health.countersign.gateway.hl7v2.GatewayFixture.message;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vertx.core.http.HttpServer;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests how confidentiality fields become security labels, and that a restriction loses no message. */
+class ConfidentialityTest {
+    private static final String VISIT = "PV1|1|I" + "|".repeat(17) + "V7^^^HOSPA&2.999.2&ISO^VN";
+    private static final String PROTECTED = "PD1" + "|".repeat(12) + "Y";
+    private static final AtomicInteger PATIENTS = new AtomicInteger();
+
+    private static GatewayFixture fixture;
+    private final String patient = "C" + PATIENTS.incrementAndGet();
+
+    @BeforeAll
+    static void start(@TempDir Path directory) throws IOException {
+        fixture = new GatewayFixture(directory);
+    }
+
+    @AfterAll
+    static void stop() {
+        fixture.vertx.close().await();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"V, V, false", "VR, V, false", "R, R, false", "U, '', false", "'\"\"', '', false", "SECRET, R, true"})
+    void labelsDocument(String status, String label, boolean warns) throws IOException {
+        String ack = deliver(document(status));
+
+        assertThat(labels("DocumentReference")).containsExactly(label);
+        assertThat(ack.contains("TXA^1^18")).isEqualTo(warns);
+    }
+
+    @Test
+    void laterMessagesRaiseButNeverLowerALabel() throws IOException {
+        fixture.deliver(document("R"), document(""));
+        assertThat(labels("DocumentReference")).containsExactly("R");
+
+        fixture.deliver(document("V"), document("R"), document("U"));
+        assertThat(labels("DocumentReference")).containsExactly("V");
+    }
+
+    @Test
+    void labelsOnlyTheConfidentialDiagnosis() throws IOException {
+        fixture.deliver(message("ADT^A01", patient, VISIT, diagnosis("F32.9", "Y"), diagnosis("I10", "N")));
+
+        assertThat(labels("Condition")).containsExactly("R", "");
+        assertThat(labels("Encounter")).containsExactly("");
+    }
+
+    @Test
+    void labelsAnOrderThatRepeatsAConfidentialDiagnosis() throws IOException {
+        fixture.deliver(message("ORM^O01", patient, "ORC|NW|P1", "OBR|1|P1||T^Test", diagnosis("B20", "Y")));
+
+        assertThat(labels("ServiceRequest")).containsExactly("R");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"PD1, 12, 2.3", "PD1, 12, 2.6", "PV2, 22, 2.5.1"})
+    void protectionIndicatorLabelsClinicalDataAndWarns(String segment, int field, String version) throws IOException {
+        String indicator = segment + "|".repeat(field) + "Y";
+        String ack = deliver(message("ADT^A01", patient, "NK1|1|Weber^Max", VISIT, indicator, diagnosis("I10", "N"))
+                .replace("|2.5.1", "|" + version));
+
+        assertThat(ack).contains(segment + "^1^" + field, "stay shared");
+        assertThat(List.of("Encounter", "Condition", "Patient", "RelatedPerson"))
+                .flatMap(this::labels)
+                .containsExactly("R", "R", "", "");
+    }
+
+    @Test
+    void correctedResultKeepsItsLabelAndReferencedVisitIsUnchanged() throws IOException {
+        String order = "OBR|1||F1|T^Test";
+        fixture.deliver(
+                message("ADT^A01", patient, VISIT),
+                message("ORU^R01", patient, PROTECTED, VISIT, order, "OBX|1|ST|T||first||||||F"),
+                message("ORU^R01", patient, order, "OBX|1|ST|T||second||||||C"));
+
+        assertThat(fixture.service.of(patient, "Observation").toString()).contains("second");
+        assertThat(List.of("Observation", "DiagnosticReport", "Encounter"))
+                .flatMap(this::labels)
+                .containsExactly("R", "R", "");
+    }
+
+    @Test
+    void warnsThatAccessRestrictionSegmentsAreNotApplied() throws IOException {
+        assertThat(deliver(message("ADT^A31", patient, "ARV|1|A|PSY"))).contains("ARV^1^3", "not applied");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"409, sharing-paused", "409, restriction-violated", "422, amendment-missing"})
+    void refusedMessageIsKeptAndCanBeResent(int status, String code) throws IOException {
+        String outcome = """
+            {"resourceType": "OperationOutcome", "issue": [{"details": {"coding": [{"code": "%s"}]}}]}
+            """.formatted(code);
+        HttpServer refusing = fixture.vertx
+                .createHttpServer()
+                .requestHandler(request -> {
+                    boolean isSearch = request.path().endsWith("_search");
+                    request.response()
+                            .setStatusCode(isSearch ? 200 : status)
+                            .end(isSearch ? "{\"resourceType\": \"Bundle\"}" : outcome);
+                })
+                .listen(0, "127.0.0.1")
+                .await();
+        String message = document("V");
+        restart(Map.of("service", "http://127.0.0.1:" + refusing.actualPort()));
+        try {
+            fixture.send(message);
+            assertThat(fixture.await(message, "refused").path("reason").asText())
+                    .contains(code);
+        } finally {
+            restart(Map.of());
+        }
+
+        fixture.http(
+                "POST",
+                "/v1/messages/%s/resend"
+                        .formatted(fixture.report(message).path("id").asText()),
+                "");
+
+        fixture.await(message, "delivered");
+        assertThat(labels("DocumentReference")).containsExactly("V");
+    }
+
+    private static void restart(Map<String, Object> settings) {
+        fixture.stop();
+        fixture.start(settings);
+    }
+
+    private static String deliver(String message) throws IOException {
+        String ack = fixture.send(message);
+        fixture.await(message, "delivered");
+        return ack;
+    }
+
+    private String document(String status) {
+        return message("MDM^T02", patient, "TXA|1|DS" + "|".repeat(10) + "D1|||||AU|" + status, "OBX|1|TX|N||Notes");
+    }
+
+    private static String diagnosis(String code, String confidential) {
+        return "DG1|1||" + code + "^^I10" + "|".repeat(15) + confidential;
+    }
+
+    /** Returns the codes of the security labels of each of the patient's resources of a type. */
+    private List<String> labels(String type) {
+        return fixture.service.of(patient, type).stream()
+                .map(resource -> String.join(",", resource.at("/meta/security").findValuesAsText("code")))
+                .toList();
+    }
+}
