@@ -31,7 +31,7 @@ export function readers(reads) {
 /** Entries of earlier releases have no action. They are all reads. */
 const isRead = ({ action = 'read' }) => ['read', 'emergency'].includes(action);
 
-/** Marks what the patient or a guardian did. */
+/** Marks what the patient, a guardian or the service itself did. */
 const marked = (who, { actor }) => (words.actors[actor] ? `${who} (${words.actors[actor]})` : who);
 
 const readersTable = (entries, who) => table([words.reader, words.times, words.last, words.purpose], readers(entries.filter(isRead)),
@@ -40,7 +40,7 @@ const readersTable = (entries, who) => table([words.reader, words.times, words.l
 const writersTable = (entries, who) => table([words.reader, words.action, words.when], entries.filter((each) => !isRead(each)).sort((one, other) => other.at - one.at),
   (each) => [marked(who(each), each), words.actions[each.action] ?? each.action, time(each.at)], words.noReads, 10);
 
-const localLog = oncePerView(async (view) => (await Promise.all(view.record.cards.map((card) => view.server.ask(`/v1/cards/${card.card}/reads`))))
+const localLog = oncePerView(async (view) => (await Promise.all(view.record.cards.map((card) => view.server.ask(`/v1/cards/${card.card}/reads?writes=true`))))
   .flatMap((each) => each.reads));
 
 function here(view) {

@@ -293,7 +293,7 @@ const en = {
   when: 'When',
   actions: { write: 'wrote entries', consent: 'changed a consent', link: 'decided on a link to another record', handover: 'changed who takes part', erasure: 'acted on an erasure' },
   you: 'You',
-  actors: { patient: 'the patient', guardian: 'a guardian' },
+  actors: { patient: 'the patient', guardian: 'a guardian', service: 'automatically' },
 
   history: 'History',
   historyShow: 'Show the history',
@@ -724,7 +724,7 @@ const de = {
   when: 'Wann',
   actions: { write: 'Einträge geschrieben', consent: 'Einwilligung geändert', link: 'über eine Verknüpfung entschieden', handover: 'die Beteiligten geändert', erasure: 'an einer Löschung mitgewirkt' },
   you: 'Sie',
-  actors: { patient: 'der Patient selbst', guardian: 'eine Vertretung' },
+  actors: { patient: 'der Patient selbst', guardian: 'eine Vertretung', service: 'automatisch' },
 
   history: 'Verlauf',
   historyShow: 'Verlauf anzeigen',

@@ -10,17 +10,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import health.countersign.consortium.keys.FoundingTerms;
-import health.countersign.domain.Amendment;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
-import health.countersign.domain.ConsortiumDocument;
-import health.countersign.domain.ConsortiumVersion;
 import health.countersign.domain.Event.ProposalSubmitted;
-import health.countersign.domain.LedgerTransactionPosition;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Parties;
-import health.countersign.domain.ProtocolFeature;
 import health.countersign.domain.ReviewResponse;
 import health.countersign.fhirapi.plan.BundlePlanner;
 import health.countersign.fhirapi.plan.BundleRequest;
@@ -36,12 +30,14 @@ import health.countersign.member.InMemoryConsortium.MemberNode;
 import health.countersign.member.InMemoryConsortiumTestBase;
 import health.countersign.member.access.ResourceAccessPolicy;
 import health.countersign.member.identity.LocalMember;
+import health.countersign.member.restriction.RestrictionFixtures;
 import health.countersign.member.submit.ErasedDataCheckMode;
 import health.countersign.member.submit.Submission;
 import health.countersign.member.view.CardJsonRenderer;
 import health.countersign.member.view.CardProofBuilder;
 import health.countersign.member.view.FindingCatalog;
 import health.countersign.member.view.ProposalStatusRenderer;
+import health.countersign.member.view.SubmittedChangeFinder;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.auth.SmartScopeOperation;
 import health.countersign.platform.http.ProblemException;
@@ -51,7 +47,6 @@ import health.countersign.store.content.Content;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.EntryTable;
 import health.countersign.store.entry.ResourceRepository;
-import health.countersign.store.ledger.EpochTable;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -199,6 +194,11 @@ class ResourceAccessPolicyTest extends InMemoryConsortiumTestBase {
                         .asText())
                 .isEqualTo("closed");
         assertThat(flags(staff(A, "cards:read"))).isEmpty();
+        assertThat(warnings(staff(B, "user/Observation.rs"), "Observation?patient=" + patientId(B)))
+                .containsExactly("entries-withheld");
+        assertThat(warnings(staff(B, "user/Patient.rs", "user/Appointment.rs"), "Appointment?patient=" + patientId(B)))
+                .as("a receptionist")
+                .isEmpty();
         assertThat(warnings(guardian, "Observation")).isEmpty();
         assertThat(flags(guardian)).isEmpty();
         assertThat(rest(guardian, CardJsonRenderer::history).path("changes")).hasSize(1);
@@ -212,7 +212,7 @@ class ResourceAccessPolicyTest extends InMemoryConsortiumTestBase {
         String search = "Observation?patient=" + patientId(B);
         assertThat(warnings(clinician, search)).containsExactly("undecided", "entries-withheld");
 
-        stopAnnouncingWithheldEntries(consortium.member(B));
+        RestrictionFixtures.stopAnnouncingWithheldEntries(consortium.member(B));
 
         assertThat(warnings(clinician, search)).isEmpty();
         assertThat(flags(clinician)).isEmpty();
@@ -221,26 +221,24 @@ class ResourceAccessPolicyTest extends InMemoryConsortiumTestBase {
         assertThat(history.path("proposals")).isEmpty();
     }
 
-    private static void stopAnnouncingWithheldEntries(MemberNode node) {
-        ConsortiumDocument before = node.self().document();
-        ConsortiumDocument next = new ConsortiumDocument(
-                new ConsortiumVersion(before.version().id(), before.version().version() + 1),
-                Optional.of(before.hash()),
-                before.lanes(),
-                before.organizations(),
-                before.sections(),
-                FoundingTerms.majority(Set.copyOf(node.self().epoch().members())),
-                before.ledger(),
-                Map.of());
-        Amendment amendment =
-                new Amendment(next, Optional.empty(), ProtocolFeature.supportedNames(), List.of(), true, List.of());
-        node.run(session -> {
-            for (int lane = 0; lane < next.lanes(); lane++) {
-                new EpochTable(session)
-                        .enter(new LedgerTransactionPosition(lane, 100, "cd".repeat(32), 100), amendment);
-            }
-            node.self().loadEpochs(session);
-        });
+    @Test
+    void traceOfAConcealedChangeTellsASubscriberToStopWaiting() {
+        ChangeId change = write(A, labeled("R", observation("secret", "exam")));
+        RestrictionFixtures.stopAnnouncingWithheldEntries(consortium.member(B));
+
+        assertThat(trace(change.hex()).path("changes")).isEmpty();
+        assertThat(trace(change.hex()).path("settled").asBoolean()).isTrue();
+        assertThat(trace("0".repeat(64)).has("settled")).isFalse();
+    }
+
+    private JsonNode trace(String text) {
+        LocalMember self = consortium.member(B).self();
+        SubmittedChangeFinder finder =
+                new SubmittedChangeFinder(self, new ProposalStatusRenderer(self, new FindingCatalog(Map.of())));
+        return consortium
+                .member(B)
+                .read(session -> finder.of(policy(session, staff(B, "cards:read")), text))
+                .body();
     }
 
     @Test

@@ -27,7 +27,10 @@ import health.countersign.domain.ProtocolFeature;
 import health.countersign.domain.Rejection;
 import health.countersign.domain.ReviewResponse;
 import health.countersign.domain.Role;
+import health.countersign.domain.Section;
+import health.countersign.domain.SectionAccessRules;
 import health.countersign.ledger.Ed25519;
+import health.countersign.member.access.ResourceAccessPolicy;
 import health.countersign.member.card.ParsedEntryCache;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.reviewer.Reviewer;
@@ -37,7 +40,9 @@ import health.countersign.member.submit.Resubmitter;
 import health.countersign.member.submit.SecurityLabelPolicy;
 import health.countersign.member.submit.Submission;
 import health.countersign.member.view.ChangeApplier;
+import health.countersign.platform.auth.Caller;
 import health.countersign.platform.auth.PrivacyMode;
+import health.countersign.platform.auth.SmartScopeOperation;
 import health.countersign.platform.log.EventCodec;
 import health.countersign.rules.RuleSet;
 import health.countersign.rules.RuleSettings;
@@ -50,6 +55,7 @@ import health.countersign.store.content.Content;
 import health.countersign.store.engine.ReadModelDatabaseSettings;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.EntryTable;
+import health.countersign.store.entry.ResourceRepository;
 import health.countersign.store.ledger.CommittedChange;
 import health.countersign.store.ledger.EpochTable;
 import health.countersign.store.proposal.ProposalOutbox.OutboxRecord;
@@ -83,6 +89,12 @@ public final class InMemoryConsortium implements AutoCloseable {
     public record MemberNode(LocalMember self, Database database, ProposalSigner signer, Reviewer reviewer) {
         public <T> T write(Function<SqlSession, T> work) {
             return database.write(work).join();
+        }
+
+        /** Returns the access of this organization's staff with the scope {@code cards:read}. */
+        public ResourceAccessPolicy staffAccess(SqlSession session) {
+            Caller staff = new Caller(self.id(), Set.of("cards:read"), "staff");
+            return ResourceAccessPolicy.of(new ResourceRepository(session), staff, SmartScopeOperation.READ);
         }
 
         /** Runs a write that has no result. */
@@ -234,6 +246,11 @@ public final class InMemoryConsortium implements AutoCloseable {
      * function receives the current members, and returns the new members with their keys.
      */
     public void amend(UnaryOperator<Stream<Organization>> members) {
+        amend(members, member("hospital-a").self().document().sections());
+    }
+
+    /** Applies an amendment that also replaces the rules of the sections. */
+    public void amend(UnaryOperator<Stream<Organization>> members, Map<Section, SectionAccessRules> sections) {
         ConsortiumDocument before = member("hospital-a").self().document();
         Map<OrganizationId, Organization> next = new TreeMap<>();
         members.apply(before.organizations().stream()).forEach(member -> next.put(member.id(), member));
@@ -242,7 +259,7 @@ public final class InMemoryConsortium implements AutoCloseable {
                 Optional.of(before.hash()),
                 before.lanes(),
                 List.copyOf(next.values()),
-                before.sections(),
+                sections,
                 FoundingTerms.majority(next.keySet()),
                 before.ledger(),
                 Map.of());

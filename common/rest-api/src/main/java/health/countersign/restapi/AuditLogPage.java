@@ -7,6 +7,7 @@ import health.countersign.domain.CardId;
 import health.countersign.member.api.RequestParameterParser;
 import health.countersign.member.audit.AuditEntryReadPolicy;
 import health.countersign.platform.auth.Caller;
+import health.countersign.platform.auth.PrivacyMode;
 import health.countersign.platform.http.ApiResponse;
 import health.countersign.platform.http.BearerAuthHandler;
 import health.countersign.store.audit.AuditLogTable;
@@ -14,12 +15,13 @@ import health.countersign.store.audit.AuditLogTable.LoggedAccess;
 import health.countersign.store.engine.SqlSession;
 import io.vertx.ext.web.RoutingContext;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 
 /**
  * A page of a card's access audit log: the entries after a sequence number, in the order in which they were recorded.
  */
-record AuditLogPage(Caller caller, long after, int limit) {
+record AuditLogPage(Caller caller, long after, int limit, Optional<Boolean> writes) {
     /** The page size if the request has no {@code limit}. */
     private static final int DEFAULT_LIMIT = 10_000;
 
@@ -28,18 +30,21 @@ record AuditLogPage(Caller caller, long after, int limit) {
         return new AuditLogPage(
                 BearerAuthHandler.caller(context),
                 RequestParameterParser.afterNumber(context),
-                hasLimit ? RequestParameterParser.limit(context) : DEFAULT_LIMIT);
+                hasLimit ? RequestParameterParser.limit(context) : DEFAULT_LIMIT,
+                RequestParameterParser.writes(context));
     }
 
     /**
      * Reads this page of a card's access audit log and renders it as a response.
      *
      * @param forPatient whether a patient will see the page; if so, text that could name other patients is redacted
+     * @param privacy in legacy mode, writes are listed only on request, because older clients take every entry for a
+     *     read
      */
-    ApiResponse read(SqlSession session, CardId card, boolean forPatient) {
+    ApiResponse read(SqlSession session, CardId card, boolean forPatient, PrivacyMode privacy) {
         AuditEntryReadPolicy policy = new AuditEntryReadPolicy(session, caller, forPatient);
         return page(
-                new AuditLogTable(session).of(card, after, limit),
+                new AuditLogTable(session).of(card, writes.orElse(privacy == PrivacyMode.STRICT), after, limit),
                 "/v1/cards/%s/reads".formatted(card.value()),
                 loggedAccess -> row(loggedAccess, policy.redact(loggedAccess.event())));
     }
@@ -65,11 +70,12 @@ record AuditLogPage(Caller caller, long after, int limit) {
                 ? response
                 : response.with(
                         "link",
-                        "<%s?after=%d&limit=%d>; rel=\"next\""
+                        "<%s?after=%d&limit=%d%s>; rel=\"next\""
                                 .formatted(
                                         path,
                                         page.get(limit - 1).position().length(),
-                                        Math.min(limit, RequestParameterParser.MAX_LIMIT)));
+                                        Math.min(limit, RequestParameterParser.MAX_LIMIT),
+                                        writes.map(value -> "&writes=" + value).orElse("")));
     }
 
     private static ObjectNode row(LoggedAccess loggedAccess, AuditLogTable.AccessEvent accessEvent) {

@@ -17,7 +17,9 @@ import health.countersign.member.identity.LocalMember;
 import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.member.submit.ErasedDataCheckMode;
 import health.countersign.member.submit.ProposalEligibilityCheck;
+import health.countersign.member.submit.Submission;
 import health.countersign.member.submit.Submitter;
+import health.countersign.platform.SequentialFutures;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.auth.PrivacyMode;
 import health.countersign.platform.http.ApiResponse;
@@ -31,6 +33,7 @@ import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.LinkedCardFinder;
 import health.countersign.store.ledger.CardTable;
 import health.countersign.store.proposal.AutoResubmissionTable;
+import health.countersign.store.proposal.ProposalOutbox.OutboxRecord;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
@@ -175,13 +178,17 @@ record EmergencyApi(
                         .orElseThrow(() ->
                                 Problems.unavailable("This service does not have the Patient resource of this card,"
                                         + " which it needs to grant emergency access. Try again later.")))
-                .compose(group -> submitter.enqueue(
-                        group,
-                        ErasedDataCheckMode.NEW,
-                        (session, last) ->
-                                new AutoResubmissionTable(session).add(last.change(), EmergencyAccessGrant.VALIDITY),
-                        Submitter.TIMEOUT_MILLIS,
-                        Submitter.TIMEOUT_MILLIS))
-                .map(outboxRecord -> EmergencyAccessGrant.response(card, outboxRecord.change(), emergency.until()));
+                .compose(groups -> SequentialFutures.map(groups, this::enqueue))
+                .map(signed -> EmergencyAccessGrant.response(
+                        card, signed.get(signed.size() - 1).change(), emergency.until()));
+    }
+
+    private Future<OutboxRecord> enqueue(List<Submission> group) {
+        return submitter.enqueue(
+                group,
+                ErasedDataCheckMode.NEW,
+                (session, last) -> new AutoResubmissionTable(session).add(last.change(), EmergencyAccessGrant.VALIDITY),
+                Submitter.TIMEOUT_MILLIS,
+                Submitter.TIMEOUT_MILLIS);
     }
 }

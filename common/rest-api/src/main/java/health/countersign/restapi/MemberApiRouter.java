@@ -63,9 +63,9 @@ public record MemberApiRouter(
         AccessAuditor auditor = context.auditor();
         new SubmitApi(self, store, pipeline, new IdempotencyKeyHandler(store, clock), auditor).mount(router);
         new WithdrawalApi(self, store, pipeline.submitter(), waiters, clock, auditor).mount(router);
+        CardJsonRenderer cards = new CardJsonRenderer(self, reports);
         CardResponseWriter responses = new CardResponseWriter(store, context.files());
-        new ReadApi(self, store, waiters, clock, reports, new CardJsonRenderer(self, reports), responses, auditor)
-                .mount(router);
+        new ReadApi(self, store, waiters, clock, reports, cards, responses, auditor, context.privacy()).mount(router);
         new ChangeStatusLookupApi(self, store, new SubmittedChangeFinder(self, reports), auditor).mount(router);
         new PatientAccessLogApi(self, store, remote.reads(), auditor).mount(router);
         new CitationApi(self, store, waiters, clock, auditor, new CitedContentCache(), context.privacy()).mount(router);

@@ -71,7 +71,9 @@ record PatientAccessLogApi(LocalMember self, StoreExecutor store, RemoteAuditLog
 
     private void reads(RoutingContext context) {
         RedactedAccessLogPage.Page page = new RedactedAccessLogPage.Page(
-                RequestParameterParser.earlier(context), RequestParameterParser.limit(context), withWrites(context));
+                RequestParameterParser.earlier(context),
+                RequestParameterParser.limit(context),
+                RequestParameterParser.writes(context).orElse(false));
         Caller caller = BearerAuthHandler.caller(context);
         Optional<CardReadPolicy> patient = patient(context, caller);
         CardId card = RequestParameterParser.card(context);
@@ -95,14 +97,6 @@ record PatientAccessLogApi(LocalMember self, StoreExecutor store, RemoteAuditLog
                                 v -> own.map(Future::succeededFuture).orElseGet(() -> readRemote(service, card, page))))
                 .compose(reads -> response(card, service, page, reads).send(context))
                 .onFailure(context::fail);
-    }
-
-    private static boolean withWrites(RoutingContext context) {
-        String writes = context.request().getParam("writes", "false");
-        if (!writes.matches("true|false")) {
-            throw Problems.malformed("The parameter 'writes' must be true or false.");
-        }
-        return writes.equals("true");
     }
 
     /**

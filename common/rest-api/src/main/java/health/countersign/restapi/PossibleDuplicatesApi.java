@@ -10,6 +10,7 @@ import health.countersign.member.access.ResourceAccessPolicy;
 import health.countersign.member.api.ApiScopes;
 import health.countersign.member.api.RequestParameterParser;
 import health.countersign.member.audit.AccessAuditor;
+import health.countersign.member.audit.WriteAuditor;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.link.PatientComparisonRenderer;
 import health.countersign.member.link.PatientMatchReviewQueue;
@@ -26,6 +27,7 @@ import health.countersign.platform.http.BearerAuthHandler;
 import health.countersign.platform.http.JsonBodyParser;
 import health.countersign.platform.http.Problems;
 import health.countersign.platform.http.PurposeOfUseParser;
+import health.countersign.store.audit.AuditAction;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.SamePatientDecision;
 import io.vertx.core.Future;
@@ -101,18 +103,20 @@ record PossibleDuplicatesApi(LocalMember self, StoreExecutor store, Submitter su
                 .compose(request -> store.read(session -> new SamePatientDecisionPlanner(self, session)
                                 .decide(request.cards().get(0), request.cards().get(1), request.decision()))
                         .compose(changes -> auditor.record(caller, request.cards(), "identity decision", purpose)
-                                .compose(v -> submit(changes))))
+                                .compose(v -> submit(changes, auditor.forWrites(caller, purpose)))))
                 .compose(changes -> ApiResponse.json(
                                 202, JsonObject.of("changes", changes).toBuffer())
                         .send(context))
                 .onFailure(context::fail);
     }
 
-    private Future<List<String>> submit(List<Submission> changes) {
+    private Future<List<String>> submit(List<Submission> changes, WriteAuditor writes) {
         return SequentialFutures.map(
                 changes,
                 change -> submitter
-                        .enqueue(change)
+                        .enqueue(
+                                change,
+                                (session, id) -> writes.recordChange(session, change.card(), AuditAction.LINK, id))
                         .map(outboxRecord -> outboxRecord.change().hex()));
     }
 

@@ -20,6 +20,7 @@ import health.countersign.member.view.ChangeReportFilter;
 import health.countersign.member.view.ProposalStatusRenderer;
 import health.countersign.member.view.ProposalStatusRenderer.Report;
 import health.countersign.platform.auth.Caller;
+import health.countersign.platform.auth.PrivacyMode;
 import health.countersign.platform.http.ApiResponse;
 import health.countersign.platform.http.BearerAuthHandler;
 import health.countersign.platform.http.Problems;
@@ -52,7 +53,8 @@ record ReadApi(
         ProposalStatusRenderer proposals,
         CardJsonRenderer cards,
         CardResponseWriter responses,
-        AccessAuditor auditor) {
+        AccessAuditor auditor,
+        PrivacyMode privacy) {
 
     void mount(Router router) {
         router.get("/v1/catalogue").handler(this::catalog);
@@ -176,6 +178,7 @@ record ReadApi(
         CardId card = RequestParameterParser.card(context);
         Optional<String> purpose = PurposeOfUseParser.of(context.request());
         AuditLogPage page = AuditLogPage.of(context);
+
         store.read(session -> {
                     reader.require(session, card);
                     return card.equals(AuditLogTable.NO_PATIENT)
@@ -184,7 +187,7 @@ record ReadApi(
                 .compose(visible -> !visible
                         ? Future.failedFuture(Problems.notFound())
                         : store.update(session -> new LegacyAuditLogMigration(session).migrate(card)))
-                .compose(v -> store.read(session -> page.read(session, card, reader.isPatient())))
+                .compose(v -> store.read(session -> page.read(session, card, reader.isPatient(), privacy)))
                 .compose(response ->
                         auditor.record(reader.caller(), card, "reads", purpose).map(response))
                 .compose(response -> response.send(context))

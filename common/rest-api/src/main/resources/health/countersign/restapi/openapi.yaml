@@ -764,7 +764,7 @@ paths:
       tags: [Cards]
       summary: Read the audit log of a card
       description: |
-        Returns all reads and writes of the card at this organization's service, oldest first. This request is also
+        Returns the reads and writes of the card at this organization's service, oldest first. This request is also
         recorded in the audit log. Searches that found no patient are listed under the card id
         `00000000-0000-0000-0000-000000000000`.
       security: [{token: ["cards:read"]}]
@@ -779,6 +779,12 @@ paths:
           in: query
           description: The maximum page size. If it is omitted, a page has up to 10,000 audit log entries.
           schema: {type: integer, minimum: 1, maximum: 999}
+        - name: writes
+          in: query
+          description: |
+            Whether the entries of submitted changes are included. The default is true if the service's setting
+            `auth.privacy` is `strict`, and false otherwise.
+          schema: {type: boolean}
         - $ref: "#/components/parameters/Purpose"
       responses:
         "200":

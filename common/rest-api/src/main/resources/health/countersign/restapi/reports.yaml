@@ -122,6 +122,11 @@ Trace:
         Whether the list contains all matching changes. The value is false if more than 100 changes match, or if there
         are so many pending or refused changes that the service searched only the most recent ones.
       type: boolean
+    settled:
+      description: |
+        Whether this service has the final report of the change with the requested id, even if the caller may not see that
+        report. The field is present only if it is true.
+      type: boolean
 Outcome:
   description: The reason why the change was not committed.
   type: object
@@ -231,9 +236,9 @@ ReadList:
             type: string
             enum: [read, write, consent, link, handover, erasure, emergency]
           actor:
-            description: The capacity in which the person acted. Entries that an earlier release wrote do not have it.
+            description: The capacity in which the subject acted. Entries that an earlier release wrote do not have it.
             type: string
-            enum: [staff, patient, guardian]
+            enum: [staff, patient, guardian, service]
           reason: {type: string, description: "The `X-Purpose-Of-Use` or `reason` of the request."}
           card:
             description: The card that was read. The field is present in lists that cover all cards.
@@ -270,9 +275,9 @@ NamelessReads:
             type: string
             enum: [read, write, consent, link, handover, erasure, emergency]
           actor:
-            description: The capacity in which the person acted. Entries that an earlier release wrote do not have it.
+            description: The capacity in which the subject acted. Entries that an earlier release wrote do not have it.
             type: string
-            enum: [staff, patient, guardian]
+            enum: [staff, patient, guardian, service]
           roles:
             description: The roles of the reader's organization in the consortium, such as `medical`.
             type: array

@@ -24,7 +24,6 @@ import health.countersign.member.emergency.RemoteEmergencyAccessClient;
 import health.countersign.member.erasure.ErasureCompletionHandler;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.keyrecovery.MissingDataRecoveryService;
-import health.countersign.member.link.ConsentCopier;
 import health.countersign.member.restriction.RestrictionChangeProposer;
 import health.countersign.member.reviewer.BrokerTimeRequestResponder;
 import health.countersign.member.reviewer.ReviewHandler;
@@ -123,7 +122,7 @@ public final class MemberServiceRuntime {
     private final LedgerFollowerService follower;
     private final Submitter submitter;
     private final FailedProposalRetryScheduler failedProposalRetryScheduler;
-    private final DuplicateCardLinkingTask joiner;
+    private final DuplicateCardLinkingTask cardLinker;
     private final Retransmitter retransmitter;
     private final MemberApiRouter api;
     private final FhirApi fhir;
@@ -170,8 +169,7 @@ public final class MemberServiceRuntime {
         Resubmitter resubmitter = new Resubmitter(self, signer, dependencies.clock());
         this.outcomes = new ReviewAndOutcomeRecorder(store, waiters, resubmitter, submitter, follower::catchUp);
         this.failedProposalRetryScheduler = new FailedProposalRetryScheduler(store, resubmitter, submitter);
-        this.joiner = new DuplicateCardLinkingTask(
-                self, store, submitter, new ConsentCopier(self, store, submitter, dependencies.clock()));
+        this.cardLinker = new DuplicateCardLinkingTask(self, store, submitter, dependencies.clock());
         this.retransmitter = new Retransmitter(vertx, self, store, log);
         this.endpoints = new MemberUrlAndTokenKeyRegistry(self.id(), self::epoch);
         this.attachments =
@@ -241,7 +239,7 @@ public final class MemberServiceRuntime {
                     startupOffsets.setConsumer(started);
                     failedProposalRetryScheduler.start(periodicTasks);
                     reviews.start(periodicTasks);
-                    joiner.start(periodicTasks);
+                    cardLinker.start(periodicTasks);
                     BooleanSupplier caughtUp = () -> readiness.state() == ReadModelReadiness.State.CURRENT;
                     keys.start(group + ".keys", caughtUp);
                     new RestrictionChangeProposer(self, store, submitter, dependencies.clock())

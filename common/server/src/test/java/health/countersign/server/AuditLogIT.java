@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.fhir.ValidationIssue;
 import health.countersign.hapi.BaseProfileValidator;
+import health.countersign.platform.auth.PrivacyMode;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
@@ -19,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -56,7 +58,11 @@ class AuditLogIT extends MemberApiTestBase {
     }
 
     private static List<String> writes(String card) {
-        return objects(reads(A, card)).stream()
+        return writes(A, card);
+    }
+
+    private static List<String> writes(String organization, String card) {
+        return objects(reads(organization, card)).stream()
                 .filter(entry -> !entry.getString("action").equals("read"))
                 .map(entry -> String.join(
                         " ", entry.getString("action"), entry.getString("actor"), entry.getString("subject")))
@@ -142,6 +148,34 @@ class AuditLogIT extends MemberApiTestBase {
 
         assertThat(writes(card)).containsExactly("write staff test", "link staff test");
         assertThat(searchAsAuditor("patient=Patient/" + patient).encode()).contains(card, otherCard);
+    }
+
+    @Test
+    void recordsTheCopyAndTheHandoverThatCarryOutAnExclusion() {
+        String other = UUID.randomUUID().toString();
+        String otherCard = open(other);
+        link(patient, other);
+        link(other, patient);
+
+        commit(A, card, exclusion(patient, B));
+
+        eventually(() -> assertThat(Stream.of(A, "clinic").flatMap(party -> writes(party, otherCard).stream()))
+                .contains("consent service countersign", "handover service countersign"));
+    }
+
+    @Test
+    void legacyModeListsWritesOnlyOnRequest() {
+        consortium.privacy = PrivacyMode.LEGACY;
+        restart(A);
+        try {
+            assertThat(writes(card)).isEmpty();
+            HttpResponse<Buffer> page = expect(200, get(A, "/v1/cards/" + card + "/reads?writes=true&limit=1"));
+            assertThat(textAt(page.bodyAsJsonObject(), "/reads/0/action")).isEqualTo("write");
+            assertThat(page.getHeader("link")).contains("&writes=true");
+        } finally {
+            consortium.privacy = PrivacyMode.STRICT;
+            restart(A);
+        }
     }
 
     private static void link(String from, String to) {

@@ -384,8 +384,7 @@ final class EmbeddedConsortium {
     String guardianToken(String organization, String guardian, String patient) {
         Guardianship guardianship =
                 new Guardianship(patient, WallClock.system().instant().plus(Duration.ofHours(1)));
-        return issuer.issueToGuardian(
-                AUDIENCE, new OrganizationId(organization), guardian, List.of(guardianship), Set.of("patient/*.read"));
+        return guardianToken(organization, guardian, List.of(guardianship));
     }
 
     /** Returns a token with which a guardian acts for the given patients. */

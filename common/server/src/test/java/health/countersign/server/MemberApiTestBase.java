@@ -17,6 +17,7 @@ import health.countersign.domain.OrganizationId;
 import health.countersign.ledger.Ed25519;
 import health.countersign.platform.log.LogContents;
 import health.countersign.platform.log.Topic;
+import health.countersign.rules.resource.MemberReferenceResolver;
 import health.countersign.store.engine.ReadModelDatabaseSettings;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
@@ -222,6 +223,18 @@ abstract class MemberApiTestBase {
 
     static JsonObject patient(String id) {
         return json("{resourceType: 'Patient', id: ?, name: [{family: 'Canary-Family'}], birthDate: '1980-02-03'}", id);
+    }
+
+    static JsonObject exclusion(String patient, String member) {
+        return json(
+                """
+{resourceType: 'Consent', id: ?, status: 'active', patient: ?, category: [{text: 'privacy'}],
+ provision: {type: 'deny', actor: [{reference: {identifier: {system: ?, value: ?}}}]}}
+""",
+                UUID.randomUUID().toString(),
+                reference("Patient/" + patient),
+                MemberReferenceResolver.SYSTEM,
+                member);
     }
 
     static JsonObject observation(String id, String patient) {

@@ -287,7 +287,7 @@ class RecordPageIT extends MemberApiTestBase {
     void failedReadIsNotShownAsEmpty() throws Exception {
         String card = register();
         openPage("hospital-a", Chromium.WIDE);
-        page.route("**/v1/cards/" + card + "/reads", Route::abort);
+        page.route("**/v1/cards/" + card + "/reads?*", Route::abort);
         find(family);
 
         assertThat(part("Who has read this record here")).containsText("This could not be read.");

@@ -18,6 +18,7 @@ import health.countersign.gateway.x12.ClaimIntake;
 import health.countersign.gateway.x12.X12ClaimHandler;
 import health.countersign.platform.VerticleDependencies;
 import health.countersign.platform.auth.Authenticator;
+import health.countersign.platform.auth.PrivacyMode;
 import health.countersign.platform.http.BearerAuthHandler;
 import health.countersign.platform.http.HttpServerFactory;
 import io.vertx.core.Future;
@@ -32,12 +33,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Starts and connects the gateway's parts: the journal that stores messages, the HL7 v2 and X12 formats, message
  * delivery and the HTTP API.
  */
 public final class GatewayVerticle extends VerticleBase {
+    private static final Logger LOG = LoggerFactory.getLogger(GatewayVerticle.class);
+
     private final GatewaySettings settings;
     private final VerticleDependencies platform;
 
@@ -64,6 +69,11 @@ public final class GatewayVerticle extends VerticleBase {
 
     @Override
     public Future<?> start() {
+        if (settings.auth().privacy() == PrivacyMode.LEGACY) {
+            LOG.atWarn()
+                    .log("messages are served even if the read cannot be recorded in the audit log;"
+                            + " set 'auth.privacy: strict' when your member service is upgraded");
+        }
         return Authenticator.open(vertx, settings.auth(), platform.clock())
                 .compose(authenticator -> Journal.open(vertx, settings.journal(), platform.clock())
                         .compose(journal -> start(journal, authenticator)))

@@ -35,6 +35,9 @@ final class EntryPlanState {
     /** The planner's decision on whether and where to write this entry; empty until the planner has decided. */
     Optional<EntryDecision> decision = Optional.empty();
 
+    /** The confidentiality code of the stored version, if the update must keep it. */
+    Optional<String> keptLabel = Optional.empty();
+
     EntryPlanState(int index, Entry entry) {
         this.index = index;
         this.entry = entry;

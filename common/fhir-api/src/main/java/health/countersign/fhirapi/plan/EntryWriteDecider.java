@@ -99,6 +99,7 @@ final class EntryWriteDecider {
             CurrentResourceVersion stored = entryLocation.known().get();
             UpdateClassifier classifier = new UpdateClassifier(resources, stored, self);
             Optional<String> seen = classifier.seenVersion(entryPlan.item.sent().tree(), entryPlan.entry.ifMatch());
+            entryPlan.keptLabel = classifier.labelToKeep(resources.session(), entryPlan.tree(), seen);
             RequestedResourceWrite write = write(entryPlan, decision);
             boolean copy = !classifier.isOurs() && !entryPlan.entry.isUpdate();
             RenderedResource current = new FhirResourceRenderer(resources).render(stored);
@@ -136,7 +137,8 @@ final class EntryWriteDecider {
                 entryPlan.card,
                 card -> new CardRelativeReferenceRewriter(
                         resources, card, plans::findStored, text -> findInBundle(text, card)));
-        return reader.write(entryPlan.item.sent(), decision, entryPlan.entryLocation.id(), references);
+        return reader.write(
+                entryPlan.item.sent(), decision, entryPlan.entryLocation.id(), references, entryPlan.keptLabel);
     }
 
     /**

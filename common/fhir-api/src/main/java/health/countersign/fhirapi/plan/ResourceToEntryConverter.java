@@ -5,6 +5,7 @@ import static health.countersign.fhirapi.plan.BundleRequest.parseJson;
 import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.Bytes;
 import health.countersign.domain.ChangeId;
@@ -12,6 +13,7 @@ import health.countersign.fhir.JsonEditor;
 import health.countersign.fhir.ResourceSubsetter;
 import health.countersign.fhir.StructureValidator;
 import health.countersign.fhir.ValidationIssue;
+import health.countersign.fhir.value.ConfidentialityCodes;
 import health.countersign.fhir.value.FoundReference;
 import health.countersign.fhirapi.person.CardRelativeReferenceRewriter;
 import health.countersign.fhirapi.plan.BundleRequest.Entry;
@@ -24,6 +26,7 @@ import health.countersign.store.content.Content;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.ledger.CommittedChangeTable;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
@@ -107,17 +110,19 @@ final class ResourceToEntryConverter {
      * Returns the entry as it will be stored on its card.
      *
      * @param id the id on the card
+     * @param keptLabel a confidentiality code that replaces the one in the received resource
      */
     RequestedResourceWrite write(
             ReceivedResource receivedResource,
             EntryDecision decision,
             String id,
-            CardRelativeReferenceRewriter references) {
+            CardRelativeReferenceRewriter references,
+            Optional<String> keptLabel) {
         JsonEditor edits = new JsonEditor();
         if (!id.equals(receivedResource.tree().path("id").textValue())) {
             edits.remove("/id").add("", "id", id);
         }
-        stripServerMeta(edits, receivedResource.tree().path(META));
+        editMeta(edits, receivedResource.tree().path(META), keptLabel);
         references.edit(edits, receivedResource.tree());
         Content.Entry entry = new Content.Entry(
                 receivedResource.type(),
@@ -131,11 +136,13 @@ final class ResourceToEntryConverter {
      * Removes the {@code meta} fields that this server added. Version metadata from the source system is preserved, so
      * that the server can recognize an outdated version that arrives after a newer one.
      */
-    private void stripServerMeta(JsonEditor edits, JsonNode meta) {
-        if (!(meta instanceof ObjectNode sent)) {
+    private void editMeta(JsonEditor edits, JsonNode meta, Optional<String> keptLabel) {
+        if (!meta.isObject() && keptLabel.isEmpty()) {
             return;
         }
-        ObjectNode remaining = sent.deepCopy();
+        ObjectNode remaining =
+                meta instanceof ObjectNode sent ? sent.deepCopy() : JsonNodeFactory.instance.objectNode();
+        keptLabel.ifPresent(code -> setLabel(remaining, code));
         if (isOurs(meta.path("versionId").asText())) {
             remaining.remove(VERSION_FIELDS);
         }
@@ -151,6 +158,18 @@ final class ResourceToEntryConverter {
                 edits.addJson("", META, remaining.toString());
             }
         }
+    }
+
+    private static void setLabel(ObjectNode meta, String code) {
+        List<JsonNode> others = meta.path("security")
+                .valueStream()
+                .filter(label -> !label.path("system").asText().equals(ConfidentialityCodes.SYSTEM))
+                .toList();
+        meta.putArray("security")
+                .addAll(others)
+                .addObject()
+                .put("system", ConfidentialityCodes.SYSTEM)
+                .put("code", code);
     }
 
     private boolean isOurs(String version) {

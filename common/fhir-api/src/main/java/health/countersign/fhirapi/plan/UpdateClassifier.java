@@ -4,14 +4,19 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
+import health.countersign.domain.Confidentiality;
 import health.countersign.domain.OrganizationId;
+import health.countersign.fhir.value.ConfidentialityCodes;
 import health.countersign.fhirapi.response.FhirResponseBuilder;
 import health.countersign.platform.http.Problem;
 import health.countersign.platform.http.ProblemException;
 import health.countersign.rules.resource.FhirJsonCodec;
+import health.countersign.rules.resource.SecurityLabels;
+import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.CurrentResourceVersion;
 import health.countersign.store.entry.ResourceRepository;
 import health.countersign.store.entry.ResourceRepository.Content;
+import health.countersign.store.ledger.RestrictedChangeTable;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.OffsetDateTime;
@@ -83,6 +88,25 @@ final class UpdateClassifier {
         boolean repeated =
                 own.stream().limit(1).anyMatch(last -> content(last, sourced).equals(content));
         return seen.isPresent() || !(repeated || isOlder(entry));
+    }
+
+    /**
+     * Returns the confidentiality code of the current version if that version is restricted and the incoming resource
+     * has a lower level. A source system that resends a resource does not know that someone has restricted it here, so
+     * only a client that has seen the current version may lower the level.
+     */
+    Optional<String> labelToKeep(SqlSession session, JsonNode sent, Optional<String> seen) {
+        Content current = versions.get(0);
+        Optional<Confidentiality> requested = SecurityLabels.of(sent);
+        return seen.isPresent()
+                        || new RestrictedChangeTable(session)
+                                .key(current.change())
+                                .isEmpty()
+                ? Optional.empty()
+                : ConfidentialityCodes.ofResource(tree(current))
+                        .filter(code -> requested
+                                .filter(level -> level.includes(Confidentiality.of(code)))
+                                .isEmpty());
     }
 
     private boolean isOlder(JsonNode entry) {

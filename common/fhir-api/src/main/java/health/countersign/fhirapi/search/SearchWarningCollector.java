@@ -70,7 +70,7 @@ final class SearchWarningCollector {
 
     private boolean isVisible(PendingEntry pending) {
         return pending.entry()
-                .map(access::isVisible)
+                .map(access::allows)
                 .orElseGet(() -> new ProposalTable(access.session())
                         .find(pending.change())
                         .filter(proposal -> access.conceals(proposal.header()))

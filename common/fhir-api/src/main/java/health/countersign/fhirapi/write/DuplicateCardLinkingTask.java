@@ -1,10 +1,12 @@
 package health.countersign.fhirapi.write;
 
 import health.countersign.fhirapi.write.DuplicateCardLinkBuilder.Link;
+import health.countersign.member.audit.WriteAuditor;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.link.ConsentCopier;
 import health.countersign.member.runtime.PeriodicTaskScheduler;
 import health.countersign.member.runtime.StoreExecutor;
+import health.countersign.member.submit.Submission;
 import health.countersign.member.submit.Submitter;
 import health.countersign.platform.SequentialFutures;
 import health.countersign.platform.http.ProblemException;
@@ -12,6 +14,7 @@ import health.countersign.store.entry.CurrentResourceVersion;
 import health.countersign.store.entry.ResourceRepository;
 import io.vertx.core.Future;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,7 +25,7 @@ import org.slf4j.LoggerFactory;
  * link from each card to the other. If someone later removes a link, the task does not restore it.
  */
 public record DuplicateCardLinkingTask(
-        LocalMember self, StoreExecutor store, Submitter submitter, ConsentCopier consents) {
+        LocalMember self, StoreExecutor store, Submitter submitter, InstantSource clock) {
     private static final int BATCH_SIZE = 200;
     private static final Logger LOG = LoggerFactory.getLogger(DuplicateCardLinkingTask.class);
 
@@ -36,13 +39,17 @@ public record DuplicateCardLinkingTask(
                 "link cards and copy their Consents",
                 () -> store.read(session -> new ResourceRepository(session).patientsNotCompared(BATCH_SIZE))
                         .compose(patients -> patients.isEmpty() ? Future.succeededFuture() : join(patients))
-                        .eventually(consents::checkChangedConsents));
+                        .eventually(consents()::checkChangedConsents));
+    }
+
+    private ConsentCopier consents() {
+        return new ConsentCopier(self, store, submitter, clock);
     }
 
     private Future<Void> join(List<CurrentResourceVersion> patients) {
         return store.read(session -> new DuplicateCardLinkBuilder(session, self.id()).links(patients))
                 .compose(links -> SequentialFutures.each(links, this::propose))
-                .compose(v -> consents.check(patients))
+                .compose(v -> consents().check(patients))
                 .compose(v -> store.updateDeferred(session -> new ResourceRepository(session).markCompared(patients)));
     }
 
@@ -52,14 +59,20 @@ public record DuplicateCardLinkingTask(
      */
     private Future<Void> propose(Link link) {
 
-        return submitter.enqueue(link.submission()).<Void>mapEmpty().recover(failure -> {
-            boolean refused = failure instanceof ProblemException problem
-                    && !problem.problem().retryable();
-            LOG.atWarn()
-                    .addKeyValue("card", link.card())
-                    .addKeyValue("failure", failure.getClass().getSimpleName())
-                    .log("failed to link two cards of the same patient");
-            return refused ? Future.succeededFuture() : Future.failedFuture(failure);
-        });
+        Submission change = link.submission();
+        return submitter
+                .enqueue(
+                        change,
+                        (session, id) -> WriteAuditor.recordAutomatic(session, self.id(), clock.instant(), change, id))
+                .<Void>mapEmpty()
+                .recover(failure -> {
+                    boolean refused = failure instanceof ProblemException problem
+                            && !problem.problem().retryable();
+                    LOG.atWarn()
+                            .addKeyValue("card", link.card())
+                            .addKeyValue("failure", failure.getClass().getSimpleName())
+                            .log("failed to link two cards of the same patient");
+                    return refused ? Future.succeededFuture() : Future.failedFuture(failure);
+                });
     }
 }

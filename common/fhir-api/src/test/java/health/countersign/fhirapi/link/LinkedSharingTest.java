@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.Bytes;
 import health.countersign.domain.CardId;
+import health.countersign.domain.Confidentiality;
 import health.countersign.domain.Handover;
 import health.countersign.domain.OrganizationId;
 import health.countersign.member.InMemoryConsortium;
@@ -13,6 +14,7 @@ import health.countersign.member.card.ConsentAccessEvaluator;
 import health.countersign.member.emergency.EmergencyAccessGrant;
 import health.countersign.member.link.ConsentCopyPlanner;
 import health.countersign.member.link.LinkedCardPartyChangePropagator;
+import health.countersign.member.restriction.RestrictionFixtures;
 import health.countersign.member.submit.CardHandoverRequestParser;
 import health.countersign.member.submit.Submission;
 import health.countersign.rules.resource.FhirJsonCodec;
@@ -148,6 +150,33 @@ class LinkedSharingTest extends LinkedCardsFixture {
         update(B, first, InMemoryConsortium.consent("active", CLINIC));
         copyConsents(first);
         assertThat(List.of(readers(first), readers(second))).containsOnly(Set.of(READER));
+    }
+
+    @Test
+    void namingIsCopiedByAPartyThatItDoesNotNameAndEndsWhenNobodyCanUpdateIt() {
+        CardId original = open(parties(A, B, CLINIC), TOBIAS);
+        CardId linked = open(parties(A, B), TOBIAS);
+        link(A, original, linked);
+
+        writeApproved(CLINIC, InMemoryConsortium.change(original, RestrictionFixtures.naming("active", A, "V")));
+        assertThat(copyConsents(original, linked)).isEqualTo(1);
+        assertThat(named(linked, Confidentiality.VERY_RESTRICTED)).containsExactly(new OrganizationId(A));
+
+        Handover withoutB = new Handover(parties(A, CLINIC).listed().orElseThrow(), true);
+        writeApproved(CLINIC, CardHandoverRequestParser.submission(self(CLINIC), original, "", withoutB));
+        update(CLINIC, original, RestrictionFixtures.naming("active", A, "R"));
+
+        assertThat(copyConsents(original, linked)).isEqualTo(1);
+        assertThat(named(linked, Confidentiality.VERY_RESTRICTED)).isEmpty();
+        assertThat(named(original, Confidentiality.RESTRICTED)).containsExactly(new OrganizationId(A));
+    }
+
+    private Set<OrganizationId> named(CardId card, Confidentiality level) {
+        return read(
+                A,
+                session -> new ConsentAccessEvaluator(self(A), session, card)
+                        .named(level, InMemoryConsortium.NOW)
+                        .keySet());
     }
 
     @Test

@@ -8,6 +8,7 @@ import health.countersign.store.engine.SqlSession;
 import health.countersign.store.ledger.CardTable;
 import health.countersign.store.ledger.RestrictedChangeTable;
 import java.util.Collection;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -18,6 +19,17 @@ public enum PrivacyNotice {
     EMERGENCY_ENDED("The emergency access has ended, so entries from other organizations are not included."),
     SHARING_PAUSED("The patient has restricted sharing, so no new entries can be added to the card."),
     ENTRIES_WITHHELD("The record has restricted entries that this organization is not allowed to read.");
+
+    /** A caller who may read none of these types, such as a receptionist, is not told of withheld entries. */
+    private static final List<String> CLINICAL_TYPES = List.of(
+            "AllergyIntolerance",
+            "Condition",
+            "DiagnosticReport",
+            "DocumentReference",
+            "MedicationRequest",
+            "MedicationStatement",
+            "Observation",
+            "Procedure");
 
     private final String message;
 
@@ -50,8 +62,9 @@ public enum PrivacyNotice {
     public static Optional<PrivacyNotice> ofWithheld(ResourceAccessPolicy access, Collection<CardId> cards) {
         RestrictedChangeTable restricted = new RestrictedChangeTable(access.session());
         boolean withheld = cards.stream()
-                .anyMatch(card ->
-                        restricted.hasWithheldEntries(card) && access.lock(card).isEmpty());
+                .anyMatch(card -> restricted.hasWithheldEntries(card)
+                        && access.lock(card).isEmpty()
+                        && CLINICAL_TYPES.stream().anyMatch(type -> access.allows(type, card)));
         return withheld && access.announcesWithheldEntries() ? Optional.of(ENTRIES_WITHHELD) : Optional.empty();
     }
 

@@ -165,4 +165,13 @@ public final class RequestParameterParser {
         return parameter(context, "registration", "'new'", ErasedDataCheckMode::parse)
                 .orElse(ErasedDataCheckMode.EXISTING);
     }
+
+    /** Returns whether a request for an audit log asks for the entries of submitted changes, if it says so. */
+    public static Optional<Boolean> writes(RoutingContext context) {
+        Optional<String> writes = Optional.ofNullable(context.request().getParam("writes"));
+        if (writes.filter(value -> !value.matches("true|false")).isPresent()) {
+            throw Problems.malformed("The parameter 'writes' must be true or false.");
+        }
+        return writes.map(Boolean::valueOf);
+    }
 }

@@ -4,16 +4,20 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
+import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Section;
 import health.countersign.member.submit.Submission;
 import health.countersign.platform.auth.Caller;
 import health.countersign.store.ProposalGroupFinder;
 import health.countersign.store.audit.AuditAction;
+import health.countersign.store.audit.AuditActor;
 import health.countersign.store.audit.AuditLogTable;
+import health.countersign.store.audit.AuditLogTable.AccessEvent;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.ResourceRepository;
 import health.countersign.store.proposal.ProposalTable;
 import health.countersign.store.proposal.StoredProposal;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -28,6 +32,8 @@ import java.util.Optional;
  */
 public record WriteAuditor(
         Caller caller, Optional<String> purpose, Optional<String> originalSender, InstantSource clock) {
+
+    private static final String SERVICE_SUBJECT = "countersign";
 
     /**
      * Records one entry for each change of an atomic group.
@@ -47,9 +53,23 @@ public record WriteAuditor(
         }
     }
 
+    /** Records a change that the service has generated itself, such as the handover that carries out an exclusion. */
+    public static void recordAutomatic(
+            SqlSession session, OrganizationId self, Instant now, Submission submission, ChangeId change) {
+        new AuditLogTable(session)
+                .add(new AccessEvent(
+                        now.toEpochMilli(),
+                        self,
+                        SERVICE_SUBJECT,
+                        submission.card(),
+                        describe(action(session, submission), change),
+                        Optional.empty(),
+                        Optional.of(AuditActor.SERVICE)));
+    }
+
     /** Records a change whose action is known. */
     public void recordChange(SqlSession session, CardId card, AuditAction action, ChangeId change) {
-        record(session, card, action.wire() + " " + change.hex());
+        record(session, card, describe(action, change));
     }
 
     /** Records an action with the given description. */
@@ -57,6 +77,10 @@ public record WriteAuditor(
         String described =
                 what + originalSender.map(sender -> " from " + sender).orElse("");
         new AuditLogTable(session).add(AccessAuditor.entry(clock.millis(), caller, card, described, purpose));
+    }
+
+    private static String describe(AuditAction action, ChangeId change) {
+        return action.wire() + " " + change.hex();
     }
 
     private static AuditAction action(SqlSession session, Submission submission) {

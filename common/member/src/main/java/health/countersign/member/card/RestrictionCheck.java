@@ -10,11 +10,15 @@ import health.countersign.domain.ProtocolFeature;
 import health.countersign.domain.Section;
 import health.countersign.domain.SharingRestriction;
 import health.countersign.domain.Touch;
+import health.countersign.fhir.identity.PatientIdentityComparator;
+import health.countersign.fhir.identity.PlaceholderDetector;
+import health.countersign.fhir.value.FieldPath;
 import health.countersign.rules.resource.FhirJsonCodec;
 import health.countersign.rules.resource.PermittingConsent;
 import health.countersign.rules.resource.RestrictingConsent;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.CardPatientReader;
+import health.countersign.store.entry.CurrentResourceVersion;
 import health.countersign.store.entry.EntryTable;
 import health.countersign.store.entry.ResourceRepository;
 import health.countersign.store.ledger.CardTable;
@@ -49,6 +53,8 @@ public record RestrictionCheck(Epoch epoch, SqlSession session, Function<CardId,
         READER,
         /** The change links two cards, and a restriction on one of them applies to a party of the other. */
         LINK,
+        /** The change opens another card for a patient whose restriction applies to a party of the new card. */
+        SECOND_CARD,
         /** The author alters a restriction that excludes the author and that another organization recorded. */
         OWN_EXCLUSION,
         /** The change has a Consent that lets its own author read restricted entries. */
@@ -120,6 +126,11 @@ public record RestrictionCheck(Epoch epoch, SqlSession session, Function<CardId,
                 && resources.stream().anyMatch(resource -> namesAsRestrictedReader(resource, header.author(), epoch))) {
             return Optional.of(Violation.NAMES_AUTHOR);
         }
+        if (header.opensCard()
+                && cardsOfSamePerson(resources)
+                        .anyMatch(other -> restrictions.apply(other).pause(epoch, header.parties()))) {
+            return Optional.of(Violation.SECOND_CARD);
+        }
         return header.section() == Section.IDENTITY
                         && newlyLinked(header.card(), resources).anyMatch(other -> conflicts(header, other))
                 ? Optional.of(Violation.LINK)
@@ -145,6 +156,29 @@ public record RestrictionCheck(Epoch epoch, SqlSession session, Function<CardId,
                 .anyMatch(reader -> current.applyTo(reader)
                         || header.restrictions().stream()
                                 .anyMatch(added -> added.isInEffect(now) && added.appliesTo(reader)));
+    }
+
+    /**
+     * Returns the cards whose Patient shares an identifier with a Patient among the resources, and is the same person.
+     */
+    private Stream<CardId> cardsOfSamePerson(List<JsonNode> resources) {
+        ResourceRepository stored = new ResourceRepository(session);
+        return resources.stream()
+                .filter(resource -> resource.path("resourceType").asText().equals("Patient"))
+                .flatMap(patient -> FieldPath.each(patient.path("identifier"))
+                        .filter(identifier -> identifier.has("system")
+                                && !PlaceholderDetector.isPlaceholderIdentifier(
+                                        identifier.path("system").asText(),
+                                        identifier.path("value").asText()))
+                        .flatMap(identifier -> stored
+                                .findByIdentifier(
+                                        "Patient",
+                                        identifier.path("system").asText() + "|"
+                                                + identifier.path("value").asText())
+                                .stream())
+                        .filter(other -> PatientIdentityComparator.compare(patient, stored.tree(other))
+                                .isSameByIdentifier()))
+                .map(CurrentResourceVersion::card);
     }
 
     /** Returns the cards that the resources link to, without those that the stored Patients already link to. */

@@ -9,6 +9,7 @@ import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Parties;
 import health.countersign.domain.Section;
 import health.countersign.fhir.value.FhirReference;
+import health.countersign.member.card.CardRestrictions;
 import health.countersign.member.card.PeerDisclosurePolicy;
 import health.countersign.member.citation.RemoteCitationClient.CitationResponse;
 import health.countersign.member.citation.RemoteCitationClient.Query;
@@ -30,6 +31,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -44,7 +46,8 @@ import java.util.stream.Collectors;
  * proof that the entry was committed.
  *
  * <p>If this organization can read medical data, it builds the citations itself. Otherwise it requests them from the
- * organizations that wrote the card's medical data, starting with the most recent author.
+ * organizations that wrote the card's medical data, starting with the most recent author. Organizations that the
+ * patient has excluded are asked last.
  */
 public final class ClaimCitationCollector {
     private static final Set<DisclosableField> FIELDS =
@@ -189,7 +192,12 @@ public final class ClaimCitationCollector {
                 .filter(id ->
                         self.epoch().isParty(parties, id) && self.document().reads(id, Section.MEDICAL))
                 .forEach(authors::add);
-        return List.copyOf(authors);
+        // An excluded organization has locked its copy, so it would deny that the entries of other authors exist.
+        CardRestrictions restrictions =
+                CardRestrictions.committed(session, card, WallClock.system().instant());
+        return authors.stream()
+                .sorted(Comparator.comparing(restrictions::excludes))
+                .toList();
     }
 
     private Future<Submission> ask(

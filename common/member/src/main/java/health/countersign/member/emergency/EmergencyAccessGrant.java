@@ -4,11 +4,13 @@ import health.countersign.domain.Bytes;
 import health.countersign.domain.CanonicalJson;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
+import health.countersign.domain.EndorsementPolicy;
 import health.countersign.domain.Epoch;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Parties;
 import health.countersign.domain.ProtocolFeature;
 import health.countersign.domain.Section;
+import health.countersign.domain.SectionAccessRules;
 import health.countersign.member.card.CardRestrictions;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.submit.Submission;
@@ -64,12 +66,14 @@ public record EmergencyAccessGrant(OrganizationId reader, String reason, Instant
     }
 
     /**
-     * Returns the submissions that record the access, to be committed together. The Consent comes last. The reason is
-     * left out if the medical section cannot be written, because that must not prevent emergency access.
+     * Returns the submissions that record the access, in groups that are each committed together. The Consent is the
+     * last submission of the last group. The reason must not prevent or delay emergency access. It is therefore left
+     * out if the medical section cannot be written, and is a separate group if that section needs other approvals than
+     * the Consent.
      *
      * @param patient the id of the Patient on the card
      */
-    public List<Submission> submissions(LocalMember self, SqlSession session, CardId card, String patient) {
+    public List<List<Submission>> submissions(LocalMember self, SqlSession session, CardId card, String patient) {
         Submission consent = submission(card, patient);
         Epoch epoch = self.epoch();
         Parties parties = new CardTable(session).parties(card).orElseThrow();
@@ -77,10 +81,17 @@ public record EmergencyAccessGrant(OrganizationId reader, String reason, Instant
                 || !self.writes(Section.MEDICAL)
                 || !epoch.canBeWritten(Section.MEDICAL, parties)
                 || CardRestrictions.forAuthor(session, card, since, Set.of()).pause(epoch, parties)) {
-            return List.of(consent);
+            return List.of(List.of(consent));
         }
         String id = reasonId(consent.entries().get(0).id());
-        return List.of(submissionOf(card, REASON_TYPE, id, reasonEntry(id, patient)), consent);
+        Submission reasonChange = submissionOf(card, REASON_TYPE, id, reasonEntry(id, patient));
+        return policy(epoch, Section.MEDICAL).equals(policy(epoch, Section.CONSENT))
+                ? List.of(List.of(reasonChange, consent))
+                : List.of(List.of(reasonChange), List.of(consent));
+    }
+
+    private static Optional<EndorsementPolicy> policy(Epoch epoch, Section section) {
+        return epoch.document().terms(section).map(SectionAccessRules::policy);
     }
 
     /**

@@ -1,6 +1,7 @@
 package health.countersign.member.link;
 
 import health.countersign.domain.CardId;
+import health.countersign.member.audit.WriteAuditor;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.member.submit.Submission;
@@ -72,16 +73,21 @@ public record ConsentCopier(LocalMember self, StoreExecutor store, Submitter sub
      * linked card, and see a warning that it is unavailable.
      */
     private Future<Void> propose(Submission change) {
-        return submitter.enqueue(change).<Void>mapEmpty().recover(failure -> {
-            if (failure instanceof ProblemException refusal
-                    && !refusal.problem().retryable()) {
-                LOG.atWarn()
-                        .addKeyValue("card", change.card())
-                        .addKeyValue("code", refusal.problem().code())
-                        .log("failed to apply a Consent to a linked card");
-                return Future.succeededFuture();
-            }
-            return Future.failedFuture(failure);
-        });
+        return submitter
+                .enqueue(
+                        change,
+                        (session, id) -> WriteAuditor.recordAutomatic(session, self.id(), clock.instant(), change, id))
+                .<Void>mapEmpty()
+                .recover(failure -> {
+                    if (failure instanceof ProblemException refusal
+                            && !refusal.problem().retryable()) {
+                        LOG.atWarn()
+                                .addKeyValue("card", change.card())
+                                .addKeyValue("code", refusal.problem().code())
+                                .log("failed to apply a Consent to a linked card");
+                        return Future.succeededFuture();
+                    }
+                    return Future.failedFuture(failure);
+                });
     }
 }

@@ -3,7 +3,6 @@ package health.countersign.member.link;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.CardId;
-import health.countersign.domain.ChangeId;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.ProtocolFeature;
 import health.countersign.domain.Section;
@@ -96,7 +95,7 @@ public record ConsentCopyPlanner(LocalMember self, SqlSession session) {
     }
 
     private Optional<Submission> synchronize(Consent original, CardId target, Instant now) {
-        if (!isResponsible(original.card(), target, original.stored().change())) {
+        if (!isResponsible(original.card(), target, original)) {
             return Optional.empty();
         }
         ConsentCopyOrigin origin = new ConsentCopyOrigin(
@@ -107,9 +106,13 @@ public record ConsentCopyPlanner(LocalMember self, SqlSession session) {
                         .map(RestrictingConsent::until))
                 .filter(now::isBefore)
                 .isPresent();
-        Optional<ObjectNode> wanted = copy(original, origin, target)
-                .filter(copy -> !RestrictionCheck.namesAsRestrictedReader(copy, self.id(), self.epoch()));
+        Optional<ObjectNode> wanted = copy(original, origin, target);
         Optional<Consent> existing = find(target, origin.idOn(target));
+        if (enforced && isNamed(self.id(), original)) {
+            // Nobody else can update the copy. An outdated copy may grant more than the original does, so it must end.
+            return existing.filter(copy -> isActive(copy) && differs(copy, original))
+                    .map(copy -> end(copy, origin));
+        }
         if (existing.isEmpty()) {
             return wanted.filter(copy -> enforced)
                     .map(copy -> LinkAndConsentSubmissionFactory.of(target, REASON, List.of(copy), Map.of()));
@@ -120,13 +123,24 @@ public record ConsentCopyPlanner(LocalMember self, SqlSession session) {
         // resource.
         Optional<ConsentCopyOrigin> copied = ConsentCopyOrigin.of(copy.tree());
         boolean current = copied.equals(Optional.of(origin));
-        boolean edited = EDITABLE.stream()
-                .anyMatch(
-                        field -> !copy.tree().path(field).equals(original.tree().path(field)));
-        if (enforced && edited && (current || (copied.isEmpty() && isNewer(copy, original)))) {
+        if (enforced && differs(copy, original) && (current || (copied.isEmpty() && isNewer(copy, original)))) {
             return Optional.of(original.update(withFields(original.tree(), copy.tree())));
         }
         return wanted.filter(next -> !current).map(next -> copy.update(enforced ? next : ended(next)));
+    }
+
+    private static boolean differs(Consent copy, Consent original) {
+        return EDITABLE.stream()
+                .anyMatch(
+                        field -> !copy.tree().path(field).equals(original.tree().path(field)));
+    }
+
+    private static boolean isActive(Consent consent) {
+        return consent.tree().path(STATUS).asText().equals("active");
+    }
+
+    private boolean isNamed(OrganizationId organization, Consent consent) {
+        return RestrictionCheck.namesAsRestrictedReader(consent.tree(), organization, self.epoch());
     }
 
     private boolean isNewer(Consent one, Consent other) {
@@ -166,21 +180,20 @@ public record ConsentCopyPlanner(LocalMember self, SqlSession session) {
      */
     private Optional<Submission> endOrphan(Consent copy, Set<CardId> person) {
         return ConsentCopyOrigin.of(copy.tree())
-                .filter(origin -> copy.tree().path(STATUS).asText().equals("active"))
+                .filter(origin -> isActive(copy))
                 .filter(origin -> !person.contains(origin.card())
                         || find(origin.card(), origin.id()).isEmpty())
-                .filter(origin ->
-                        isResponsible(origin.card(), copy.card(), copy.stored().change()))
-                .map(origin -> {
-                    ObjectNode next = ended(copy.tree());
-                    // Ensure that this copy of the Consent is reactivated if the cards are linked again. The planner
-                    // refreshes a copy only if its recorded source version differs from the original's version, so
-                    // record a version that the original can never have.
-                    new ConsentCopyOrigin(
-                                    origin.card(), origin.id(), copy.stored().change())
-                            .writeTo(next);
-                    return copy.update(next);
-                });
+                .filter(origin -> isResponsible(origin.card(), copy.card(), copy))
+                .map(origin -> end(copy, origin));
+    }
+
+    /** Returns a change that deactivates a copy without affecting its original. */
+    private static Submission end(Consent copy, ConsentCopyOrigin origin) {
+        ObjectNode next = ended(copy.tree());
+        // The copy must be reactivated if it can be synchronized again later. The planner refreshes a copy only if its
+        // recorded source version differs from the original's version, so record one that the original can never have.
+        new ConsentCopyOrigin(origin.card(), origin.id(), copy.stored().change()).writeTo(next);
+        return copy.update(next);
     }
 
     private static ObjectNode ended(ObjectNode consent) {
@@ -190,16 +203,18 @@ public record ConsentCopyPlanner(LocalMember self, SqlSession session) {
     /**
      * Returns whether this organization is responsible for copying a Consent between two cards of the same patient. The
      * candidates are the organizations that are parties of both cards. The Consent's author is chosen if it is a
-     * candidate. Otherwise, the candidate with the lowest id is chosen.
+     * candidate. Otherwise, the candidate with the lowest id is chosen. An organization that the Consent names as a
+     * reader of restricted entries comes last, because it must not write the copy.
      */
-    private boolean isResponsible(CardId one, CardId other, ChangeId version) {
+    private boolean isResponsible(CardId one, CardId other, Consent consent) {
         List<OrganizationId> common =
                 writers(one).filter(writers(other).toList()::contains).toList();
+        Comparator<OrganizationId> namedLast = Comparator.comparing(candidate -> isNamed(candidate, consent));
         return new ProposalTable(session)
-                        .summary(version)
+                        .summary(consent.stored().change())
                         .map(StoredProposal.Summary::author)
                         .filter(common::contains)
-                        .or(() -> common.stream().min(Comparator.naturalOrder()))
+                        .or(() -> common.stream().min(namedLast.thenComparing(Comparator.naturalOrder())))
                         .equals(Optional.of(self.id()))
                 && isComplete(one)
                 && isComplete(other);

@@ -2,6 +2,7 @@ package health.countersign.member.restriction;
 
 import health.countersign.domain.CardId;
 import health.countersign.domain.TouchKey;
+import health.countersign.member.audit.WriteAuditor;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.runtime.PeriodicTaskScheduler;
 import health.countersign.member.runtime.StoreExecutor;
@@ -99,7 +100,9 @@ public record RestrictionChangeProposer(
 
     private Optional<OutboxRecord> sign(SqlSession session, Submission change) {
         try {
-            return Optional.of(submitter.signWithin(session, change));
+            OutboxRecord signed = submitter.signWithin(session, change);
+            WriteAuditor.recordAutomatic(session, self.id(), clock.instant(), change, signed.change());
+            return Optional.of(signed);
         } catch (ProblemException refused) {
             LOG.atWarn()
                     .addKeyValue("card", change.card())

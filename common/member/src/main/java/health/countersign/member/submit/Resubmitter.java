@@ -118,7 +118,8 @@ public record Resubmitter(LocalMember self, ProposalSigner signer, InstantSource
         List<Submission> group = failed.all().stream()
                 .flatMap(stored -> submission(session, stored, failed.last()).stream())
                 .toList();
-        List<OutboxRecord> records = group.size() == failed.all().size() ? sign(session, failed, group) : List.of();
+        List<OutboxRecord> records =
+                group.size() == failed.all().size() ? sign(session, failed, group, true) : List.of();
         for (int index = 0; index < records.size(); index++) {
             ChangeId before = failed.all().get(index).change();
             new AutoResubmissionTable(session)
@@ -251,18 +252,22 @@ public record Resubmitter(LocalMember self, ProposalSigner signer, InstantSource
 
     /**
      * Signs the resubmissions of changes that must commit together. Nothing is stored unless all of them can be signed.
+     *
+     * @param complete whether every FHIR reference must resolve
      */
-    private List<OutboxRecord> sign(SqlSession session, FailedProposals failed, List<Submission> group) {
+    private List<OutboxRecord> sign(
+            SqlSession session, FailedProposals failed, List<Submission> group, boolean complete) {
         try {
-            return session.inSavepoint(() -> signer.sign(session, group, true));
+            return session.inSavepoint(() -> signer.sign(session, group, complete));
         } catch (DependencyPendingException pending) {
             // A dependency is missing. Sign anyway if it is only the target of a FHIR reference that did not resolve in
             // the original proposal either. Sign nothing for now if it is a required change that has failed; the
             // scheduler will try again later if the resubmission is still needed.
-            boolean neverExisted = pending.problem().isEmpty()
+            boolean neverExisted = complete
+                    && pending.problem().isEmpty()
                     && group.get(0).requires().size()
                             == failed.all().get(0).header().requires().size();
-            return neverExisted ? signer.sign(session, group, false) : List.of();
+            return neverExisted ? sign(session, failed, group, false) : List.of();
         } catch (ProblemException refused) {
             new AutoResubmissionTable(session).remove(failed.last());
             return List.of();

@@ -65,6 +65,10 @@ record SubmissionRestrictionGuard(Epoch epoch, SqlSession session, Instant now) 
             case LINK ->
                 violated("The cards cannot be linked, because the patient does not share one of them with a"
                         + " party of the other.");
+            case SECOND_CARD ->
+                violated("The patient already has a card, and does not share it with one of the new card's"
+                        + " parties. A new card"
+                        + " would bypass that restriction.");
             case NAMES_AUTHOR ->
                 violated("An organization cannot name itself as a reader of restricted entries. The patient can name it"
                         + " at another party, such as the author of the entries.");

@@ -133,13 +133,17 @@ public final class Submitter {
     /**
      * Signs and stores a change that this service generates itself. The change is resubmitted until it is approved or
      * rejected.
+     *
+     * @param audit records the change in the audit log, in the database transaction that stores the signed proposal
      */
-    public Future<OutboxRecord> enqueue(Submission submission) {
+    public Future<OutboxRecord> enqueue(Submission submission, BiConsumer<SqlSession, ChangeId> audit) {
         return enqueue(
                 List.of(submission),
                 ErasedDataCheckMode.NEW,
-                (session, outboxRecord) ->
-                        new AutoResubmissionTable(session).add(outboxRecord.change(), submission.deadline()),
+                (session, outboxRecord) -> {
+                    new AutoResubmissionTable(session).add(outboxRecord.change(), submission.deadline());
+                    audit.accept(session, outboxRecord.change());
+                },
                 TIMEOUT_MILLIS,
                 TIMEOUT_MILLIS);
     }
@@ -214,11 +218,21 @@ public final class Submitter {
                 if (left > 0) {
                     return sign(group, registration, inTransaction, left);
                 }
-                return pending.problem()
-                        .map(problem -> Future.<List<OutboxRecord>>failedFuture(problem.exception()))
-                        .orElseGet(() -> signAndStore(group, registration, false, inTransaction));
+                return pending.problem().isPresent()
+                        ? reject(pending)
+                        : signAndStore(group, registration, false, inTransaction)
+                                .recover(Submitter::reject);
             });
         });
+    }
+
+    /** Fails with the HTTP error for a dependency that did not arrive in time. Other failures are passed on. */
+    private static <T> Future<T> reject(Throwable failure) {
+        return Future.failedFuture(
+                failure instanceof DependencyPendingException pending
+                                && pending.problem().isPresent()
+                        ? pending.problem().get().exception()
+                        : failure);
     }
 
     private Future<List<OutboxRecord>> signAndStore(

@@ -17,8 +17,6 @@ import health.countersign.member.access.ResourceAccessPolicy;
 import health.countersign.member.card.ConsentAccessEvaluator;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.link.IdentityWarningFinder;
-import health.countersign.platform.auth.Caller;
-import health.countersign.platform.auth.SmartScopeOperation;
 import health.countersign.platform.operations.WallClock;
 import health.countersign.rules.resource.FhirJsonCodec;
 import health.countersign.rules.resource.PermittingConsent;
@@ -30,7 +28,6 @@ import health.countersign.store.entry.EntryTable.EntryVersion;
 import health.countersign.store.entry.LinkedCardFinder;
 import health.countersign.store.entry.PatientIdOrIdentifierKey;
 import health.countersign.store.entry.PatientIndex;
-import health.countersign.store.entry.ResourceRepository;
 import health.countersign.store.ledger.CardTable;
 import health.countersign.store.ledger.CommittedChange;
 import health.countersign.store.ledger.CommittedChangeTable;
@@ -64,12 +61,6 @@ public record CardJsonRenderer(LocalMember self, ProposalStatusRenderer proposal
 
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
     private static final String CLAIM = "Claim";
-
-    /** Returns a card as JSON, as this organization's staff see it with the scope {@code cards:read}. */
-    public Optional<ObjectNode> card(SqlSession session, CardId card) {
-        Caller staff = new Caller(self.id(), Set.of("cards:read"), self.id().value());
-        return card(ResourceAccessPolicy.of(new ResourceRepository(session), staff, SmartScopeOperation.READ), card);
-    }
 
     /**
      * Returns a card as JSON, with the entries that the caller is allowed to read. Each committed entry is

@@ -11,6 +11,7 @@ import health.countersign.fhir.value.FhirReference;
 import health.countersign.fhir.value.FieldPath;
 import health.countersign.member.access.ResourceAccessPolicy;
 import health.countersign.member.identity.LocalMember;
+import health.countersign.member.view.ProposalStatusRenderer.Report;
 import health.countersign.rules.resource.FhirJsonCodec;
 import health.countersign.rules.resource.ResourceSectionTable;
 import health.countersign.store.content.Content;
@@ -67,15 +68,21 @@ public record SubmittedChangeFinder(LocalMember self, ProposalStatusRenderer rep
         ObjectNode body = JsonNodeFactory.instance.objectNode();
         ArrayNode list = body.putArray("changes");
         Set<CardId> cards = new LinkedHashSet<>();
-        found.changes().stream()
+        List<Report> all = found.changes().stream()
                 .limit(MAX_CHANGES)
                 .flatMap(change -> reports.withTimeline(session, change).stream())
                 .filter(report -> self.isInvolved(report.header()))
-                .flatMap(report -> filter.apply(report).stream())
-                .forEach(report -> {
-                    list.add(report.body());
-                    cards.add(report.header().card());
-                });
+                .toList();
+        // A subscriber that was notified of a hidden change must not keep waiting for the report of that change.
+        if (all.stream()
+                .anyMatch(report -> ChangeId.of(report.header()).hex().equals(text)
+                        && report.body().path("final").asBoolean())) {
+            body.put("settled", true);
+        }
+        all.stream().flatMap(report -> filter.apply(report).stream()).forEach(report -> {
+            list.add(report.body());
+            cards.add(report.header().card());
+        });
         body.put("complete", found.isComplete() && found.changes().size() <= MAX_CHANGES);
         return new TraceResult(body, cards);
     }

@@ -417,8 +417,10 @@ class EntitledReadersTest extends InMemoryConsortiumTestBase {
         MemberNode node = consortium.member(organization);
         CardJsonRenderer report = new CardJsonRenderer(
                 node.self(), new ProposalStatusRenderer(node.self(), new FindingCatalog(Map.of())));
-        return node.write(session ->
-                report.card(session, card).orElseThrow().path("flags").findValuesAsText("code"));
+        return node.write(session -> report.card(node.staffAccess(session), card)
+                .orElseThrow()
+                .path("flags")
+                .findValuesAsText("code"));
     }
 
     private List<String> names(String organization, CardId cardId) {

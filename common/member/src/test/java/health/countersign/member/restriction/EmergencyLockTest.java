@@ -8,8 +8,10 @@ import health.countersign.domain.Bytes;
 import health.countersign.domain.CardId;
 import health.countersign.domain.Event.ProposalSubmitted;
 import health.countersign.domain.OrganizationId;
+import health.countersign.domain.PolicyParser;
 import health.countersign.domain.ReviewResponse;
 import health.countersign.domain.Section;
+import health.countersign.domain.SectionAccessRules;
 import health.countersign.member.InMemoryConsortium;
 import health.countersign.member.emergency.CardEmergencyFinder;
 import health.countersign.member.emergency.EmergencyAccessGrant;
@@ -25,7 +27,9 @@ import health.countersign.store.engine.SqlSession;
 import health.countersign.store.ledger.LockedCardFinder;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -128,6 +132,26 @@ class EmergencyLockTest extends RestrictionTestBase {
     }
 
     @Test
+    void consentDoesNotWaitForAReasonThatNeedsOtherApprovals() {
+        open(A, B, INSURER);
+        Map<Section, SectionAccessRules> sections =
+                new HashMap<>(member(A).self().document().sections());
+        sections.compute(
+                Section.MEDICAL,
+                (section, rules) -> new SectionAccessRules(
+                        rules.writers(), rules.readers(), PolicyParser.parse("all(role:medical)")));
+        consortium.amend(members -> members, sections);
+
+        List<List<Submission>> groups = groups(NOW);
+
+        assertThat(groups)
+                .map(group -> group.stream().map(Submission::section).toList())
+                .containsExactly(List.of(Section.MEDICAL), List.of(Section.CONSENT));
+        groups.forEach(group -> write(A, group.get(0)));
+        assertThat(reasons(B)).containsExactly(Optional.of("fall"));
+    }
+
+    @Test
     void listsTheReasonThatAnEarlierReleaseWroteIntoTheConsent() {
         open(A, B, INSURER);
         Content.Entry consent = submissions(NOW).get(1).entries().get(0);
@@ -181,6 +205,12 @@ class EmergencyLockTest extends RestrictionTestBase {
     }
 
     private List<Submission> submissions(Instant since) {
+        List<List<Submission>> groups = groups(since);
+        assertThat(groups).hasSize(1);
+        return groups.get(0);
+    }
+
+    private List<List<Submission>> groups(Instant since) {
         return member(A)
                 .read(session -> new EmergencyAccessGrant(READER, "fall", since)
                         .submissions(member(A).self(), session, card, "p1"));

@@ -2,11 +2,23 @@ package health.countersign.member.restriction;
 
 import static health.countersign.member.InMemoryConsortium.entry;
 
+import health.countersign.consortium.keys.FoundingTerms;
+import health.countersign.domain.Amendment;
 import health.countersign.domain.Bytes;
+import health.countersign.domain.ConsortiumDocument;
+import health.countersign.domain.ConsortiumVersion;
+import health.countersign.domain.LedgerTransactionPosition;
+import health.countersign.domain.ProtocolFeature;
+import health.countersign.member.InMemoryConsortium.MemberNode;
 import health.countersign.rules.resource.MemberReferenceResolver;
 import health.countersign.rules.resource.SecurityLabels;
 import health.countersign.store.content.Content;
+import health.countersign.store.ledger.EpochTable;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 
 /** Builds the Consents and labeled entries with which tests restrict a card. */
 public final class RestrictionFixtures {
@@ -56,5 +68,28 @@ public final class RestrictionFixtures {
 
     private static String label(String level) {
         return "{\"system\":\"%s\",\"code\":\"%s\"}".formatted(SecurityLabels.SYSTEM, level);
+    }
+
+    /** Applies, at one member, an amendment that turns off the notices of withheld entries. */
+    public static void stopAnnouncingWithheldEntries(MemberNode node) {
+        ConsortiumDocument before = node.self().document();
+        ConsortiumDocument next = new ConsortiumDocument(
+                new ConsortiumVersion(before.version().id(), before.version().version() + 1),
+                Optional.of(before.hash()),
+                before.lanes(),
+                before.organizations(),
+                before.sections(),
+                FoundingTerms.majority(Set.copyOf(node.self().epoch().members())),
+                before.ledger(),
+                Map.of());
+        Amendment amendment =
+                new Amendment(next, Optional.empty(), ProtocolFeature.supportedNames(), List.of(), true, List.of());
+        node.run(session -> {
+            for (int lane = 0; lane < next.lanes(); lane++) {
+                new EpochTable(session)
+                        .enter(new LedgerTransactionPosition(lane, 100, "cd".repeat(32), 100), amendment);
+            }
+            node.self().loadEpochs(session);
+        });
     }
 }

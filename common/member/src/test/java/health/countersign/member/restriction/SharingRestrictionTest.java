@@ -10,10 +10,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import health.countersign.domain.CardId;
+import health.countersign.domain.ChangeRef;
+import health.countersign.domain.Event;
 import health.countersign.domain.Event.ProposalSubmitted;
 import health.countersign.domain.Handover;
 import health.countersign.domain.Header;
 import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Parties;
 import health.countersign.domain.Section;
 import health.countersign.member.InMemoryConsortium;
 import health.countersign.member.erasure.LinkedCardErasureService;
@@ -21,6 +24,8 @@ import health.countersign.store.content.Content;
 import health.countersign.store.entry.FhirIdAndSearchIndex;
 import health.countersign.store.ledger.LockedCardFinder;
 import health.countersign.store.ledger.LockedCardFinder.Cause;
+import health.countersign.store.proposal.AutoResubmissionTable;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
@@ -202,6 +207,60 @@ class SharingRestrictionTest extends RestrictionTestBase {
 
         assertRejected(A, update(A, link), "restriction-violated");
         assertThat(refusal(A, signedEarlier)).containsExactly("restriction-violated");
+    }
+
+    @Test
+    void secondCardOfThePatientMustNotIncludeAnExcludedOrganization() {
+        consortium.amend(members -> members);
+        Content.Entry patient = InMemoryConsortium.entry("Patient", "p1", """
+"identifier":[{"system":"urn:oid:2.999.1","value":"4711"}],"birthDate":"1980-01-01",
+"name":[{"family":"Rivera","given":["Ana"]}]
+""");
+        card = CardId.random();
+        write(A, InMemoryConsortium.opening(card, parties(A, B, CLINIC), patient));
+        ProposalSubmitted signedEarlier =
+                member(B).sign(InMemoryConsortium.opening(CardId.random(), Parties.ALL, patient));
+        write(A, exclusion("active", B));
+        enforce(NOW);
+
+        assertRejected(B, InMemoryConsortium.opening(CardId.random(), Parties.ALL, patient), "restriction-violated");
+        assertThat(refusal(A, signedEarlier)).containsExactly("restriction-violated");
+        write(A, InMemoryConsortium.opening(CardId.random(), parties(A, CLINIC), patient));
+    }
+
+    @Test
+    void expiredChangeWithAnUnresolvedReferenceIsNotResubmittedToAPausedCard() {
+        open(A, B);
+        Content.Entry entry = InMemoryConsortium.entry("Observation", "o1", """
+"status":"final","code":{"text":"note"},"subject":{"reference":"Patient/p1"},
+"encounter":{"reference":"Encounter/unknown"}
+""");
+        ProposalSubmitted pending = member(A).signUnresolved(update(A, entry));
+        member(A).receive(pending);
+        member(A)
+                .run(session -> new AutoResubmissionTable(session)
+                        .add(pending.proposal().id(), Duration.ofDays(1)));
+        write(B, optOut("active"));
+
+        Event expired = new Event.ProposalExpired(
+                ChangeRef.of(pending.proposal()), pending.proposal().header().deadline());
+
+        assertThat(member(A).resubmit(expired)).isEmpty();
+    }
+
+    @Test
+    void permitWithAnEmptyListOfLabelsIsNotEnforced() {
+        open(A, B);
+
+        write(
+                A,
+                consent(
+                        "c1",
+                        "active",
+                        "OPTIN",
+                        "\"type\":\"permit\",\"securityLabel\":[],\"actor\":[" + actor(CLINIC) + "]"));
+
+        assertThat(canDecrypt(CLINIC, write(A, observation("o1", "final")))).isFalse();
     }
 
     @Test

@@ -132,6 +132,8 @@ final class ConsentEnforceabilityCheck {
                 && hasOnly(provision, PROVISION_ELEMENTS)
                 && (period.isMissingNode() || hasOnly(period, PERIOD_ELEMENTS))
                 && all(provision.path("purpose"), ConsentEnforceabilityCheck::isTreatment)
+                && !(provision.has("securityLabel")
+                        && provision.get("securityLabel").isEmpty())
                 && all(
                         provision.path("securityLabel"),
                         label -> SecurityLabels.level(label).isPresent())

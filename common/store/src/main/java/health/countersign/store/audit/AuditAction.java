@@ -22,7 +22,7 @@ public enum AuditAction {
 
     /** Returns the action of the entry with the given description. */
     static AuditAction of(String what) {
-        if (what.equals("emergency")) {
+        if (what.equals("emergency") || what.startsWith("emergency review ")) {
             return EMERGENCY;
         }
         if (what.equals("identity decision")) {

@@ -44,10 +44,10 @@ public record AuditLogRedactor(SqlSession session) {
     /** Applies a redaction to the audit entries of one card. Must be called inside a write transaction of the store. */
     public void redactCard(CardId card, ChangeId erasure, UnaryOperator<AccessEvent> redaction) {
         AuditLogTable log = new AuditLogTable(session);
-        List<LoggedAccess> page = log.of(card, 0, PAGE_SIZE);
+        List<LoggedAccess> page = log.of(card, true, 0, PAGE_SIZE);
         while (!page.isEmpty()) {
             redact(page, erasure, redaction);
-            page = log.of(card, lastNumber(page), PAGE_SIZE);
+            page = log.of(card, true, lastNumber(page), PAGE_SIZE);
         }
     }
 

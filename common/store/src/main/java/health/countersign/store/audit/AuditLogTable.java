@@ -132,13 +132,20 @@ public record AuditLogTable(SqlSession session) {
 
     /** Returns all entries of a card in the order in which they were recorded. */
     public List<AccessEvent> of(CardId card) {
-        return of(card, 0, Integer.MAX_VALUE).stream().map(LoggedAccess::event).toList();
+        return of(card, true, 0, Integer.MAX_VALUE).stream()
+                .map(LoggedAccess::event)
+                .toList();
     }
 
-    /** Returns the entries of a card after the given sequence number. */
-    public List<LoggedAccess> of(CardId card, long after, int limit) {
+    /**
+     * Returns the entries of a card after the given sequence number.
+     *
+     * @param withWrites whether the entries of submitted changes are included
+     */
+    public List<LoggedAccess> of(CardId card, boolean withWrites, long after, int limit) {
         return session.list(
-                SELECT + "WHERE card = ? AND number > ? ORDER BY number LIMIT ?",
+                SELECT + "WHERE card = ?" + (withWrites ? "" : WITHOUT_SUBMISSIONS)
+                        + " AND number > ? ORDER BY number LIMIT ?",
                 AuditLogTable::mapRow,
                 card.value(),
                 after,

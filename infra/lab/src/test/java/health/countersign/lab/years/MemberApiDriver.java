@@ -95,6 +95,19 @@ record MemberApiDriver(String id, Path directory, int port) {
         return entry;
     }
 
+    /** Requests emergency access to a card, retrying until this organization knows the card's parties. */
+    void requestEmergencyAccess(Card card) {
+        eventually(() -> {
+            ServiceResponse response = send(
+                    request(card.path() + "/emergency")
+                            .header("content-type", "application/json")
+                            .POST(BodyPublishers.ofString(
+                                    JsonObject.of("reason", "unconscious").encode())),
+                    token());
+            assertThat(response.status()).as(response.body()).isEqualTo(202);
+        });
+    }
+
     /** Submits a change and waits for its commit. */
     void commit(Card card, Change change) {
         awaitAccepted(submitWithRetry(card.path() + "/changes", change));

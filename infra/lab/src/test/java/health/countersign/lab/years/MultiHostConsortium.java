@@ -9,6 +9,7 @@ import health.countersign.lab.cluster.ProgramProcess;
 import health.countersign.lab.cluster.ProgramProcess.Program;
 import health.countersign.lab.run.LabProgramKind;
 import health.countersign.platform.access.Principal;
+import health.countersign.processes.DetachedProcess;
 import health.countersign.processes.FreePortAllocator;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -146,6 +147,13 @@ final class MultiHostConsortium implements AutoCloseable {
 
     ProgramProcess service(String id) {
         return programs.get(id + "-" + LabProgramKind.MEDICAL);
+    }
+
+    /** Stops the process of an earlier release, and restarts the organization's service with the current one. */
+    void upgrade(String id, DetachedProcess earlier) {
+        earlier.terminate(TIMEOUT);
+        service(id).restart();
+        service(id).awaitReady();
     }
 
     /**

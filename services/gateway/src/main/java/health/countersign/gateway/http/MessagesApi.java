@@ -151,7 +151,7 @@ public record MessagesApi(
                         "message-done",
                         "Nothing to resend",
                         "The message has already been delivered or erased. Send a new message instead.")))
-                .compose(new MessageReportBuilder(journal, service, true)::of)
+                .compose(queued -> auditedReports(context, List.of(queued)).compose(reports -> reports.of(queued)))
                 .map(report -> json(202, report));
     }
 

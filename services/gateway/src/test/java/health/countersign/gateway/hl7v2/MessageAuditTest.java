@@ -98,6 +98,25 @@ class MessageAuditTest {
     }
 
     @Test
+    void recordsTheStatusReportThatAResendReturns() {
+        fixture.http("POST", "/v1/messages?format=care", "MSH|broken");
+        String id = StubService.json(fixture.http("GET", "/v1/messages", "").body())
+                .at("/messages/0/id")
+                .asText();
+        fixture.service.messageReads.clear();
+
+        assertThat(fixture.http("POST", "/v1/messages/" + id + "/resend", message)
+                        .body())
+                .contains("|4711");
+
+        assertThat(fixture.service.messageReads)
+                .singleElement()
+                .satisfies(read -> assertThat(read.path("identifiers"))
+                        .extracting(JsonNode::asText)
+                        .contains("urn:oid:2.999.1|4711"));
+    }
+
+    @Test
     void unrecordedStatusReportNamesThePatientOnlyInLegacyMode() throws IOException {
         List<String> paths = reportPaths(message);
         fixture.service.unavailable.set(true);

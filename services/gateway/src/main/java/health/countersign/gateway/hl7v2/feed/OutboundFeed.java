@@ -166,8 +166,10 @@ public final class OutboundFeed {
      */
     private Future<Void> handleMissing(String change) {
         return context.service().trace(change).compose(trace -> {
-            if (trace.at("/changes/0/content").asText().equals("closed")) {
-                // This organization may not read the change, for example because it is restricted.
+            boolean hidden =
+                    trace.path("settled").asBoolean() && trace.path("changes").isEmpty();
+            if (hidden || trace.at("/changes/0/content").asText().equals("closed")) {
+                // This organization may not read the change, because it is restricted or its card is locked.
                 tries = 0;
                 return Future.succeededFuture();
             }

@@ -1,0 +1,115 @@
+package health.countersign.lab.years;
+
+import static health.countersign.processes.Eventually.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import health.countersign.app.console.LogConfigurator;
+import health.countersign.client.Change;
+import health.countersign.lab.attack.FhirSamples;
+import health.countersign.lab.run.LabProgramKind;
+import health.countersign.lab.years.MemberApiDriver.Card;
+import health.countersign.processes.DetachedProcess;
+import health.countersign.processes.LongRunning;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonObject;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests a consortium whose clinic upgrades last from the release that preceded restrictions on sharing. */
+@LongRunning
+class RollingUpgradeIT {
+
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+    private Path root;
+
+    private MultiHostConsortium consortium;
+    private MemberApiDriver ward;
+    private MemberApiDriver lab;
+    private MemberApiDriver clinic;
+
+    @Test
+    void bothReleasesWorkTogetherAndARecordedDenialIsEnforcedAfterTheUpgrade() throws Exception {
+        LogConfigurator.quiet(false);
+        try (ScenarioInfrastructure infrastructure = new EmbeddedScenarioInfrastructure();
+                MultiHostConsortium founded = new MultiHostConsortium(root, infrastructure);
+                EarlierRelease release = new EarlierRelease("9781805c")) {
+            consortium = founded;
+            consortium.found();
+            consortium.removePrivacySetting("clinic");
+            ward = consortium.driver("ward");
+            lab = consortium.driver("lab");
+            clinic = consortium.driver("clinic");
+            DetachedProcess old = release.downgrade(consortium, "clinic");
+            DetachedProcess validator = release.start(consortium, "clinic", LabProgramKind.VALIDATOR);
+            String first = release.draftAmendment(consortium.path("ward"));
+            consortium.succeed("consortium agree @ward/amendment.json --dir @ward --fingerprint " + first);
+            consortium.agree(first, "lab", "clinic");
+            consortium.awaitNextVersion();
+            consortium.awaitVersion("clinic");
+
+            Card shared = countersignInBothDirections();
+            openInEmergencies(shared);
+            Card denied = recordDenial();
+
+            String second = consortium.propose("ward", "").fingerprint();
+            String signing = "consortium agree @ward/amendment.json --dir @clinic --fingerprint " + second;
+            assertThat(consortium.run(signing).text()).contains("amendment not signed");
+            validator.terminate(MultiHostConsortium.TIMEOUT);
+            consortium.upgrade("clinic", old);
+            consortium.succeed(signing);
+            consortium.agree(second, "lab");
+            consortium.awaitNextVersion();
+
+            assertClinicIsExcluded(denied);
+            ward.awaitEntries(shared, clinic.addObservation(shared));
+            consortium.succeed("verify --consortium @lab/consortium.json --ledger " + infrastructure.ledger());
+        }
+    }
+
+    /** Returns a card on which each change needs the approval of the other release. */
+    private Card countersignInBothDirections() {
+        Card card = ward.open("clinic", "ward");
+        clinic.awaitEntries(card, ward.addObservation(card));
+        ward.awaitEntries(card, clinic.addObservation(card));
+        assertThat(clinic.readsAt("ward", card).json().getJsonArray("reads")).isNotEmpty();
+        assertThat(ward.readsAt("clinic", card).json().getJsonArray("reads")).isNotEmpty();
+        return card;
+    }
+
+    /** Has each release grant emergency access to the other, and approve a grant that the other wrote. */
+    private void openInEmergencies(Card withClinic) {
+        lab.requestEmergencyAccess(withClinic);
+        lab.awaitEntries(withClinic, ward.addObservation(withClinic));
+
+        Card withoutClinic = ward.open("lab", "ward");
+        String entry = ward.addObservation(withoutClinic);
+        clinic.requestEmergencyAccess(withoutClinic);
+        clinic.awaitEntries(withoutClinic, entry);
+
+        Card withoutWard = lab.open("clinic", "lab");
+        entry = lab.addObservation(withoutWard);
+        ward.requestEmergencyAccess(withoutWard);
+        ward.awaitEntries(withoutWard, entry);
+    }
+
+    /** Returns a card with a Consent that denies access to the clinic, but is not enforced yet. */
+    private Card recordDenial() {
+        Card card = ward.open("clinic", "lab", "ward");
+        JsonObject denial =
+                new JsonObject(Buffer.buffer(FhirSamples.consent("denial", card.patient(), "clinic", "active")));
+        denial.getJsonObject("provision").put("type", "deny");
+        ward.commit(card, Change.of("denied").entry(denial.toBuffer().getBytes()));
+        clinic.awaitEntries(card, ward.addObservation(card), "recorded-not-enforced");
+        return card;
+    }
+
+    private void assertClinicIsExcluded(Card card) {
+        eventually(() ->
+                assertThat(ward.get(card.path()).json().getJsonArray("parties")).containsExactly("lab", "ward"));
+        lab.awaitEntries(card, ward.addObservation(card));
+        eventually(() ->
+                assertThat(clinic.get(card.path()).body()).contains("excluded").doesNotContain("Observation"));
+    }
+}
