@@ -114,8 +114,8 @@ class MedicalRulesTest {
     @Test
     void ruleSetHasEachCodeOnce() {
         assertThat(RULES.catalog())
-                .containsKeys("far-from-visit", "care-uncited", "answer-differs")
-                .hasSize(45);
+                .containsKeys("far-from-visit", "care-uncited", "answer-differs", "emergency-rewritten")
+                .hasSize(46);
     }
 
     private static ReviewVerdict review(ObjectNode resource) {
