@@ -16,6 +16,12 @@ import org.awaitility.core.ThrowingRunnable;
 public final class Eventually {
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
+    static {
+        // A worker thread of a service that a test has just stopped can throw after its Vert.x instance has closed. By
+        // default, Awaitility would fail whichever wait is in progress in this JVM.
+        Awaitility.doNotCatchUncaughtExceptionsByDefault();
+    }
+
     private Eventually() {}
 
     /** Waits until the assertions pass. */
