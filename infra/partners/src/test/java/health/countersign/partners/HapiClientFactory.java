@@ -3,6 +3,7 @@ package health.countersign.partners;
 import ca.uhn.fhir.context.FhirContext;
 import ca.uhn.fhir.rest.client.api.IGenericClient;
 import ca.uhn.fhir.rest.client.interceptor.BearerTokenAuthInterceptor;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.hl7.fhir.r4.model.Bundle;
@@ -12,6 +13,12 @@ import org.hl7.fhir.r4.model.Resource;
 /** Creates HAPI FHIR clients in the way that the HAPI FHIR manual describes. */
 final class HapiClientFactory {
     private static final FhirContext R4 = FhirContext.forR4();
+
+    static {
+        // HAPI's default of 10 seconds is too short for a write that waits for its commit on a busy machine.
+        R4.getRestfulClientFactory()
+                .setSocketTimeout((int) Duration.ofMinutes(5).toMillis());
+    }
 
     private HapiClientFactory() {}
 
