@@ -21,9 +21,11 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.client.HttpRequest;
 import io.vertx.ext.web.client.HttpResponse;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -123,16 +125,29 @@ class EmergencyAccessIT extends MemberApiTestBase {
                 .put("name", JsonArray.of(JsonObject.of("family", "Okafor", "given", JsonArray.of("Ines"))));
         String hidden = openWithoutClinic(person);
         JsonObject query = JsonObject.of("patient", person, "reason", "fall");
-        until(() -> post(CLINIC, "/v1/patient-queries", query).bodyAsString().contains(hidden));
+        awaitQueryResult(query, hidden);
 
         JsonObject exclusion = new JsonObject(Buffer.buffer(
                 RestrictionFixtures.exclusion("active", CLINIC).body().array()));
-        commit(PARTY, hidden, exclusion.put("patient", reference("Patient/" + person.getString("id"))));
+        committed(
+                "hospital-b",
+                commit(PARTY, hidden, exclusion.put("patient", reference("Patient/" + person.getString("id")))));
 
         assertThat(expect(403, requestAccess(clinician("dr-excluded"), hidden, "fall"))
                         .bodyAsString())
                 .contains("sharing-restricted");
-        until(() -> post(CLINIC, "/v1/patient-queries", query).bodyAsString().contains("no-match"));
+        awaitQueryResult(query, "no-match");
+    }
+
+    /** Repeats a patient query slowly, because faster polling would exhaust the rate limit for such queries. */
+    private static void awaitQueryResult(JsonObject query, String expected) {
+        Awaitility.await()
+                .pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofSeconds(10))
+                .atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(
+                                post(CLINIC, "/v1/patient-queries", query).bodyAsString())
+                        .contains(expected));
     }
 
     @Test

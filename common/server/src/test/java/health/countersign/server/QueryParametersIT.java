@@ -44,7 +44,10 @@ class QueryParametersIT extends MemberApiTestBase {
         List<String> disagreements = new ArrayList<>();
 
         for (Map.Entry<String, List<JsonObject>> query : contract.queries().entrySet()) {
-            String path = query.getKey().replace("{card}", card).replace("{change}", change);
+            String path = query.getKey()
+                    .replace("{card}", card)
+                    .replace("{change}", change)
+                    .replace("{number}", "1");
             for (JsonObject parameter : query.getValue()) {
                 String name = parameter.getString("name");
                 // Try only valid values for "zone", because the schema cannot tell valid time zones from invalid ones.

@@ -61,6 +61,8 @@ class RestrictedTokensIT extends MemberApiTestBase {
         JsonObject inBundle = json("{resource: ?, request: {method: 'PUT', url: ?}}", outdated, url);
         JsonArray test = JsonArray.of(json("{op: 'test', path: '/valueString', value: 'guess'}"));
         String condition = "/fhir/Observation?identifier=" + OTHER;
+        // A token that may search Patients can use the route for reports, but does not find a change to an Observation.
+        int hidden = scopes.endsWith("Patient.rs") ? 404 : 403;
 
         HttpResponse<Buffer> unchanged = expect(200, send(token, HttpMethod.PUT, "/fhir/" + url, outdated));
 
@@ -72,7 +74,7 @@ class RestrictedTokensIT extends MemberApiTestBase {
                         expect(403, send(token, HttpMethod.POST, condition, outdated)),
                         expect(403, send(token, HttpMethod.PUT, condition, outdated)),
                         expect(403, send(token, HttpMethod.PATCH, "/fhir/" + url, test)),
-                        expect(403, get(token, "/v1/proposals/" + otherChange, "TREAT")),
+                        expect(hidden, get(token, "/v1/proposals/" + otherChange, "TREAT")),
                         expect(200, get(token, "/fhir/_async/" + otherChange, "TREAT"))))
                 .allSatisfy(response -> assertThat(response.bodyAsString()).doesNotContain(SECRET));
     }
