@@ -105,7 +105,7 @@ gateway:
   tokens: {}
   # Gateway settings, in the format of the gateway's settings file: service, mllp, feeds, x12, delivery, journal.keep.
   settings: {}
-  # NetworkPolicy peers. 'senders' may connect to the MLLP ports, and outbound feeds may connect to 'receivers'.
+  # NetworkPolicy peers. 'senders' may connect to the MLLP ports, and the gateway may connect to 'receivers'.
   senders: []
   receivers: []
   volume: {size: 10Gi}

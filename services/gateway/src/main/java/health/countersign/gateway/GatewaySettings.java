@@ -1,6 +1,7 @@
 package health.countersign.gateway;
 
 import health.countersign.domain.OrganizationId;
+import health.countersign.gateway.cda.CdaSettings;
 import health.countersign.gateway.delivery.DeliverySettings;
 import health.countersign.gateway.hl7v2.EndpointSettings;
 import health.countersign.gateway.hl7v2.feed.FeedSettings;
@@ -37,6 +38,7 @@ public record GatewaySettings(
         JournalSettings journal,
         DeliverySettings delivery,
         X12Settings x12,
+        CdaSettings cda,
         Map<String, EndpointSettings> mllp,
         Map<String, FeedSettings> feeds)
         implements ProgramSettings {

@@ -1,10 +1,13 @@
 package health.countersign.gateway;
 
+import health.countersign.gateway.cda.CdaDocumentHandler;
+import health.countersign.gateway.cda.DocumentsApi;
 import health.countersign.gateway.delivery.DeliveryScheduler;
 import health.countersign.gateway.delivery.MemberServiceConnection;
 import health.countersign.gateway.delivery.MessageFormatHandler;
 import health.countersign.gateway.delivery.MessageReadAuditor;
 import health.countersign.gateway.delivery.MessageReceiver;
+import health.countersign.gateway.hl7v2.ApplicationAcknowledger;
 import health.countersign.gateway.hl7v2.Hl7MessageHandler;
 import health.countersign.gateway.hl7v2.MllpServer;
 import health.countersign.gateway.hl7v2.feed.MllpSender;
@@ -37,7 +40,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Starts and connects the gateway's parts: the journal that stores messages, the HL7 v2 and X12 formats, message
+ * Starts and connects the gateway's parts: the journal that stores messages, the HL7 v2, X12 and CDA formats, message
  * delivery and the HTTP API.
  */
 public final class GatewayVerticle extends VerticleBase {
@@ -103,6 +106,7 @@ public final class GatewayVerticle extends VerticleBase {
                 new MessageReadAuditor(service, receiver, settings.auth().privacy());
         new MessagesApi(settings.organization(), journal, receiver, service, auditor).mount(router);
         formats.add(new X12ClaimHandler(settings.x12(), service));
+        startDocumentIntake(formats, receiver, router);
         Future<?> listening =
                 Future.join(startEndpoints(formats, receiver), startFeeds(formats, journal, service, receiver));
         scheduler.start();
@@ -112,6 +116,17 @@ public final class GatewayVerticle extends VerticleBase {
                 .compose(watching -> serve(router))
                 .compose(serving ->
                         new GatewayAddressFile(settings.journal().directory()).write(vertx, settings.http(), port()));
+    }
+
+    /** An MLLP endpoint or a feed with the name of the CDA format keeps that name, because its messages carry it. */
+    private void startDocumentIntake(List<MessageFormatHandler> formats, MessageReceiver receiver, Router router) {
+        String name = CdaDocumentHandler.NAME;
+        if (settings.mllp().containsKey(name) || settings.feeds().containsKey(name)) {
+            LOG.atWarn().log("CDA documents are not accepted, because an MLLP endpoint or a feed is named 'cda'");
+        } else {
+            formats.add(new CdaDocumentHandler(vertx, settings.cda(), settings.organization()));
+        }
+        new DocumentsApi(settings.organization(), receiver).mount(router);
     }
 
     private Future<Void> startClaimIntake(
@@ -131,6 +146,11 @@ public final class GatewayVerticle extends VerticleBase {
             Hl7MessageHandler format =
                     new Hl7MessageHandler(vertx, name, endpoint, settings.organization(), platform.clock());
             formats.add(format);
+            endpoint.applicationAcks().ifPresent(address -> {
+                MllpSender acks = new MllpSender(vertx, ApplicationAcknowledger.format(name), address);
+                formats.add(acks);
+                stopActions.push(acks::close);
+            });
             MllpServer mllp = new MllpServer(vertx, endpoint, format, receiver);
             endpoints.add(mllp.start().andThen(listening -> {
                 if (listening.succeeded()) {
@@ -157,7 +177,7 @@ public final class GatewayVerticle extends VerticleBase {
                 receiver);
         List<Future<?>> feeds = new ArrayList<>();
         settings.feeds().forEach((name, feedSettings) -> {
-            MllpSender mllpSender = new MllpSender(vertx, name, feedSettings);
+            MllpSender mllpSender = new MllpSender(vertx, name, feedSettings.address());
             formats.add(mllpSender);
             OutboundFeed feed = new OutboundFeed(feedContext, feedSettings, mllpSender);
             platform.health().addInformational("feed-" + name, feed::available);

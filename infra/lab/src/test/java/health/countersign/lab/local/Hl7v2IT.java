@@ -91,6 +91,29 @@ class Hl7v2IT {
     }
 
     @Test
+    void whatASenderTakesBackIsRetractedAtAnotherHospital() throws Exception {
+        String visit = "PV1|1|I" + "|".repeat(17) + "V19";
+        send("T1", "ADT^A01", "19", visit, "AL1|1|DA|PEN", "DG1|1||I21.9^^I10|||W");
+        send("T2", "ORU^R01", "19", ORDER, "OBX|1|NM|K||7.9||||||P");
+        send("T3", "ADT^A08", "19", visit, "AL1|1|EA|LTX", "DG1|1||K21.9^^I10|||F");
+        send("T4", "ORU^R01", "19", ORDER + "|".repeat(18) + "X");
+
+        eventually(() -> {
+            assertThat(resources("19", "Observation"))
+                    .extracting(result -> result.path("status").asText())
+                    .containsExactly("cancelled");
+            assertThat(resources("19", "AllergyIntolerance"))
+                    .extracting(allergy ->
+                            allergy.at("/clinicalStatus/coding/0/code").asText())
+                    .containsExactlyInAnyOrder("inactive", "active");
+            assertThat(resources("19", "Condition"))
+                    .extracting(condition ->
+                            condition.at("/verificationStatus/coding/0/code").asText())
+                    .containsExactlyInAnyOrder("entered-in-error", "confirmed");
+        });
+    }
+
+    @Test
     void aCorrectedResultIsOneEntryAtAnotherHospitalAndReachesItsWard() throws Exception {
         send("R1", "ORU^R01", "1", ORDER, "OBX|1|NM|2823-3^Potassium^LN||6.90|mmol/L|||||F");
         send("R2", "ORU^R01", "1", ORDER, "OBX|1|NM|2823-3^Potassium^LN||4.90|mmol/L|||||C");
@@ -144,10 +167,30 @@ class Hl7v2IT {
 
         eventually(() -> assertThat(resources("3", "Observation")).hasSize(1));
         assertThat(resources("3", "Patient")).hasSize(2);
+        eventually(() -> assertThat(WARD_MESSAGES)
+                .anyMatch(message -> message.matches("(?s).*ADT\\^A40.*PID\\|1\\|\\|3\\^.*MRG\\|4\\^.*")));
 
         send("M3", "ADT^A37", "3", "PID|2||4^^^&2.999.1&ISO^MR");
 
         eventually(() -> assertThat(resources("3", "Observation")).isEmpty());
+    }
+
+    @Test
+    void wardGetsATransferAndACorrectionWithinItsReport() throws Exception {
+        String sodium = "OBX|2|NM|2951-2^Sodium^LN||141|mmol/L|||||F";
+        String order = "OBR|1|P5|F5|24323-8^Panel^LN|||20261222073000" + "|".repeat(18) + "F";
+        send("W1", "ADT^A01", "5", "PV1|1|I|ICU" + "|".repeat(16) + "V5");
+        send("W2", "ADT^A02", "5", "PV1|1|I|WEST" + "|".repeat(16) + "V5");
+        send("W3", "ORU^R01", "5", order, "OBX|1|NM|2823-3^Potassium^LN||7.7|mmol/L|||||F", sodium);
+        send("W4", "ORU^R01", "5", order, "OBX|1|NM|2823-3^Potassium^LN||3.7|mmol/L|||||C", sodium);
+
+        eventually(() -> assertThat(WARD_MESSAGES)
+                .filteredOn(message -> message.contains("PID|1||5^") && !message.contains("ADT^A31"))
+                .satisfiesExactly(
+                        admission -> assertThat(admission).contains("ADT^A01"),
+                        transfer -> assertThat(transfer).contains("ADT^A02", "|WEST|||ICU|"),
+                        report -> assertThat(report).contains("|7.7|", "|141|"),
+                        correction -> assertThat(correction).contains("|3.7|", "|141|")));
     }
 
     private static void send(String control, String type, String patient, String... segments) throws IOException {

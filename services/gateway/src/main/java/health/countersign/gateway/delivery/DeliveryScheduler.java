@@ -1,6 +1,7 @@
 package health.countersign.gateway.delivery;
 
 import health.countersign.domain.Backoff;
+import health.countersign.gateway.journal.DeliveryAttempt;
 import health.countersign.gateway.journal.Journal;
 import health.countersign.gateway.journal.JournalEntry;
 import health.countersign.gateway.journal.JournalException;
@@ -168,18 +169,23 @@ public final class DeliveryScheduler {
                                 ? Future.<Void>succeededFuture()
                                 : attempt(message, content.get())
                                         .transform(tried -> tried.succeeded()
-                                                ? recordAttempt(message, tried.result(), settings.longestPause())
-                                                : handleFailure(message, tried.cause()))))
+                                                ? recordAttempt(
+                                                        message, content.get(), tried.result(), settings.longestPause())
+                                                : handleFailure(message, content.get(), tried.cause()))))
                 .onFailure(failure -> {
                     paused = true;
                     logJournalFailure(failure);
                 });
     }
 
-    private Future<DeliveryResult> attempt(JournalEntry message, Buffer content) {
+    private Optional<MessageFormatHandler> format(JournalEntry message) {
         return formats.stream()
                 .filter(format -> format.name().equals(message.format()))
-                .findFirst()
+                .findFirst();
+    }
+
+    private Future<DeliveryResult> attempt(JournalEntry message, Buffer content) {
+        return format(message)
                 .map(format -> Future.succeededFuture()
                         .compose(begun -> format.deliver(message, content, service.fhir(message))))
                 .orElseGet(() -> Future.succeededFuture(
@@ -187,7 +193,7 @@ public final class DeliveryScheduler {
                                 + message.format() + "' is no longer in the gateway's settings.")));
     }
 
-    private Future<Void> handleFailure(JournalEntry message, Throwable failure) {
+    private Future<Void> handleFailure(JournalEntry message, Buffer content, Throwable failure) {
         if (stopped) {
             return Future.succeededFuture();
         }
@@ -195,6 +201,7 @@ public final class DeliveryScheduler {
             paused = true;
             return recordAttempt(
                     message,
+                    content,
                     DeliveryResult.waiting(failure.getMessage()),
                     min(MAX_OUTAGE_BACKOFF, settings.longestPause()));
         }
@@ -206,11 +213,13 @@ public final class DeliveryScheduler {
                 .log("failed to deliver a message");
         return recordAttempt(
                 message,
+                content,
                 DeliveryResult.refused("The gateway had an internal error while delivering this message: " + failure),
                 Duration.ZERO);
     }
 
-    private Future<Void> recordAttempt(JournalEntry message, DeliveryResult outcome, Duration maxBackoff) {
+    private Future<Void> recordAttempt(
+            JournalEntry message, Buffer content, DeliveryResult outcome, Duration maxBackoff) {
         if (outcome.state() == MessageState.REFUSED) {
             LOG.atWarn()
                     .addKeyValue("message", message.id())
@@ -218,13 +227,11 @@ public final class DeliveryScheduler {
                             + " see GET /v1/messages for the reason");
         }
         Duration backoff = min(Duration.ofSeconds(BACKOFF_SECONDS.delay(message.tries())), maxBackoff);
+        UndeliveredReason reason = new UndeliveredReason(outcome.reason(), outcome.codes());
         return journal.recordAttempt(
                 message,
-                outcome.state(),
-                new UndeliveredReason(outcome.reason(), outcome.codes()),
-                outcome.entries(),
-                backoff,
-                outcome.blocking());
+                new DeliveryAttempt(outcome.state(), reason, outcome.entries(), backoff, outcome.blocking()),
+                format(message).flatMap(format -> format.notice(message, content, outcome.state(), reason)));
     }
 
     private static Duration min(Duration one, Duration other) {

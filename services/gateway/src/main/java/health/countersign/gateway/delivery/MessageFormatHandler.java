@@ -1,11 +1,15 @@
 package health.countersign.gateway.delivery;
 
 import health.countersign.gateway.journal.JournalEntry;
+import health.countersign.gateway.journal.MessageState;
 import health.countersign.gateway.journal.ParsedIncomingMessage;
+import health.countersign.gateway.journal.SenderNotice;
+import health.countersign.gateway.journal.UndeliveredReason;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 
 /** A message format that the gateway accepts: how its messages are parsed, acknowledged and converted to FHIR. */
 public interface MessageFormatHandler {
@@ -15,8 +19,13 @@ public interface MessageFormatHandler {
      */
     String name();
 
-    /** Returns the media type of this format's messages and acknowledgments. */
+    /** Returns the media type of this format's messages. */
     String mediaType();
+
+    /** Returns the media type of this format's acknowledgments. */
+    default String acknowledgmentMediaType() {
+        return mediaType();
+    }
 
     /**
      * Returns the maximum number of messages in this format that are delivered concurrently. The gateway's overall
@@ -68,4 +77,13 @@ public interface MessageFormatHandler {
      *     later. Any other failure marks the message as refused.
      */
     Future<DeliveryResult> deliver(JournalEntry message, Buffer content, FhirServer fhir);
+
+    /**
+     * Returns the notice that tells the sender about a message's new state, if the sender expects one. This method runs
+     * on the event loop and never throws.
+     */
+    default Optional<SenderNotice> notice(
+            JournalEntry message, Buffer content, MessageState state, UndeliveredReason reason) {
+        return Optional.empty();
+    }
 }

@@ -2,7 +2,10 @@ package health.countersign.gateway.delivery;
 
 import health.countersign.gateway.journal.Journal;
 import health.countersign.gateway.journal.JournalEntry;
+import health.countersign.gateway.journal.MessageState;
 import health.countersign.gateway.journal.ParsedIncomingMessage;
+import health.countersign.gateway.journal.SenderNotice;
+import health.countersign.gateway.journal.UndeliveredReason;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -53,6 +56,21 @@ public record MessageReceiver(
 
     /** Erases a message, after any delivery attempt in flight has finished. */
     public Future<Void> erase(JournalEntry message) {
-        return scheduler.exclusively(message.id(), () -> journal.erase(message));
+        return scheduler.exclusively(
+                message.id(),
+                () -> journal.find(message.id())
+                        .compose(current -> discardNotice(current.orElse(message)))
+                        .compose(notice -> journal.erase(message, notice)));
+    }
+
+    /** Returns the notice for a sender that is still waiting for the outcome of a message that is being erased. */
+    private Future<Optional<SenderNotice>> discardNotice(JournalEntry message) {
+        if (message.state() != MessageState.QUEUED && message.state() != MessageState.WAITING) {
+            return Future.succeededFuture(Optional.empty());
+        }
+        return journal.content(message)
+                .map(content -> content.flatMap(bytes -> format(message.format())
+                        .flatMap(format ->
+                                format.notice(message, bytes, MessageState.DISCARDED, UndeliveredReason.NONE))));
     }
 }

@@ -1,5 +1,6 @@
 package health.countersign.gateway.hl7v2;
 
+import health.countersign.gateway.hl7v2.feed.ReceiverAddress;
 import health.countersign.platform.settings.Default;
 import java.net.URI;
 import java.nio.charset.Charset;
@@ -18,10 +19,12 @@ import java.util.Optional;
  *     UTC offset
  * @param charset the character set to assume for a message that declares none in MSH-18 and is not valid UTF-8
  * @param systems maps the name of an assigning authority or local coding system to its FHIR system URI
+ * @param updates the effect of a repeated report, allergy list or diagnosis list on the sender's earlier one
  * @param maxBytes the maximum size of one MLLP frame
  * @param certificate the PEM certificate chain; setting both this and {@code key} enables TLS
  * @param clientCa the PEM certificates of trusted CAs; if set, a sender must present a certificate that one of these
  *     CAs has signed
+ * @param applicationAcks the address at which the sending system receives application acknowledgments
  */
 public record EndpointSettings(
         @Default("127.0.0.1") String host,
@@ -30,15 +33,23 @@ public record EndpointSettings(
         @Default("UTC") String timeZone,
         @Default("windows-1252") String charset,
         Map<String, URI> systems,
+        @Default("replace") Updates updates,
         @Default("10000000") int maxBytes,
         Optional<Path> certificate,
         Optional<Path> key,
-        Optional<Path> clientCa) {
+        Optional<Path> clientCa,
+        Optional<ReceiverAddress> applicationAcks) {
 
     /** The kind of data that an HL7 v2 endpoint accepts: patients and clinical data, or billing charges. */
     public enum Role {
         MEDICAL,
         BILLING
+    }
+
+    /** Whether a sender repeats whole reports and lists, or sends only their new and changed entries. */
+    public enum Updates {
+        REPLACE,
+        ADD
     }
 
     public EndpointSettings {

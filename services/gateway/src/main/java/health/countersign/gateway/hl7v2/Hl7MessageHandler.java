@@ -16,7 +16,9 @@ import health.countersign.gateway.hl7v2.wire.Hl7Error;
 import health.countersign.gateway.hl7v2.wire.Hl7Message;
 import health.countersign.gateway.hl7v2.wire.InvalidMessageException;
 import health.countersign.gateway.journal.JournalEntry;
+import health.countersign.gateway.journal.MessageState;
 import health.countersign.gateway.journal.ParsedIncomingMessage;
+import health.countersign.gateway.journal.SenderNotice;
 import health.countersign.gateway.journal.UndeliveredReason;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -46,6 +48,7 @@ public final class Hl7MessageHandler implements MessageFormatHandler {
     private final Charset charset;
     private final SenderDefaults defaults;
     private final InstantSource clock;
+    private final ApplicationAcknowledger applicationAcks;
 
     /** A parsed HL7 v2 message in the form in which the gateway stores it, together with the ACK for its sender. */
     private record ParsedMessage(ParsedIncomingMessage incoming, Acknowledgment acknowledge) {}
@@ -64,8 +67,10 @@ public final class Hl7MessageHandler implements MessageFormatHandler {
                 ZoneId.of(settings.timeZone()),
                 settings.systems(),
                 organization.value(),
-                settings.role() == EndpointSettings.Role.BILLING);
+                settings.role() == EndpointSettings.Role.BILLING,
+                settings.updates() == EndpointSettings.Updates.REPLACE);
         this.clock = clock;
+        this.applicationAcks = new ApplicationAcknowledger(name, settings, clock);
     }
 
     @Override
@@ -84,7 +89,10 @@ public final class Hl7MessageHandler implements MessageFormatHandler {
         if (batch.messages().size() > MAX_BATCH_SIZE) {
             return new ParseResult(
                     List.of(),
-                    stored -> rejectUnstored(sent, "The batch exceeds the limit of " + MAX_BATCH_SIZE + " messages."));
+                    stored -> rejectUnstored(
+                            sent,
+                            Hl7Error.Code.INTERNAL,
+                            "The batch exceeds the limit of " + MAX_BATCH_SIZE + " messages."));
         }
         List<ParsedMessage> all = batch.messages().stream().map(this::parse).toList();
         return new ParseResult(all.stream().map(ParsedMessage::incoming).toList(), stored -> {
@@ -104,10 +112,22 @@ public final class Hl7MessageHandler implements MessageFormatHandler {
     }
 
     /**
-     * Builds a rejection (an ACK with code AR) for an MLLP frame that the gateway did not store. If the frame holds a
+     * Builds a rejection for an MLLP frame that the gateway did not store. If the frame holds a
      * batch, the ACK refers to the first message.
      */
-    Buffer rejectUnstored(Buffer sent, String reason) {
+    Buffer rejectUnstored(Buffer sent, Hl7Error.Code code, String reason) {
+        return new Acknowledgment(readHeader(sent), Optional.of(new Hl7Error(code, "", reason)), List.of())
+                .bytes(randomControlId(), clock.instant(), 1);
+    }
+
+    @Override
+    public Optional<SenderNotice> notice(
+            JournalEntry message, Buffer content, MessageState state, UndeliveredReason reason) {
+        return applicationAcks.acknowledge(message, readHeader(content), state, reason);
+    }
+
+    /** Parses only the first MSH segment, so the time does not depend on the size of the message. */
+    private Hl7Message readHeader(Buffer sent) {
         Buffer beginning = sent.getBuffer(0, Math.min(sent.length(), 8_192));
         String header = beginning
                 .toString(ISO_8859_1)
@@ -115,9 +135,11 @@ public final class Hl7MessageHandler implements MessageFormatHandler {
                 .filter(line -> line.contains("MSH"))
                 .findFirst()
                 .orElse("");
-        Hl7Error error = new Hl7Error(Hl7Error.Code.INTERNAL, "", reason);
-        return new Acknowledgment(Hl7Message.read(header.getBytes(ISO_8859_1), charset), Optional.of(error), List.of())
-                .bytes(UUID.randomUUID().toString().replace("-", "").substring(0, ID_DIGITS), clock.instant(), 1);
+        return Hl7Message.read(header.getBytes(ISO_8859_1), charset);
+    }
+
+    static String randomControlId() {
+        return UUID.randomUUID().toString().replace("-", "").substring(0, ID_DIGITS);
     }
 
     private ParsedMessage parse(Buffer content) {
@@ -161,7 +183,8 @@ public final class Hl7MessageHandler implements MessageFormatHandler {
                         type.matches("\\w{3}(\\^\\w{3})?") ? type : "",
                         numbers,
                         patients,
-                        ack.error().map(Hl7Error::describe).map(UndeliveredReason::of)),
+                        ack.error().map(Hl7Error::describe).map(UndeliveredReason::of),
+                        ack.warnings().stream().map(Hl7Error::describe).toList()),
                 ack);
     }
 

@@ -1,6 +1,7 @@
 package health.countersign.gateway.hl7v2;
 
 import health.countersign.gateway.delivery.MessageReceiver;
+import health.countersign.gateway.hl7v2.wire.Hl7Error;
 import health.countersign.gateway.hl7v2.wire.MllpFrameDecoder;
 import health.countersign.gateway.hl7v2.wire.MllpFrameDecoder.Frame;
 import io.vertx.core.Future;
@@ -109,6 +110,7 @@ public final class MllpServer {
         if (!frame.whole()) {
             return Future.succeededFuture(format.rejectUnstored(
                     frame.content(),
+                    Hl7Error.Code.INTERNAL,
                     "The message exceeds the limit of " + settings.maxBytes() + " bytes and was not stored."));
         }
         return receiver.accept(format, frame.content()).otherwise(failure -> {
@@ -116,7 +118,10 @@ public final class MllpServer {
                     .addKeyValue("endpoint", format.name())
                     .setCause(failure)
                     .log("failed to store a received HL7 v2 message on disk");
-            return format.rejectUnstored(frame.content(), "The gateway could not store the message. Resend it later.");
+            return format.rejectUnstored(
+                    frame.content(),
+                    Hl7Error.Code.TRANSIENT,
+                    "The gateway could not store the message. Resend it later.");
         });
     }
 

@@ -10,24 +10,29 @@ import health.countersign.gateway.hl7v2.map.ResourceUpdate;
 import health.countersign.gateway.journal.MessageState;
 import io.vertx.core.Future;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Writes a message's data about one patient. It looks up the Patient and the existing resources, and sends the updates.
  */
-record PatientDataWriter(FhirServer fhir, PatientResourceUpdates subject, String organization) {
+public record PatientDataWriter(FhirServer fhir, PatientResourceUpdates subject, String organization) {
     private static final int IDS_PER_SEARCH = 100;
+    private static final String ALLERGY = "AllergyIntolerance";
+    private static final String CONDITION = "Condition";
+    private static final String OBSERVATION = "Observation";
 
     /**
      * Writes an HL7 v2 message's data for one patient. The message is refused if its patient identifier matches a
      * stored Patient who might be a different person. Later messages about that Patient are still delivered.
      */
-    Future<DeliveryResult> run() {
+    public Future<DeliveryResult> run() {
         return find().compose(match -> match.conflict()
                 .map(reason ->
                         Future.succeededFuture(DeliveryResult.refused(reason).nonBlocking()))
@@ -35,7 +40,7 @@ record PatientDataWriter(FhirServer fhir, PatientResourceUpdates subject, String
                         match.patient().map(this::deliverForExistingPatient).orElseGet(this::deliverForNewPatient)));
     }
 
-    Future<PatientMatch> find() {
+    public Future<PatientMatch> find() {
         String identifiers =
                 subject.lookupIdentifiers().stream().map(PatientMatch::token).collect(Collectors.joining(","));
         return fhir.search("Patient", Map.of("identifier", identifiers))
@@ -110,7 +115,10 @@ record PatientDataWriter(FhirServer fhir, PatientResourceUpdates subject, String
         for (ResourceUpdate entry : subject.entries()) {
             if (entry.identifiers().isEmpty()) {
                 wanted.computeIfAbsent(List.of(entry.type(), "_id"), search -> new LinkedHashSet<>())
-                        .addAll(UpdateBundleBuilder.ids(patient, entry));
+                        .addAll(Stream.concat(
+                                        UpdateBundleBuilder.ids(patient, entry).stream(),
+                                        UpdateBundleBuilder.formerIds(patient, entry).stream())
+                                .toList());
             } else if (subject.role() != PatientResourceUpdates.Role.NEEDS) {
                 entry.identifiers()
                         .forEach(identifier -> wanted.computeIfAbsent(
@@ -120,12 +128,57 @@ record PatientDataWriter(FhirServer fhir, PatientResourceUpdates subject, String
                                         .substring(1)));
             }
         }
+        return search(patient, wanted, Set.of(CONDITION))
+                .compose(found -> search(patient, replaceable(patient, found), Set.of(ALLERGY, CONDITION, OBSERVATION))
+                        .map(more ->
+                                Stream.concat(found.stream(), more.stream()).toList()));
+    }
+
+    /** Returns the searches for the entries that the message may retract without mentioning them. */
+    private Map<List<String>, Set<String>> replaceable(String patient, List<ObjectNode> found) {
+        Map<List<String>, Set<String>> wanted = new LinkedHashMap<>();
+        Set<String> replaced = subject.entries().stream()
+                .filter(entry -> entry.extent() != ResourceUpdate.Extent.PART)
+                .map(ResourceUpdate::type)
+                .collect(Collectors.toSet());
+        if (subject.entries().stream().anyMatch(entry -> entry.type().equals(ALLERGY))) {
+            wanted.put(List.of(ALLERGY, "patient"), Set.of(patient));
+        }
+        for (ObjectNode resource : found) {
+            String type = resource.path("resourceType").asText();
+            if (type.equals("Encounter") && replaced.contains(CONDITION)) {
+                wanted.computeIfAbsent(List.of(CONDITION, "encounter"), search -> new LinkedHashSet<>())
+                        .add("Encounter/" + resource.path("id").asText());
+            } else if (type.equals("DiagnosticReport") && replaced.contains(type)) {
+                wanted.computeIfAbsent(List.of(OBSERVATION, "_id"), search -> new LinkedHashSet<>())
+                        .addAll(RetractionPlanner.results(resource).stream()
+                                .filter(path -> path.matches("Observation/[\\w.-]+"))
+                                .map(path -> path.substring(path.indexOf('/') + 1))
+                                .toList());
+            }
+        }
+        return wanted;
+    }
+
+    /**
+     * Searches among the patient's resources.
+     *
+     * @param wanted the values to search for, by resource type and search parameter
+     * @param withAuthors the resource types for which to also return the Provenance of each current version
+     */
+    private Future<List<ObjectNode>> search(
+            String patient, Map<List<String>, Set<String>> wanted, Set<String> withAuthors) {
         List<Future<List<ObjectNode>>> searches = new ArrayList<>();
         wanted.forEach((search, values) -> {
             List<String> all = List.copyOf(values);
             for (int from = 0; from < all.size(); from += IDS_PER_SEARCH) {
                 String chunk = String.join(",", all.subList(from, Math.min(all.size(), from + IDS_PER_SEARCH)));
-                searches.add(fhir.search(search.get(0), Map.of("patient", patient, search.get(1), chunk)));
+                Map<String, String> parameters = new HashMap<>(Map.of("patient", patient));
+                parameters.put(search.get(1), chunk);
+                if (withAuthors.contains(search.get(0))) {
+                    parameters.put("_revinclude", "Provenance:target");
+                }
+                searches.add(fhir.search(search.get(0), parameters));
             }
         });
         return Future.all(searches)
@@ -139,7 +192,7 @@ record PatientDataWriter(FhirServer fhir, PatientResourceUpdates subject, String
      * FHIR batch Bundle instead.
      */
     private Future<DeliveryResult> write(UpdateBundleBuilder builder) {
-        subject.entries().forEach(builder::add);
+        builder.addAll(subject.entries());
         return fhir.write(builder.bundle("transaction"))
                 .compose(outcome -> outcome.codes().contains("transaction-divided")
                         ? fhir.write(builder.bundle("batch"))

@@ -18,7 +18,7 @@ import java.util.Optional;
  *
  * @param conflict the reason why no Patient can be chosen safely; if it is present, an operator must review the message
  */
-record PatientMatch(Optional<ObjectNode> patient, Optional<String> conflict) {
+public record PatientMatch(Optional<ObjectNode> patient, Optional<String> conflict) {
     private static final String PLACEHOLDER = """
             patient-placeholder: The identifier %s is a placeholder and identifies nobody. Resend the message with \
             the patient's own identifier.""";

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 
 /**
  * Applies an HL7 v2 patient merge by linking the two patients' cards. Each Patient resource gets a link to the other,
- * and both updates are sent together.
+ * and both updates are sent together. Also applies a change of the patient identifier, which needs no link.
  */
 record PatientMergeWriter(
         FhirServer fhir, PatientResourceUpdates surviving, PatientResourceUpdates former, String organization) {
@@ -44,6 +44,9 @@ record PatientMergeWriter(
         if (old.isEmpty() || old.map(PatientMergeWriter::id).equals(target.map(PatientMergeWriter::id))) {
             return survivor.run();
         }
+        if (former.role().updatesDemographics()) {
+            return changeIdentifier(target);
+        }
         if (target.isPresent()) {
             return join(target.get(), old.get());
         }
@@ -51,6 +54,15 @@ record PatientMergeWriter(
                 .compose(created -> created.state() != MessageState.DELIVERED
                         ? Future.succeededFuture(created)
                         : created.then(() -> joinWithCreated(survivor, old.get())));
+    }
+
+    /** Gives the Patient with the prior identifier its new identifier (A47), unless another Patient already has it. */
+    private Future<DeliveryResult> changeIdentifier(Optional<ObjectNode> owner) {
+        return owner.isEmpty()
+                ? new PatientDataWriter(fhir, former, organization).run()
+                : Future.succeededFuture(DeliveryResult.refused(
+                        "patient-mismatch: The prior identifier (MRG-1) and the new identifier (PID-3) belong to two"
+                                + " stored patients. If they are the same person, send a merge (A40) instead."));
     }
 
     private Future<DeliveryResult> joinWithCreated(PatientDataWriter survivor, ObjectNode old) {

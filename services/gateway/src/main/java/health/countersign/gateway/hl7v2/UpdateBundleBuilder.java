@@ -6,13 +6,15 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.gateway.delivery.FhirServer;
+import health.countersign.gateway.hl7v2.map.ParentResult;
 import health.countersign.gateway.hl7v2.map.ResourceUpdate;
-import java.time.OffsetDateTime;
+import health.countersign.gateway.hl7v2.map.SenderListing;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 
@@ -20,9 +22,10 @@ import java.util.UUID;
  * Builds the FHIR Bundle that applies one HL7 v2 message to a patient's resources. The id of a new resource is derived
  * from the patient and from identifying fields of the message, so a redelivered message creates no duplicates.
  */
-final class UpdateBundleBuilder {
+public final class UpdateBundleBuilder {
     private static final String TYPE = "resourceType";
     private static final String REFERENCE = "reference";
+    private static final String REPORT = "DiagnosticReport";
     private static final String TIME = "effectiveDateTime";
 
     /**
@@ -42,10 +45,12 @@ final class UpdateBundleBuilder {
 
     private final Set<String> written = new LinkedHashSet<>();
     private final Map<String, ObjectNode> references = new HashMap<>();
+    private final RetractionPlanner retractions;
 
-    UpdateBundleBuilder(String patient, List<ObjectNode> stored) {
+    public UpdateBundleBuilder(String patient, List<ObjectNode> stored) {
         this.patient = patient;
         stored.forEach(resource -> current.put(path(resource), resource));
+        this.retractions = new RetractionPlanner(patient, Map.copyOf(current), current, this::add);
         references.put("@Patient", reference("Patient/" + patient));
     }
 
@@ -81,7 +86,21 @@ final class UpdateBundleBuilder {
                 id(patient, entry.type(), test));
     }
 
-    void add(ObjectNode resource) {
+    /** Returns the ids under which an earlier release might have stored an entry that has a parent result. */
+    static List<String> formerIds(String patient, ResourceUpdate entry) {
+        return entry.parent().stream()
+                .flatMap(parent -> parent.formerKeys().stream())
+                .map(key -> id(patient, entry.type(), key))
+                .toList();
+    }
+
+    /** Adds the updates of a message, and retracts the stored entries that the message replaces. */
+    void addAll(List<ResourceUpdate> entries) {
+        entries.forEach(this::add);
+        retractions.retract();
+    }
+
+    public void add(ObjectNode resource) {
         current.put(path(resource), resource);
         written.add(path(resource));
     }
@@ -91,17 +110,14 @@ final class UpdateBundleBuilder {
      * first.
      */
     void add(ResourceUpdate entry) {
-        List<ObjectNode> matches = current.values().stream()
-                .filter(resource -> !entry.identifiers().isEmpty()
-                        && resource.path(TYPE).asText().equals(entry.type())
-                        && entry.matches(resource))
-                .toList();
+        List<ObjectNode> matches = entry.identifiers().isEmpty()
+                ? List.of()
+                : current.values().stream()
+                        .filter(resource ->
+                                resource.path(TYPE).asText().equals(entry.type()) && entry.matches(resource))
+                        .toList();
         if (entry.isReferenceOnly()) {
-            ObjectNode byIdentifier = FhirServer.JSON
-                    .createObjectNode()
-                    .put("type", entry.type())
-                    .set("identifier", entry.identifiers().get(0));
-            references.put(entry.placeholder(), matches.size() == 1 ? reference(path(matches.get(0))) : byIdentifier);
+            addReference(entry, matches);
             return;
         }
         List<String> ids = matches.isEmpty()
@@ -112,10 +128,30 @@ final class UpdateBundleBuilder {
             ObjectNode before = current.getOrDefault(
                     entry.type() + "/" + id,
                     FhirServer.JSON.createObjectNode().put(TYPE, entry.type()).put("id", id));
-            ObjectNode next = resolveReferences(entry.applyTo(before));
-            if (!isOutdated(entry, next, before)) {
+            ObjectNode next = resolveReferences(entry.applyTo(entry.listing()
+                    .map(listing -> retractions.withAuthor(before, listing))
+                    .orElse(before)));
+            boolean outdated = isOutdated(entry, next, before);
+            if (!outdated) {
                 add(next);
             }
+            if (entry.listing().isPresent()) {
+                retractions.add(
+                        new RetractionPlanner.Item(path(next), entry, resolveReferences(entry.create()), outdated));
+            }
+        }
+    }
+
+    private void addReference(ResourceUpdate entry, List<ObjectNode> matches) {
+        ObjectNode logical = FhirServer.JSON.createObjectNode().put("type", entry.type());
+        if (entry.identifiers().isEmpty()) {
+            String path = entry.type() + "/" + id(patient, entry.type(), entry.key());
+            references.putIfAbsent(
+                    entry.placeholder(),
+                    current.containsKey(path) ? reference(path) : logical.put("display", entry.display()));
+        } else {
+            logical.set("identifier", entry.identifiers().get(0));
+            references.put(entry.placeholder(), matches.size() == 1 ? reference(path(matches.get(0))) : logical);
         }
     }
 
@@ -125,8 +161,11 @@ final class UpdateBundleBuilder {
      */
     private String id(ResourceUpdate entry) {
         List<String> ids = ids(patient, entry);
-        if (ids.size() == 1) {
-            return ids.get(0);
+        Optional<String> former = entry.parent()
+                .filter(parent -> !current.containsKey(entry.type() + "/" + ids.get(0)))
+                .flatMap(parent -> formerId(entry, parent));
+        if (former.isPresent() || ids.size() == 1) {
+            return former.orElse(ids.get(0));
         }
         String timed = entry.type() + "/" + ids.get(1);
         String first = entry.type() + "/" + ids.get(2);
@@ -137,34 +176,62 @@ final class UpdateBundleBuilder {
         ObjectNode earlier = current.get(first);
         boolean otherTime =
                 incoming.has(TIME) && earlier.has(TIME) && !incoming.get(TIME).equals(earlier.get(TIME));
-        boolean corrects = statusRank(incoming) > STATUS_RANKS.get("final")
-                || statusRank(incoming) < 0
-                || statusRank(earlier) < STATUS_RANKS.get("final");
-        return otherTime && (written.contains(first) || !corrects) ? ids.get(1) : ids.get(0);
+        return otherTime && (written.contains(first) || !corrects(entry, incoming, earlier)) ? ids.get(1) : ids.get(0);
     }
 
     /**
-     * Returns whether an update of a lab result is older than the stored version, which means that it arrived out of
-     * order. An update that moves the status backward, such as from final to preliminary, counts as older unless its
-     * {@code issued} time is later than the stored one. An update that keeps the status counts as older if its {@code
-     * issued} time is earlier.
+     * Returns the id under which an earlier release stored the entry. The stored entry must name the same parent
+     * result. If it names none, the message must show that it belongs to this parent.
+     */
+    private Optional<String> formerId(ResourceUpdate entry, ParentResult parent) {
+        Optional<String> adoptable = parent.adoptableKey().map(key -> id(patient, entry.type(), key));
+        Map<String, Optional<String>> parents = new LinkedHashMap<>();
+        for (String id : formerIds(patient, entry)) {
+            String path = entry.type() + "/" + id;
+            if (current.containsKey(path) && !written.contains(path)) {
+                parents.put(id, ParentResult.keyOf(current.get(path)));
+            }
+        }
+        return parents.keySet().stream()
+                .filter(id -> parents.get(id).equals(Optional.of(parent.key())))
+                .findFirst()
+                .or(() -> adoptable.filter(id -> parents.containsKey(id)
+                        && parents.get(id).isEmpty()
+                        && !SenderListing.isListed(current.get(entry.type() + "/" + id))));
+    }
+
+    /**
+     * Returns whether a result replaces a stored result that has another observation time. It does if its status says
+     * so, if the stored result was only announced, or if it concludes a preliminary result of the same specimen.
+     */
+    private boolean corrects(ResourceUpdate entry, ObjectNode incoming, ObjectNode earlier) {
+        if (statusRank(incoming) > STATUS_RANKS.get("final")
+                || incoming.path("status").asText().equals("entered-in-error")
+                || statusRank(earlier) == STATUS_RANKS.get("registered")) {
+            return true;
+        }
+        return statusRank(earlier) < STATUS_RANKS.get("final")
+                && entry.conclusion().stream().anyMatch(report -> {
+                    ObjectNode stored = current.get(REPORT + "/" + id(patient, REPORT, report.reportKey()));
+                    return stored != null && stored.path(TIME).asText().equals(report.observed());
+                });
+    }
+
+    /**
+     * Returns whether an update arrived out of order, so that it must not replace the stored version. An update of a
+     * lab result that moves the status forward, such as from preliminary to final, is always applied. One that moves
+     * the status backward is applied only if its {@code issued} time is later than the stored one.
      */
     private static boolean isOutdated(ResourceUpdate entry, ObjectNode next, ObjectNode before) {
-        if (!Set.of("Observation", "DiagnosticReport").contains(entry.type())
-                || statusRank(next) < 0
-                || !before.has("status")) {
-            return false;
+        if (!Set.of("Observation", REPORT).contains(entry.type())) {
+            return entry.listing()
+                    .filter(listing -> listing.isOlderThan(before))
+                    .isPresent();
         }
-        int order = next.has("issued") && before.has("issued")
-                ? OffsetDateTime.parse(next.get("issued").asText())
-                        .toInstant()
-                        .compareTo(OffsetDateTime.parse(before.get("issued").asText())
-                                .toInstant())
-                : 0;
-        if (statusRank(before) < 0) {
-            return order < 0;
+        if (statusRank(next) < 0 || statusRank(before) < 0 || statusRank(next) == statusRank(before)) {
+            return RetractionPlanner.isOlder(entry, next, before);
         }
-        return statusRank(next) < statusRank(before) ? order <= 0 : statusRank(next) == statusRank(before) && order < 0;
+        return statusRank(next) < statusRank(before) && RetractionPlanner.compareIssued(next, before) <= 0;
     }
 
     private static int statusRank(JsonNode result) {
@@ -190,7 +257,7 @@ final class UpdateBundleBuilder {
      * another writer has changed the resource since then, the server reports a conflict, and the gateway translates the
      * message again.
      */
-    ObjectNode bundle(String type) {
+    public ObjectNode bundle(String type) {
         ObjectNode bundle =
                 FhirServer.JSON.createObjectNode().put(TYPE, "Bundle").put("type", type);
         for (String path : written) {

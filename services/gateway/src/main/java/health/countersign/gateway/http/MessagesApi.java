@@ -31,7 +31,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The gateway's HTTP API for sending, finding, correcting and erasing HL7 v2 and X12 messages. */
+/** The gateway's HTTP API for sending, finding, correcting and erasing HL7 v2, X12 and CDA messages. */
 public record MessagesApi(
         OrganizationId self,
         Journal journal,
@@ -73,7 +73,8 @@ public record MessagesApi(
                                 .toList() + "."));
         Optional<String> sender = Optional.of(BearerAuthHandler.caller(context).subject());
         return receiver.accept(format, Buffer.buffer(JsonBodyParser.bytes(context)), sender)
-                .map(response -> new ApiResponse(200, Map.of("content-type", format.mediaType()), response));
+                .map(response ->
+                        new ApiResponse(200, Map.of("content-type", format.acknowledgmentMediaType()), response));
     }
 
     private Future<ApiResponse> list(RoutingContext context) {

@@ -155,28 +155,30 @@ public final class Journal {
     }
 
     /**
-     * Records the result of a delivery attempt, unless the message has been erased in the meantime.
-     *
-     * @param pause the delay before the next attempt, if the delivery will be retried
-     * @param blocking whether later messages about the same patient continue to wait for this one
+     * Records the result of a delivery attempt and queues the notice for the sender, unless the message has been erased
+     * in the meantime.
      */
-    public Future<Void> recordAttempt(
-            JournalEntry message,
-            MessageState state,
-            UndeliveredReason reason,
-            List<String> entries,
-            Duration pause,
-            boolean blocking) {
+    public Future<Void> recordAttempt(JournalEntry message, DeliveryAttempt attempt, Optional<SenderNotice> notice) {
         return write(() -> {
             messages.find(message.id())
-                    .ifPresent(current -> current.details()
-                            .ifPresent(details -> messages.save(
-                                    current, state, details.withResult(reason, entries), current.tries() + 1, pause)));
-            if (!blocking) {
+                    .ifPresent(current -> current.details().ifPresent(details -> {
+                        messages.save(
+                                current,
+                                attempt.state(),
+                                details.withResult(attempt.reason(), attempt.entries()),
+                                current.tries() + 1,
+                                attempt.pause());
+                        notice.ifPresent(this::queue);
+                    }));
+            if (!attempt.blocking()) {
                 messages.releaseHolds(message);
             }
             return null;
         });
+    }
+
+    private void queue(SenderNotice notice) {
+        messages.store(notice.format(), notice.message(), List.of());
     }
 
     /**
@@ -201,26 +203,32 @@ public final class Journal {
                                         Duration.ZERO)))));
     }
 
-    /** Erases a message immediately. An undelivered message is then never delivered, and no longer blocks others. */
-    public Future<Void> erase(JournalEntry message) {
-        return erase(() -> messages.where("id = ?", message.id())).mapEmpty();
+    /**
+     * Erases a message immediately, and queues the notice for the sender. An undelivered message is then never
+     * delivered, and no longer blocks others.
+     */
+    public Future<Void> erase(JournalEntry message, Optional<SenderNotice> notice) {
+        return erase(() -> messages.where("id = ?", message.id()), notice).mapEmpty();
     }
 
     /** Erases the delivered and rejected messages that are older than the configured retention period. */
     public Future<Void> eraseOld() {
-        return erase(() -> messages.where(
-                        "details IS NOT NULL AND changed <= ? AND +state IN ('delivered', 'rejected') LIMIT ?",
-                        clock.millis() - retention.toMillis(),
-                        ERASE_BATCH_SIZE))
+        return erase(
+                        () -> messages.where(
+                                "details IS NOT NULL AND changed <= ? AND +state IN ('delivered', 'rejected') LIMIT ?",
+                                clock.millis() - retention.toMillis(),
+                                ERASE_BATCH_SIZE),
+                        Optional.empty())
                 .compose(erased -> erased < ERASE_BATCH_SIZE ? Future.succeededFuture() : eraseOld());
     }
 
-    private Future<Integer> erase(Supplier<List<JournalEntry>> selection) {
+    private Future<Integer> erase(Supplier<List<JournalEntry>> selection, Optional<SenderNotice> notice) {
         return run(() -> {
             List<JournalEntry> all = selection.get();
             if (!all.isEmpty()) {
                 file.transaction(() -> {
                     all.forEach(messages::erase);
+                    notice.ifPresent(this::queue);
                     return null;
                 });
                 file.scrub();

@@ -15,15 +15,28 @@ import java.util.Set;
  * @param patients the identifiers of the message's patients, such as {@code system|number}; messages that share a
  *     patient are delivered in order
  * @param rejection the error that the acknowledgment reports to the sender, if any; a rejected message is still stored
+ * @param warnings a description of each part of the message that the gateway does not deliver
  */
 public record ParsedIncomingMessage(
         Buffer content,
         String type,
         List<String> numbers,
         Set<String> patients,
-        Optional<UndeliveredReason> rejection) {
+        Optional<UndeliveredReason> rejection,
+        List<String> warnings) {
     public ParsedIncomingMessage {
         numbers = List.copyOf(numbers);
         patients = Set.copyOf(patients);
+        warnings = List.copyOf(warnings);
+    }
+
+    /** Creates a message without warnings. */
+    public ParsedIncomingMessage(
+            Buffer content,
+            String type,
+            List<String> numbers,
+            Set<String> patients,
+            Optional<UndeliveredReason> rejection) {
+        this(content, type, numbers, patients, rejection, List.of());
     }
 }

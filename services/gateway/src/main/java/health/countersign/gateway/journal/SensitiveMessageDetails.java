@@ -1,5 +1,6 @@
 package health.countersign.gateway.journal;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -17,6 +18,8 @@ import java.util.stream.Stream;
  *     Type/id/_history/change}
  * @param history the last hundred actions that users performed on the message: sending, reading, correcting or
  *     resending it
+ * @param warnings a description of each part of the message that the gateway does not deliver. Messages that were
+ *     stored by release 9781805c lack this field.
  */
 public record SensitiveMessageDetails(
         String type,
@@ -25,7 +28,8 @@ public record SensitiveMessageDetails(
         String reason,
         Set<String> codes,
         List<String> entries,
-        List<Step> history) {
+        List<Step> history,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> warnings) {
     private static final int MAX_STEPS = 100;
     private static final Pattern CODE_IN_REASON = Pattern.compile("([a-z0-9]+(?:-[a-z0-9]+)+):");
 
@@ -34,6 +38,7 @@ public record SensitiveMessageDetails(
         patients = List.copyOf(patients);
         codes = codes == null ? legacyCodes(reason) : Set.copyOf(codes);
         entries = List.copyOf(entries);
+        warnings = warnings == null ? List.of() : List.copyOf(warnings);
         history = List.copyOf(history.subList(Math.max(0, history.size() - MAX_STEPS), history.size()));
     }
 
@@ -66,7 +71,8 @@ public record SensitiveMessageDetails(
                 reason.text(),
                 reason.codes(),
                 List.of(),
-                history);
+                history,
+                incomingMessage.warnings());
     }
 
     /**
@@ -84,7 +90,7 @@ public record SensitiveMessageDetails(
     SensitiveMessageDetails withResult(UndeliveredReason why, List<String> written) {
         List<String> all =
                 Stream.concat(entries.stream(), written.stream()).distinct().toList();
-        return new SensitiveMessageDetails(type, numbers, patients, why.text(), why.codes(), all, history);
+        return new SensitiveMessageDetails(type, numbers, patients, why.text(), why.codes(), all, history, warnings);
     }
 
     SensitiveMessageDetails with(Step step) {
@@ -95,6 +101,7 @@ public record SensitiveMessageDetails(
                 reason,
                 codes,
                 entries,
-                Stream.concat(history.stream(), Stream.of(step)).toList());
+                Stream.concat(history.stream(), Stream.of(step)).toList(),
+                warnings);
     }
 }

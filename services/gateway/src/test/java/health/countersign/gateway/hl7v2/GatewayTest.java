@@ -51,14 +51,14 @@ class GatewayTest {
                 "MSA|AE|.*ERR||PID^1^3|101",
                 message("ADT^A17", "1"),
                 "MSA|AR|.*ERR||MSH^1^9|201",
-                message("VXU^V04", "1").replace("2.5.1", "2.3"),
+                message("BAR^P01", "1").replace("2.5.1", "2.3"),
                 "MSA|AR|.*ERR|MSH^1^9^200&",
                 message("DFT^P03", "1", "FT1|1"),
                 "MSA|AR|.*cannot submit charges",
                 message("ORU^R01", "1", "OBR|1|||P", "OBX|1|ED|P||^application^pdf^Base64^%%%"),
                 "MSA|AE|.*ERR||OBX^1^5|102",
                 message("ORU^R01", "1").replace("2.5.1", "2.5.1|||AL"),
-                "MSA|CE|.*ERR||OBR^1|100",
+                "MSA|CR|.*ERR||OBR^1|100",
                 "GET / HTTP/1.1",
                 "MSA|AE||.*must begin with MSH");
 

@@ -24,11 +24,7 @@ class ReceiverTest {
         GatewayFixture fixture = new GatewayFixture(directory);
         try {
             AtomicReference<String> code = new AtomicReference<>("AR");
-            int port = receiver(fixture.vertx, code);
-            Map<String, Object> ward =
-                    Map.of("host", "127.0.0.1", "port", port, "events", "http://127.0.0.1:" + fixture.service.port);
-            fixture.stop();
-            fixture.start(Map.of("feeds", Map.of("ward", ward)));
+            startFeed(fixture, code);
             String first = message("ADT^A31", "1");
             String second = message("ADT^A31", "2");
 
@@ -43,6 +39,35 @@ class ReceiverTest {
         } finally {
             fixture.vertx.close().await();
         }
+    }
+
+    @Test
+    void permanentlyRejectedMessageDoesNotBlockLaterResultsOfThePatient() throws Exception {
+        GatewayFixture fixture = new GatewayFixture(directory);
+        try {
+            AtomicReference<String> code = new AtomicReference<>("CR");
+            startFeed(fixture, code);
+            String rejected = message("ADT^A31", "1");
+            String result = message("ORU^R01", "1");
+
+            fixture.http("POST", "/v1/messages?format=ward", rejected);
+            fixture.await(rejected, "refused");
+            code.set("AA");
+            fixture.http("POST", "/v1/messages?format=ward", result);
+
+            fixture.await(result, "delivered");
+            assertThat(fixture.report(rejected).path("tries").asInt()).isEqualTo(1);
+        } finally {
+            fixture.vertx.close().await();
+        }
+    }
+
+    private static void startFeed(GatewayFixture fixture, AtomicReference<String> code) {
+        int port = receiver(fixture.vertx, code);
+        Map<String, Object> ward =
+                Map.of("host", "127.0.0.1", "port", port, "events", "http://127.0.0.1:" + fixture.service.port);
+        fixture.stop();
+        fixture.start(Map.of("feeds", Map.of("ward", ward)));
     }
 
     private static int receiver(Vertx vertx, AtomicReference<String> code) {

@@ -15,6 +15,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
@@ -41,6 +42,9 @@ final class StubService {
     final AtomicInteger messageReadStatus = new AtomicInteger(204);
     final List<String> senders = Collections.synchronizedList(new ArrayList<>());
     final int port;
+
+    /** The organization that wrote the current version of a resource, by its path. The default is hospital-a. */
+    final Map<String, String> authors = new ConcurrentHashMap<>();
 
     StubService(Vertx vertx) {
         Router router = HttpServerFactory.router(vertx, Settings.of(HttpSettings.class, Map.of("port", 0)));
@@ -89,15 +93,35 @@ final class StubService {
                 .filter(resource -> context.request().formAttributes().entries().stream()
                         .allMatch(parameter -> Stream.of(parameter.getValue().split(",", -1))
                                 .anyMatch(value -> matches(resource, parameter.getKey(), value))))
+                .flatMap(resource -> context.request().formAttributes().contains("_revinclude")
+                        ? withProvenance(resource)
+                        : Stream.of(resource))
                 .forEach(resource ->
                         bundle.withArrayProperty("entry").addObject().set("resource", resource));
         context.end(bundle.toString());
+    }
+
+    private Stream<ObjectNode> withProvenance(ObjectNode resource) {
+        String id = resource.path("id").asText();
+        ObjectNode version = resource.deepCopy();
+        version.withObjectProperty("meta").put("versionId", id);
+        ObjectNode provenance = FhirServer.JSON
+                .createObjectNode()
+                .put("resourceType", "Provenance")
+                .put("id", id);
+        ObjectNode agent = provenance.putArray("agent").addObject();
+        agent.putObject("type").putArray("coding").addObject().put("code", "author");
+        agent.putObject("who")
+                .putObject("identifier")
+                .put("value", authors.getOrDefault(resource.path("resourceType").asText() + "/" + id, "hospital-a"));
+        return Stream.of(version, provenance);
     }
 
     private static boolean matches(JsonNode resource, String name, String value) {
         return switch (name) {
             case "_id" -> resource.path("id").asText().equals(value);
             case "patient" -> resource.toString().contains("Patient/" + value);
+            case "encounter" -> resource.at("/encounter/reference").asText().equals(value);
             case "identifier" ->
                 Stream.concat(resource.path("identifier").valueStream(), Stream.of(resource.path("masterIdentifier")))
                         .anyMatch(identifier -> List.of(
@@ -124,6 +148,7 @@ final class StubService {
                 .put("resourceType", issues.isEmpty() ? "Bundle" : "OperationOutcome");
         issues.forEach(issue -> response.withArrayProperty("issue").addObject().put("diagnostics", issue));
         for (JsonNode entry : issues.isEmpty() ? entries : List.<JsonNode>of()) {
+            authors.remove(entry.at("/request/url").asText());
             resources.put(entry.at("/request/url").asText(), (ObjectNode) entry.get("resource"));
             response.withArrayProperty("entry")
                     .addObject()

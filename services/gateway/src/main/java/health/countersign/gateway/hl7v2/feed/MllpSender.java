@@ -10,7 +10,7 @@ import health.countersign.gateway.delivery.ParseResult;
 import health.countersign.gateway.hl7v2.wire.Hl7Error;
 import health.countersign.gateway.hl7v2.wire.Hl7Message;
 import health.countersign.gateway.hl7v2.wire.MllpFrameDecoder;
-import health.countersign.gateway.hl7v2.wire.Segment;
+import health.countersign.gateway.hl7v2.wire.Value;
 import health.countersign.gateway.journal.JournalEntry;
 import health.countersign.gateway.journal.ParsedIncomingMessage;
 import health.countersign.gateway.journal.UndeliveredReason;
@@ -37,15 +37,15 @@ public final class MllpSender implements MessageFormatHandler {
     private static final int MAX_ACK_LENGTH = 100_000;
 
     private final String name;
-    private final FeedSettings settings;
+    private final ReceiverAddress address;
     private final NetClient client;
 
-    public MllpSender(Vertx vertx, String name, FeedSettings settings) {
+    public MllpSender(Vertx vertx, String name, ReceiverAddress address) {
         this.name = name;
-        this.settings = settings;
+        this.address = address;
         this.client = vertx.createNetClient(new NetClientOptions()
                 .setConnectTimeout(ACK_TIMEOUT_SECONDS * 1_000)
-                .setSsl(settings.tls())
+                .setSsl(address.tls())
                 .setHostnameVerificationAlgorithm("HTTPS"));
     }
 
@@ -82,14 +82,17 @@ public final class MllpSender implements MessageFormatHandler {
     @Override
     public ParseResult read(Buffer sent) {
         Hl7Message message = Hl7Message.read(sent.getBytes(), UTF_8);
-        Set<String> patients = message.first("PID").stream()
-                .flatMap(pid -> pid.values(3).stream())
+        // A merge or an unlink message is about two patients, and keeps its order among the messages of both.
+        List<Value> identifiers = message.segments().stream()
+                .filter(segment -> segment.is("PID") || segment.is("MRG"))
+                .flatMap(segment -> segment.values(segment.is("PID") ? 3 : 1).stream())
+                .toList();
+        Set<String> patients = identifiers.stream()
                 .map(identifier -> name + " " + identifier.part(4).text(2) + "|" + identifier.text(1))
                 .collect(Collectors.toSet());
         List<String> numbers = new ArrayList<>(List.of(message.controlId()));
-        message.first("PID").stream()
-                .flatMap(pid -> pid.values(3).stream())
-                .forEach(identifier -> numbers.add((identifier.part(4).text(3).equals("ISO") ? "urn:oid:" : "")
+        identifiers.forEach(
+                identifier -> numbers.add((identifier.part(4).text(3).equals("ISO") ? "urn:oid:" : "")
                         + identifier.part(4).text(2) + "|" + identifier.text(1)));
         ParsedIncomingMessage incomingMessage = new ParsedIncomingMessage(
                 sent,
@@ -102,7 +105,7 @@ public final class MllpSender implements MessageFormatHandler {
 
     @Override
     public Future<DeliveryResult> deliver(JournalEntry message, Buffer content, FhirServer fhir) {
-        return client.connect(settings.port(), settings.host())
+        return client.connect(address.port(), address.host())
                 .compose(socket ->
                         exchange(socket, content, message.numbers().get(0)).eventually(socket::close))
                 .otherwise(failure -> DeliveryResult.waiting(
@@ -116,22 +119,11 @@ public final class MllpSender implements MessageFormatHandler {
                         .map(frame -> Hl7Message.read(frame.content().getBytes(), ISO_8859_1))
                         .forEach(ack -> ack.first("MSA")
                                 .filter(msa -> msa.text(2).equals(controlId))
-                                .ifPresent(msa -> outcome.tryComplete(outcome(ack, msa)))))
+                                .ifPresent(msa -> outcome.tryComplete(AcknowledgmentReader.result(ack, msa)))))
                 .exceptionHandler(outcome::tryFail)
                 .closeHandler(closed -> outcome.tryFail("the connection was closed"));
         socket.write(MllpFrameDecoder.encode(content)).onFailure(outcome::tryFail);
         return outcome.future().timeout(ACK_TIMEOUT_SECONDS, TimeUnit.SECONDS);
-    }
-
-    private static DeliveryResult outcome(Hl7Message ack, Segment msa) {
-        String description = "The receiving system responded with " + msa.text(1) + ": "
-                + msa.first(3).text() + " "
-                + ack.first("ERR").map(Segment::content).orElse("");
-        return switch (msa.text(1)) {
-            case "AA", "CA" -> DeliveryResult.delivered(List.of());
-            case "AE", "CE" -> DeliveryResult.refused(description.strip());
-            default -> DeliveryResult.waiting(description.strip());
-        };
     }
 
     public Future<Void> close() {

@@ -41,7 +41,7 @@ public final class OutboundFeed {
     private final FeedContext context;
     private final MllpSender mllpSender;
     private final CommitEventReader eventReader;
-    private final OutboundMessageBuilder messages;
+    private final FeedSettings settings;
     private final String cursorKey;
     private int tries;
     private boolean failing;
@@ -71,7 +71,7 @@ public final class OutboundFeed {
                 settings.events(),
                 new OutboundTokenProvider(context.vertx(), tokens, context.self(), context.clock(), "cards:read"),
                 context.self());
-        this.messages = new OutboundMessageBuilder(context.service().fhir(), settings);
+        this.settings = settings;
         this.cursorKey = "feed " + mllpSender.name();
     }
 
@@ -144,12 +144,14 @@ public final class OutboundFeed {
             return Future.succeededFuture();
         }
         String change = data.path("change").asText();
-        return context.service()
-                .fhir()
+        String author = data.path("author").asText();
+        MemberServiceConnection service = context.service();
+        return service.fhir()
                 .read("Provenance/" + change)
                 .compose(provenance -> provenance.isEmpty()
                         ? handleMissing(change)
-                        : messages.of(provenance.get(), data.path("author").asText())
+                        : new OutboundMessageBuilder(service.fhir(), service::trace, settings, provenance.get(), author)
+                                .build()
                                 .compose(this::store));
     }
 

@@ -1,170 +1,226 @@
 package health.countersign.gateway.hl7v2.feed;
 
+import static health.countersign.gateway.hl7v2.feed.VersionReader.path;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.fhir.identity.PatientIdentityComparator;
 import health.countersign.gateway.delivery.FhirServer;
+import health.countersign.gateway.hl7v2.feed.ReportCollector.Report;
 import health.countersign.gateway.hl7v2.wire.SegmentBuilder;
 import health.countersign.platform.SequentialFutures;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
-import java.util.stream.Collectors;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/**
- * Reads the resource versions that a change created, and builds a message for each one that has an HL7 v2 equivalent.
- */
-record OutboundMessageBuilder(FhirServer fhir, FeedSettings settings) {
-    private static final String TYPE = "resourceType";
-    private static final String REPORT = "DiagnosticReport";
-    private static final List<String> SENT_TYPES =
-            List.of("Patient", "Encounter", REPORT, "Observation", "DocumentReference");
-    private static final Map<String, String> EVENTS = Map.of(
-            "planned",
-            "A04",
-            "arrived",
-            "A01",
-            "in-progress",
-            "A01",
-            "finished",
-            "A03",
-            "cancelled",
-            "A11",
-            "entered-in-error",
-            "A11");
+/** Builds the HL7 v2 messages that describe one committed change to a receiving system. */
+final class OutboundMessageBuilder {
+    private static final String NO_VISIT = new SegmentBuilder("PV1").set(2, "N").toString();
+    private static final Logger LOG = LoggerFactory.getLogger(OutboundMessageBuilder.class);
 
-    /** The attributes of a committed change that are copied into the HL7 v2 messages about it. */
-    private record Change(String id, String author, String time) {}
+    private final FhirServer fhir;
+    private final FeedSettings settings;
+    private final JsonNode provenance;
+    private final String author;
+    private final VersionReader versions;
+    private final List<Buffer> messages = new ArrayList<>();
 
     /**
-     * Builds the HL7 v2 messages for a change: Patients first, then Encounters, then the other resources. An
-     * Observation that belongs to a DiagnosticReport in the same change is sent with that report.
+     * Creates a builder for one change.
+     *
+     * @param trace returns the response of {@code GET /v1/trace} for the id of a change
+     * @param provenance the Provenance resource of the change
      */
-    Future<List<Buffer>> of(JsonNode provenance, String author) {
-        Change change = new Change(
-                provenance.path("id").asText(),
-                author,
-                provenance.path("recorded").asText());
-        List<String> targets = SENT_TYPES.stream()
-                .flatMap(type -> provenance.path("target").findValuesAsText("reference").stream()
-                        .filter(path -> path.startsWith(type + "/")))
-                .toList();
-        return all(targets).compose(versions -> {
-            Set<String> reported = versions.stream()
-                    .flatMap(version -> resultPaths(version).stream())
-                    .collect(Collectors.toSet());
-            List<ObjectNode> standalone = versions.stream()
-                    .filter(version -> !reported.contains(path(version)))
-                    .toList();
-            return SequentialFutures.map(standalone, version -> message(change, version))
-                    .map(OutboundMessageBuilder::present);
+    OutboundMessageBuilder(
+            FhirServer fhir,
+            Function<String, Future<ObjectNode>> trace,
+            FeedSettings settings,
+            JsonNode provenance,
+            String author) {
+        this.fhir = fhir;
+        this.settings = settings;
+        this.provenance = provenance;
+        this.author = author;
+        this.versions = new VersionReader(fhir, trace, provenance.path("id").asText());
+    }
+
+    /** Builds the messages that the receiver accepts: first for Patients, then Encounters, results and documents. */
+    Future<List<Buffer>> build() {
+        return targets("Patient", "ADT")
+                .compose(patients -> SequentialFutures.each(patients, this::addPatient))
+                .compose(added -> targets("Encounter", "ADT"))
+                .compose(encounters -> SequentialFutures.each(encounters, this::addEncounter))
+                .compose(added -> targets("DiagnosticReport", "ORU"))
+                .compose(reports -> targets("Observation", "ORU")
+                        .compose(results -> new ReportCollector(fhir, versions).collect(reports, results)))
+                .compose(reports -> SequentialFutures.each(reports, this::addReport))
+                .compose(added -> targets("DocumentReference", "MDM"))
+                .compose(documents -> SequentialFutures.each(documents, this::addDocument))
+                .map(added -> List.copyOf(messages));
+    }
+
+    /** Reads the change's versions of one resource type, unless the receiver accepts no message with the given code. */
+    private Future<List<ObjectNode>> targets(String resourceType, String messageCode) {
+        boolean wanted = settings.types().stream().anyMatch(type -> type.startsWith(messageCode));
+        return versions.read(provenance.path("target").findValuesAsText("reference").stream()
+                .filter(reference -> wanted && reference.startsWith(resourceType + "/"))
+                .toList());
+    }
+
+    private Future<Void> addPatient(ObjectNode patient) {
+        return versions.previous(patient).compose(previous -> {
+            JsonNode survivor = replacedBy(patient);
+            JsonNode formerSurvivor = replacedBy(previous);
+            if (!isIdentifiable(patient) || isSameReference(survivor, formerSurvivor)) {
+                // An update of a merged Patient is not sent, because a receiver could register the patient again.
+                return Future.succeededFuture();
+            }
+            String pid = SegmentMapper.patient(patient);
+            String label = SegmentMapper.protection(Stream.of(patient));
+            return withPatient(
+                            formerSurvivor,
+                            other -> add(MessageType.A37, patient, pid + label + SegmentMapper.patient(other, 2)))
+                    .compose(unlinked -> findPatient(survivor))
+                    .map(found -> {
+                        if (survivor.isMissingNode()) {
+                            String update = SegmentMapper.withDeletions(pid, SegmentMapper.patient(previous));
+                            add(MessageType.A31, patient, update + label + NO_VISIT);
+                        } else {
+                            addMerge(patient, found);
+                        }
+                        return null;
+                    });
         });
     }
 
-    /**
-     * Builds the HL7 v2 message for one resource. Returns empty if the patient cannot be identified, for example
-     * because the Patient resource contains nothing but links to other Patients.
-     */
-    private Future<Optional<Buffer>> message(Change change, ObjectNode resource) {
-        Future<List<ObjectNode>> patients = resource.path(TYPE).asText().equals("Patient")
-                ? Future.succeededFuture(List.of(resource))
-                : findPatient(resource);
-        return patients.compose(found -> all(resultPaths(resource))
-                .map(results -> found.stream()
-                        .filter(patient -> patient.has("identifier") || patient.has("name"))
-                        .findFirst()
-                        .map(patient ->
-                                Buffer.buffer(render(change, resource, SegmentMapper.patient(patient), results)))));
+    /** Adds an A40. Most receivers cannot undo a merge, so it is sent only if the Patients can be the same person. */
+    private void addMerge(ObjectNode replaced, Optional<ObjectNode> survivor) {
+        survivor.filter(other ->
+                        !PatientIdentityComparator.compare(replaced, other).contradicts())
+                .flatMap(other -> SegmentMapper.merge(other, replaced))
+                .ifPresentOrElse(
+                        segments -> add(MessageType.A40, replaced, segments),
+                        () -> LOG.atWarn()
+                                .addKeyValue("change", provenance.path("id").asText())
+                                .log("the outbound HL7 v2 feed skipped a patient merge; the surviving Patient is"
+                                        + " inaccessible, contradicts the merged Patient,"
+                                        + " or has the same identifiers"));
     }
 
-    private Future<List<ObjectNode>> findPatient(ObjectNode resource) {
-        String subject = resource.at("/subject/reference").asText();
-        if (subject.startsWith("Patient/")) {
-            return all(List.of(subject));
+    private Future<Void> addEncounter(ObjectNode encounter) {
+        return versions.previous(encounter)
+                .compose(previous -> withPatient(encounter.path("subject"), patient -> {
+                    // After a move, the message also discloses the location from the previous version.
+                    Stream<JsonNode> disclosed = TriggerEventSelector.hasMoved(previous, encounter)
+                            ? Stream.of(encounter, previous)
+                            : Stream.of(encounter);
+                    String segments = SegmentMapper.patient(patient)
+                            + SegmentMapper.protection(disclosed)
+                            + SegmentMapper.visit(previous, encounter);
+                    TriggerEventSelector.forEncounter(previous, encounter)
+                            .forEach(type -> add(type, encounter, segments));
+                }));
+    }
+
+    private Future<Void> addReport(Report report) {
+        String label = SegmentMapper.protection(Stream.concat(Stream.of(report.order()), report.results().stream()));
+        return withPatient(
+                report.order().path("subject"),
+                patient -> add(
+                        MessageType.R01,
+                        report.order(),
+                        SegmentMapper.patient(patient)
+                                + label
+                                + SegmentMapper.report(report.order(), report.results())));
+    }
+
+    /** Adds an MDM message. It has no PD1 segment in HL7 v2.5.1, and carries the label in TXA-18. */
+    private Future<Void> addDocument(ObjectNode document) {
+        return versions.previous(document)
+                .compose(previous -> withPatient(document.path("subject"), patient -> {
+                    MessageType type = TriggerEventSelector.forDocument(previous, document);
+                    add(
+                            type,
+                            document,
+                            SegmentMapper.patient(patient) + NO_VISIT + SegmentMapper.document(document, type));
+                }));
+    }
+
+    private Future<Void> withPatient(JsonNode reference, Consumer<ObjectNode> action) {
+        return findPatient(reference).map(patient -> {
+            patient.ifPresent(action);
+            return null;
+        });
+    }
+
+    /** Returns the current version of the referenced Patient, if it is readable and identifiable. */
+    private Future<Optional<ObjectNode>> findPatient(JsonNode reference) {
+        String literal = reference.path("reference").asText();
+        JsonNode identifier = reference.path("identifier");
+        Future<List<ObjectNode>> found = Future.succeededFuture(List.of());
+        if (literal.startsWith("Patient/")) {
+            found = versions.read(List.of(literal));
+        } else if (identifier.has("system") && identifier.has("value")) {
+            String token = FhirServer.token(
+                    identifier.get("system").asText(), identifier.get("value").asText());
+            found = fhir.search("Patient", Map.of("identifier", token));
         }
-        JsonNode identifier = resource.at("/subject/identifier");
-        return identifier.has("system") && identifier.has("value")
-                ? fhir.search(
-                        "Patient",
-                        Map.of(
-                                "identifier",
-                                FhirServer.token(
-                                        identifier.get("system").asText(),
-                                        identifier.get("value").asText())))
-                : Future.succeededFuture(List.of());
+        return found.map(patients ->
+                patients.stream().filter(OutboundMessageBuilder::isIdentifiable).findFirst());
     }
 
-    private String render(Change change, ObjectNode resource, String pid, List<ObjectNode> results) {
-        String evn = new SegmentBuilder("EVN")
-                .set(2, SegmentMapper.time(change.time()))
-                .toString();
-        String noVisit = new SegmentBuilder("PV1").set(2, "N").toString();
-        // An MDM message has no PD1 segment in HL7 v2.5.1. It carries the label in TXA-18.
-        String patient = pid + SegmentMapper.protection(Stream.concat(Stream.of(resource), results.stream()));
-        return switch (resource.path(TYPE).asText()) {
-            case "Patient" -> header(change, resource, "ADT", "A31", "ADT_A05") + evn + patient + noVisit;
-            case "Encounter" -> {
-                String event = EVENTS.getOrDefault(resource.path("status").asText(), "A08");
-                String structure = Map.of("A03", "ADT_A03", "A11", "ADT_A09").getOrDefault(event, "ADT_A01");
-                yield header(change, resource, "ADT", event, structure) + evn + patient + SegmentMapper.visit(resource);
-            }
-            case REPORT ->
-                header(change, resource, "ORU", "R01", "ORU_R01") + patient + SegmentMapper.report(resource, results);
-            case "Observation" ->
-                header(change, resource, "ORU", "R01", "ORU_R01")
-                        + patient
-                        + SegmentMapper.report(resource, List.of(resource));
-            default ->
-                header(change, resource, "MDM", "T02", "MDM_T02")
-                        + evn
-                        + pid
-                        + noVisit
-                        + SegmentMapper.document(resource);
-        };
+    /** Returns false for a Patient that contains nothing but links to other Patients, for example. */
+    private static boolean isIdentifiable(JsonNode patient) {
+        return patient.has("identifier") || patient.has("name");
     }
 
-    private SegmentBuilder header(Change change, ObjectNode resource, String... type) {
-        String id = UUID.nameUUIDFromBytes((change.id() + path(resource)).getBytes(UTF_8))
-                .toString()
-                .replace("-", "");
-        return new SegmentBuilder("MSH")
+    /** Returns the reference to the Patient into which a Patient was merged, or a missing node. */
+    private static JsonNode replacedBy(JsonNode patient) {
+        return patient.path("link")
+                .valueStream()
+                .filter(link -> link.path("type").asText().equals("replaced-by"))
+                .map(link -> link.path("other"))
+                .findFirst()
+                .orElse(MissingNode.getInstance());
+    }
+
+    private static boolean isSameReference(JsonNode one, JsonNode other) {
+        return Stream.of("reference", "identifier")
+                .anyMatch(element -> one.has(element) && one.get(element).equals(other.get(element)));
+    }
+
+    private void add(MessageType type, JsonNode resource, String segments) {
+        if (!settings.accepts(type)) {
+            return;
+        }
+        String key = provenance.path("id").asText() + path(resource) + type.name();
+        String id = UUID.nameUUIDFromBytes(key.getBytes(UTF_8)).toString().replace("-", "");
+        String time = SegmentMapper.time(provenance.path("recorded").asText());
+        SegmentBuilder header = new SegmentBuilder("MSH")
                 .set(3, "COUNTERSIGN")
-                .set(4, change.author())
+                .set(4, author)
                 .set(5, settings.application().orElse(""))
                 .set(6, settings.facility().orElse(""))
-                .set(7, SegmentMapper.time(change.time()))
-                .set(9, type)
+                .set(7, time)
+                .set(9, type.code(), type.name(), type.structure())
                 .set(10, id.substring(0, 20))
                 .set(11, "P")
                 .set(12, "2.5.1")
                 .set(18, "UNICODE UTF-8");
-    }
-
-    private static List<String> resultPaths(JsonNode resource) {
-        return resource.path("result").findValuesAsText("reference").stream()
-                .filter(path -> path.startsWith("Observation/"))
-                .toList();
-    }
-
-    /** Reads the resources sequentially, omitting those that are not found. */
-    private Future<List<ObjectNode>> all(List<String> paths) {
-        List<String> local = paths.stream()
-                .filter(path -> path.matches("\\w+/[\\w.-]+(/_history/\\w+)?"))
-                .toList();
-        return SequentialFutures.map(local, fhir::read).map(OutboundMessageBuilder::present);
-    }
-
-    private static <T> List<T> present(List<Optional<T>> all) {
-        return all.stream().flatMap(Optional::stream).toList();
-    }
-
-    private static String path(JsonNode resource) {
-        return resource.path(TYPE).asText() + "/" + resource.path("id").asText();
+        String event = type == MessageType.R01
+                ? ""
+                : new SegmentBuilder("EVN").set(2, time).toString();
+        messages.add(Buffer.buffer(header + event + segments));
     }
 }

@@ -12,6 +12,8 @@ import health.countersign.gateway.hl7v2.wire.SegmentBuilder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -26,15 +28,21 @@ final class SegmentMapper {
     private SegmentMapper() {}
 
     static String patient(JsonNode patient) {
+        return patient(patient, 1);
+    }
+
+    /** Returns a PID segment with the given position among the message's PID segments, from 1. */
+    static String patient(JsonNode patient, int position) {
+        return demographics(patient, position)
+                .setRaw(3, String.join("~", identifiers(patient)))
+                .toString();
+    }
+
+    private static SegmentBuilder demographics(JsonNode patient, int position) {
         boolean deceased = patient.has("deceasedDateTime")
                 || patient.path("deceasedBoolean").asBoolean();
         return new SegmentBuilder("PID")
-                .set(1, "1")
-                .setRaw(
-                        3,
-                        patient.has(IDENTIFIER)
-                                ? repetitions(patient.path(IDENTIFIER), SegmentMapper::identifier)
-                                : idAsIdentifier(patient))
+                .set(1, String.valueOf(position))
                 .setRaw(
                         5,
                         repetitions(
@@ -62,8 +70,7 @@ final class SegmentMapper {
                                                 .map(part -> text(address, part))
                                                 .toArray(String[]::new))))
                 .set(29, time(text(patient, "/deceasedDateTime")))
-                .set(30, deceased ? "Y" : "")
-                .toString();
+                .set(30, deceased ? "Y" : "");
     }
 
     /** Returns a PD1 segment with the protection indicator if any of the resources is labeled, or an empty string. */
@@ -74,20 +81,83 @@ final class SegmentMapper {
                 : "";
     }
 
-    static String visit(JsonNode encounter) {
-        String kind = CodeMappingTables.v2("patient-class", text(encounter, "/class/code"));
+    /**
+     * Returns the PID and MRG segments of a merge, or empty if no identifier distinguishes the two Patients. An
+     * identifier that both Patients have is retired only if the replaced Patient has no other.
+     */
+    static Optional<String> merge(JsonNode survivor, JsonNode replaced) {
+        List<String> kept = identifiers(survivor);
+        List<String> former = identifiers(replaced);
+        List<String> retired = kept.containsAll(former) ? former : without(former, kept);
+        List<String> remaining = without(kept, retired);
+        return remaining.isEmpty()
+                ? Optional.empty()
+                : Optional.of(demographics(survivor, 1).setRaw(3, String.join("~", remaining))
+                        + protection(Stream.of(survivor, replaced))
+                        + new SegmentBuilder("MRG").setRaw(1, String.join("~", retired)));
+    }
+
+    private static List<String> without(List<String> identifiers, List<String> excluded) {
+        Set<String> lookup = Set.copyOf(excluded);
+        return identifiers.stream().filter(each -> !lookup.contains(each)).toList();
+    }
+
+    private static List<String> identifiers(JsonNode patient) {
+        return patient.has(IDENTIFIER)
+                ? patient.path(IDENTIFIER)
+                        .valueStream()
+                        .map(SegmentMapper::identifier)
+                        .toList()
+                : List.of(idAsIdentifier(patient));
+    }
+
+    /**
+     * Puts the HL7 null value into each field that had a value only in the previous segment. An empty field would tell
+     * the receiver to keep its stored value.
+     */
+    static String withDeletions(String segment, String previous) {
+        List<String> fields = new ArrayList<>(List.of(segment.replace("\r", "").split("\\|", -1)));
+        String[] before = previous.replace("\r", "").split("\\|", -1);
+        for (int i = 0; i < fields.size(); i++) {
+            if (fields.get(i).isEmpty() && !before[i].isEmpty()) {
+                fields.set(i, "\"\"");
+            }
+        }
+        return String.join("|", fields) + "\r";
+    }
+
+    /** Returns the PV1 segment for a version of an Encounter. After a move, PV1-6 holds the prior location. */
+    static String visit(JsonNode previous, JsonNode encounter) {
+        SegmentBuilder visit = visit(encounter);
+        if (TriggerEventSelector.hasMoved(previous, encounter)) {
+            visit.set(6, text(TriggerEventSelector.location(previous), "/display"));
+        }
+        return withDeletions(visit.toString(), visit(previous).toString());
+    }
+
+    private static SegmentBuilder visit(JsonNode encounter) {
         return new SegmentBuilder("PV1")
                 .set(1, "1")
-                .set(2, kind.isEmpty() ? "U" : kind)
-                .set(3, text(encounter, "/location/0/location/display"))
+                .set(2, patientClass(encounter))
+                .set(3, text(TriggerEventSelector.location(encounter), "/display"))
                 .setRaw(
                         19,
                         encounter.at("/identifier/0").has("value")
                                 ? identifier(encounter.at("/identifier/0"))
                                 : idAsIdentifier(encounter))
                 .set(44, time(text(encounter, "/period/start")))
-                .set(45, time(text(encounter, "/period/end")))
-                .toString();
+                .set(45, time(text(encounter, "/period/end")));
+    }
+
+    private static String patientClass(JsonNode encounter) {
+        String code = CodeMappingTables.v2("patient-class", text(encounter, "/class/code"));
+        if (!code.isEmpty()) {
+            return code;
+        }
+        if (TriggerEventSelector.isInpatient(encounter)) {
+            return "I";
+        }
+        return TriggerEventSelector.isOutpatient(encounter) ? "O" : "U";
     }
 
     /**
@@ -125,7 +195,15 @@ final class SegmentMapper {
             }
             result.path("note").forEach(note -> text.append(note(text(note, "/text"))));
         }
-        return text + attachments(report.path("presentedForm").valueStream().toList(), report.path("code"), number);
+        List<JsonNode> forms = report.path("presentedForm").valueStream().toList();
+        return text + attachments(forms, report.path("code"), number, formStatus(report));
+    }
+
+    /** Returns the result status (OBX-11) of a report's documents, which follows the status of the report. */
+    private static String formStatus(JsonNode report) {
+        String status = text(report, STATUS).replace("partial", "preliminary").replace("appended", "amended");
+        String code = CodeMappingTables.v2("result-status", status);
+        return code.isEmpty() ? "F" : code;
     }
 
     private static SegmentBuilder result(JsonNode result, JsonNode part) {
@@ -192,22 +270,25 @@ final class SegmentMapper {
                 : obx.set(6, text(quantity, "/unit"));
     }
 
-    static String document(JsonNode document) {
-        return new SegmentBuilder("TXA")
-                        .set(1, "1")
-                        .setRaw(2, concept(document.path("type")))
-                        .set(6, time(text(document, "/date")))
-                        .set(12, text(document, "/id"), "COUNTERSIGN")
-                        .set(17, text(document, "/docStatus").equals("preliminary") ? "IP" : "AU")
-                        .set(18, ConfidentialityCodes.ofResource(document).orElse(""))
-                        .set(
-                                19,
-                                Map.of("superseded", "OB", "entered-in-error", "CA")
-                                        .getOrDefault(text(document, STATUS), "AV"))
-                + attachments(document.path("content").findValues("attachment"), document.path("type"), 0);
+    /** Returns the TXA and OBX segments of a document. The cancellation of a document (T11) has no content. */
+    static String document(JsonNode document, MessageType type) {
+        String parent = TriggerEventSelector.replacedDocument(document);
+        SegmentBuilder txa = new SegmentBuilder("TXA")
+                .set(1, "1")
+                .setRaw(2, concept(document.path("type")))
+                .set(6, time(text(document, "/date")))
+                .set(12, text(document, "/id"), "COUNTERSIGN")
+                .set(13, parent, parent.isEmpty() ? "" : "COUNTERSIGN")
+                .set(17, text(document, "/docStatus").equals("preliminary") ? "IP" : "AU")
+                .set(18, ConfidentialityCodes.ofResource(document).orElse(""));
+        if (type == MessageType.T11) {
+            return txa.set(19, "CA").toString();
+        }
+        return txa.set(19, text(document, STATUS).equals("superseded") ? "OB" : "AV")
+                + attachments(document.path("content").findValues("attachment"), document.path("type"), 0, "F");
     }
 
-    private static String attachments(List<JsonNode> attachments, JsonNode code, int before) {
+    private static String attachments(List<JsonNode> attachments, JsonNode code, int before, String status) {
         List<JsonNode> inline = attachments.stream()
                 .filter(attachment -> attachment.has("data"))
                 .toList();
@@ -226,7 +307,7 @@ final class SegmentMapper {
                                     type[1],
                                     "Base64",
                                     text(inline.get(i), "/data").replaceAll("\\s", ""))
-                            .set(11, "F")
+                            .set(11, status)
                             .toString();
                 })
                 .collect(Collectors.joining());

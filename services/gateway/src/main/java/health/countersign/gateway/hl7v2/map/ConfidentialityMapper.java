@@ -14,7 +14,7 @@ import java.util.Set;
  * Translates the confidentiality fields of an HL7 v2 message into security labels. A message can add or raise a label,
  * but never lowers or removes one, because many senders fill these fields with a default value.
  */
-final class ConfidentialityMapper {
+public final class ConfidentialityMapper {
     /** The mapped resource types outside the medical section. Entries of other sections cannot be restricted. */
     private static final Set<String> NON_MEDICAL_TYPES = Set.of("RelatedPerson", "ChargeItem");
 
@@ -22,13 +22,27 @@ final class ConfidentialityMapper {
 
     /** Labels a document according to its confidentiality status (TXA-18, HL7 table 0272). */
     static void labelDocument(MappingContext context, Segment txa, ResourceUpdate document) {
-        switch (code(txa, 18)) {
+        labelByCode(context, txa, 18, document);
+    }
+
+    /** Labels a problem and its observations according to the problem's sensitivity (PRB-25). */
+    static void labelProblem(MappingContext context, Segment prb, List<ResourceUpdate> entries) {
+        entries.forEach(entry -> labelByCode(context, prb, 25, entry));
+    }
+
+    /** Labels the entries of an order according to its confidentiality code (ORC-28, HL7 table 0177). */
+    static void labelOrder(MappingContext context, SegmentGroup order, List<ResourceUpdate> entries) {
+        order.first("ORC").ifPresent(orc -> entries.forEach(entry -> labelByCode(context, orc, 28, entry)));
+    }
+
+    private static void labelByCode(MappingContext context, Segment segment, int field, ResourceUpdate entry) {
+        switch (code(segment, field)) {
             case "", "U", "UC", "N" -> {}
-            case "R", "RE" -> label(document, RESTRICTED);
-            case "V", "VR" -> label(document, VERY_RESTRICTED);
+            case "R", "RE" -> label(entry, RESTRICTED);
+            case "V", "VR" -> label(entry, VERY_RESTRICTED);
             default -> {
-                warnAboutUnknownCode(context, txa, 18);
-                label(document, RESTRICTED);
+                warnAboutUnknownCode(context, segment, field);
+                label(entry, RESTRICTED);
             }
         }
     }
@@ -84,7 +98,8 @@ final class ConfidentialityMapper {
                 .orElse("");
     }
 
-    private static void label(ResourceUpdate entry, String code) {
+    /** Adds the label {@code R} or {@code V} to a resource, unless the resource is already very restricted. */
+    public static void label(ResourceUpdate entry, String code) {
         entry.edit(resource -> {
             if (ConfidentialityCodes.ofResource(resource)
                     .filter(VERY_RESTRICTED::equals)

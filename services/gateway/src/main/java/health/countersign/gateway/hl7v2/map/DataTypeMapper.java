@@ -74,14 +74,12 @@ final class DataTypeMapper {
                     case "address" -> NameAddressTelecomMapper.address(value);
                     case "telecom" -> NameAddressTelecomMapper.telecom(value, argument);
                     case "practitioner" -> practitioner(value);
-                    case "performer" -> FhirJsonBuilder.object("actor", practitioner(value));
-                    case "participant" ->
-                        FhirJsonBuilder.object(
-                                "type",
-                                List.of(FhirJsonBuilder.concept(
-                                        CodeMappingTables.HL7 + "v3-ParticipationType", argument)),
-                                "individual",
-                                practitioner(value));
+                    case "performer" -> performer(value, argument);
+                    case "organization" -> organization(value);
+                    case "place" -> location(value);
+                    case "label" -> FhirJsonBuilder.object("display", label(value));
+                    case "identifier" -> identifiers.fromEi(value, argument);
+                    case "participant" -> participant(value, argument);
                     case "location" -> FhirJsonBuilder.object("location", location(value));
                     default -> throw new IllegalArgumentException("fields.txt contains an unknown type: " + type);
                 });
@@ -98,6 +96,13 @@ final class DataTypeMapper {
         return switch (type) {
             case "telecom" -> item.path("use").asText().equals("work") == argument.equals("work");
             case "participant" -> item.at("/type/0/coding/0/code").asText().equals(argument);
+            case "performer" -> item.at("/function/text").asText().equals(argument);
+            case "organization" -> item.path("type").asText().equals("Organization");
+            case "practitioner" ->
+                argument.isEmpty() || !item.path("type").asText().equals("Organization");
+            case "concept" ->
+                !argument.matches("HL70063|HL70131")
+                        || item.at("/coding/0/system").asText().endsWith("v2-0131") == argument.equals("HL70131");
             default -> true;
         };
     }
@@ -106,7 +111,8 @@ final class DataTypeMapper {
         return Optional.of(value.text(1)).filter(text -> text.matches(pattern));
     }
 
-    private <T> Optional<T> warnIfUnknown(Value value, Optional<T> meaning) {
+    /** Returns the meaning of a value, and adds a warning if the value has none. */
+    <T> Optional<T> warnIfUnknown(Value value, Optional<T> meaning) {
         if (meaning.isEmpty()) {
             warn(Hl7Error.Code.TABLE_VALUE, value.location(), "The value is not recognized and was omitted.");
         }
@@ -177,6 +183,60 @@ final class DataTypeMapper {
         return identifier.isEmpty() && name.isEmpty()
                 ? FhirJsonBuilder.object()
                 : FhirJsonBuilder.object("type", "Practitioner", "identifier", identifier, "display", name);
+    }
+
+    private ObjectNode participant(Value value, String type) {
+        return FhirJsonBuilder.object(
+                "type",
+                List.of(FhirJsonBuilder.concept(CodeMappingTables.HL7 + "v3-ParticipationType", type)),
+                "individual",
+                practitioner(value));
+    }
+
+    private ObjectNode performer(Value value, String function) {
+        ObjectNode actor = practitioner(value);
+        return actor.isEmpty()
+                ? actor
+                : FhirJsonBuilder.object("function", FhirJsonBuilder.object("text", function), "actor", actor);
+    }
+
+    /** Converts an organization's name and id (data type XON) to a reference that does not point to a resource. */
+    private ObjectNode organization(Value value) {
+        String id = value.text(10).isEmpty() ? value.text(3) : value.text(10);
+        ObjectNode identifier = id.isEmpty()
+                ? FhirJsonBuilder.object()
+                : FhirJsonBuilder.object("system", identifiers.system(value.part(6)), "value", id);
+        return id.isEmpty() && value.text(1).isEmpty()
+                ? identifier
+                : FhirJsonBuilder.object("type", "Organization", "identifier", identifier, "display", value.text(1));
+    }
+
+    /** Converts an amount and its coded unit to a Quantity. An invalid amount is omitted with a warning. */
+    ObjectNode quantity(Value amount, Value unit) {
+        Optional<String> system =
+                system(unit.text(3)).filter(known -> !unit.text(1).isEmpty());
+        return Optional.of(amount)
+                .filter(value -> !value.isEmpty())
+                .flatMap(value -> warnIfUnknown(value, number(value.text())))
+                .map(number -> FhirJsonBuilder.object(
+                        "value",
+                        number,
+                        "unit",
+                        label(unit),
+                        "system",
+                        system,
+                        "code",
+                        system.map(known -> token(unit.text(1)))))
+                .orElseGet(FhirJsonBuilder::object);
+    }
+
+    /** Returns the text of a coded value, or its code if it has no text. */
+    static String label(Value value) {
+        return Stream.of(2, 9, 5, 1, 4)
+                .map(value::text)
+                .filter(text -> !text.isEmpty())
+                .findFirst()
+                .orElse("");
     }
 
     static ObjectNode location(Value value) {

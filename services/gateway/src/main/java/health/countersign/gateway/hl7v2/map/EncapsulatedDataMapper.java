@@ -12,15 +12,18 @@ import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HexFormat;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Extracts the documents in OBX segments of type ED. Senders with a size limit split a document across several
- * segments.
+ * Extracts the documents in OBX segments, which normally have the type ED. Senders with a size limit split a document
+ * across several segments.
  */
 final class EncapsulatedDataMapper {
     /**
@@ -42,20 +45,106 @@ final class EncapsulatedDataMapper {
             Map.of("ap", "application", "im", "image", "au", "audio", "tx", "text");
     private static final int SIGNATURE_CHARACTERS = 12;
 
+    /** The start of a PDF file in base64. */
+    private static final String BASE64_PDF = "JVBERi0";
+
+    /** Replaces the data of an undecodable part. It is not base64, so the whole document becomes unreadable. */
+    private static final String UNDECODABLE = "????";
+
     /** The parts of one document that have been collected so far. */
     private record DocumentParts(Segment obx, Value first, StringBuilder data) {}
 
     private EncapsulatedDataMapper() {}
 
+    /** Returns whether an OBX segment holds a document. Some senders declare another type than ED for a PDF file. */
     static boolean isEncapsulated(Segment obx) {
-        return obx.text(2).equalsIgnoreCase("ED");
+        Value value = obx.first(5);
+        return obx.text(2).equalsIgnoreCase("ED")
+                || (value.text(4).equalsIgnoreCase("Base64") && !value.part(5).isEmpty())
+                || value.part(5).raw().startsWith(BASE64_PDF)
+                || value.raw().startsWith(BASE64_PDF);
     }
 
+    /** Returns the OBX segments that hold documents, including lines of bare base64 that continue a PDF file. */
+    static Set<Segment> documentSegments(List<Segment> segments) {
+        Set<Segment> documents = new LinkedHashSet<>();
+        Segment open = null;
+        for (Segment obx : segments) {
+            if (isEncapsulated(obx)) {
+                documents.add(obx);
+                open = obx.first(5).raw().startsWith(BASE64_PDF) ? obx : null;
+            } else if (open != null
+                    && open.text(2).equals(obx.text(2))
+                    && open.text(3).equals(obx.text(3))
+                    && obx.first(5).raw().matches("[A-Za-z0-9+/=]++")) {
+                documents.add(obx);
+            } else {
+                open = null;
+            }
+        }
+        return documents;
+    }
+
+    /**
+     * Returns the documents that the sender does not delete, as attachments.
+     *
+     * @throws InvalidMessageException if a document is unreadable
+     */
     static List<ObjectNode> of(List<Segment> segments) {
+        return current(segments, unreadable -> {
+            throw unreadable;
+        });
+    }
+
+    /** Returns the readable documents that the sender does not delete, and reports each unreadable one. */
+    static List<ObjectNode> current(List<Segment> segments, Consumer<InvalidMessageException> onUnreadable) {
+        List<ObjectNode> attachments = new ArrayList<>();
+        for (DocumentParts document : collect(segments, false)) {
+            try {
+                attachments.add(attachment(document));
+            } catch (InvalidMessageException unreadable) {
+                onUnreadable.accept(unreadable);
+            }
+        }
+        return attachments;
+    }
+
+    /** Returns the documents that the sender deletes (OBX-11 D or W). A deletion does not have to repeat the data. */
+    static List<ObjectNode> deleted(List<Segment> segments) {
+        List<ObjectNode> attachments = new ArrayList<>();
+        for (DocumentParts document : collect(segments, true)) {
+            try {
+                attachments.add(attachment(document));
+            } catch (InvalidMessageException withoutData) {
+                attachments.add(
+                        FhirJsonBuilder.object("title", document.obx().first(3).text(2)));
+            }
+        }
+        return attachments;
+    }
+
+    /**
+     * Removes a deleted document from a list of attachments. Documents are compared by their data, or by their titles
+     * if the data of one is not at hand.
+     */
+    static void remove(ObjectNode resource, String path, ObjectNode deleted) {
+        FhirJsonBuilder.replace(
+                resource,
+                path,
+                stored -> {
+                    String element = stored.has("data") && deleted.has("data") ? "data" : "title";
+                    return !deleted.has(element) || stored.path(element).equals(deleted.get(element));
+                },
+                List.of());
+    }
+
+    private static List<DocumentParts> collect(List<Segment> segments, boolean deleted) {
         List<DocumentParts> documents = new ArrayList<>();
-        for (Segment obx :
-                segments.stream().filter(EncapsulatedDataMapper::isEncapsulated).toList()) {
-            for (Value value : obx.values(5)) {
+        for (Segment obx : documentSegments(segments)) {
+            if (obx.text(11).matches("[DW]") != deleted) {
+                continue;
+            }
+            for (Value value : deleted && obx.values(5).isEmpty() ? obx.all(5) : obx.values(5)) {
                 String data = data(value);
                 DocumentParts last = documents.isEmpty() ? null : documents.get(documents.size() - 1);
                 if (last != null && last.obx().text(3).equals(obx.text(3)) && continues(last, data)) {
@@ -65,7 +154,7 @@ final class EncapsulatedDataMapper {
                 }
             }
         }
-        return documents.stream().map(EncapsulatedDataMapper::attachment).toList();
+        return documents;
     }
 
     /**
@@ -85,7 +174,7 @@ final class EncapsulatedDataMapper {
                 default -> data.replaceAll("\\s", "");
             };
         } catch (IllegalArgumentException noHex) {
-            throw unreadable(value);
+            return UNDECODABLE;
         }
     }
 

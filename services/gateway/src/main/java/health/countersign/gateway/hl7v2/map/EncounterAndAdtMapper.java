@@ -11,14 +11,21 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * Translates the PV1 segment into an Encounter. Also translates an ADT message's relatives, allergies, diagnoses,
- * procedures and observations.
+ * Translates the PV1 segment into an Encounter. Also translates an ADT message's relatives, procedures and
+ * observations.
  */
 final class EncounterAndAdtMapper {
     private static final String TYPE = "Encounter";
     private static final String END = "period.end";
     private static final String STATUS = "status";
-    private static final Set<String> EVENTS_REQUIRING_VISIT = Set.of("A01", "A02", "A03", "A11", "A13");
+    private static final Set<String> EVENTS_REQUIRING_VISIT =
+            Set.of("A01", "A02", "A03", "A05", "A06", "A07", "A11", "A12", "A13");
+
+    /** The events that concern the person and not a visit. Their PV1 segment is only a placeholder. */
+    private static final Set<String> EVENTS_WITHOUT_VISIT = Set.of("A28", "A31", "A60");
+
+    /** The statuses of a visit that has begun, or is about to begin, in the order in which a visit reaches them. */
+    private static final List<String> PROGRESS = List.of("planned", "arrived", "in-progress");
 
     private EncounterAndAdtMapper() {}
 
@@ -45,11 +52,14 @@ final class EncounterAndAdtMapper {
      */
     static Optional<ResourceUpdate> updated(MappingContext context, SegmentGroup group) {
         String event = context.message().event();
+        if (EVENTS_WITHOUT_VISIT.contains(event)) {
+            return Optional.empty();
+        }
         Optional<ResourceUpdate> visit = referenced(context, group)
+                .map(found -> event.matches("A0[67]") ? withPriorNumber(context, group, found) : found)
                 .or(() -> group.value("PV1", 44)
                         .flatMap(context.types()::dateTime)
-                        .map(time -> new ResourceUpdate(TYPE, "admitted " + time)))
-                .filter(found -> !event.equals("A31"));
+                        .map(time -> new ResourceUpdate(TYPE, "admitted " + time)));
         if (visit.isEmpty() && EVENTS_REQUIRING_VISIT.contains(event)) {
             context.types()
                     .warn(
@@ -59,6 +69,7 @@ final class EncounterAndAdtMapper {
         }
         Optional<String> eventTime =
                 group.value("EVN", 6).or(() -> group.value("EVN", 2)).flatMap(context.types()::dateTime);
+        Optional<String> status = visit.flatMap(entry -> status(context, group));
         return visit.map(entry -> context.fill(entry.addIdentifiers(entry.identifiers()), group)
                 .set("subject", ResourceUpdate.patient())
                 .setIfAbsent(
@@ -69,30 +80,68 @@ final class EncounterAndAdtMapper {
                         eventTime.filter(time ->
                                 event.equals("A01") && group.value("PV1", 45).isEmpty()))
                 .setIfAbsent(END, eventTime.filter(time -> event.equals("A03")))
-                .edit(encounter ->
-                        updateStatus(encounter, event, group.text("PV1", 2).equals("P"))));
+                .edit(encounter -> updateStatus(
+                        encounter, event, status, group.text("PV1", 2).equals("P"))));
+    }
+
+    /**
+     * Lets a change of the patient class (A06, A07) also find the visit by its prior visit number (MRG-5) or prior
+     * account number (MRG-3), because some hospitals assign a new number with the change.
+     */
+    private static ResourceUpdate withPriorNumber(MappingContext context, SegmentGroup group, ResourceUpdate visit) {
+        List<ObjectNode> numbers = new ArrayList<>(visit.identifiers());
+        (group.value("PV1", 19).isPresent()
+                        ? group.value("MRG", 5)
+                                .map(prior -> context.identifiers().fromCx(prior, "VN"))
+                        : group.value("MRG", 3)
+                                .map(prior -> context.identifiers().fromCx(prior, "AN")))
+                .ifPresent(numbers::add);
+        return new ResourceUpdate(TYPE, visit.key(), numbers);
+    }
+
+    /**
+     * Returns the status that the event implies. Senders use a registration (A04) both for planned visits and for
+     * arrivals. The patient has arrived if the visit is an emergency or its admission time has passed.
+     */
+    private static Optional<String> status(MappingContext context, SegmentGroup group) {
+        String event = context.message().event();
+        String patientClass = group.text("PV1", 2);
+        boolean arrived = event.equals("A04")
+                && !patientClass.equals("P")
+                && (patientClass.equals("E") || admissionTimeHasPassed(context, group));
+        return arrived ? Optional.of("arrived") : CodeMappingTables.fhir("visit-status", event);
+    }
+
+    private static boolean admissionTimeHasPassed(MappingContext context, SegmentGroup group) {
+        return group.value("PV1", 44)
+                .flatMap(context.types()::dateTime)
+                .flatMap(admitted -> context.types()
+                        .dateTime(context.message().header().first(7))
+                        .map(sent -> !TimestampMapper.isAfter(admitted, sent)))
+                .orElse(false);
     }
 
     /**
      * Sets the Encounter's status from the ADT trigger event. A finished Encounter is reopened only by event A13
      * (cancel discharge). A canceled Encounter stays canceled if the event only updates the visit's details.
      */
-    private static void updateStatus(ObjectNode encounter, String event, boolean planned) {
+    private static void updateStatus(ObjectNode encounter, String event, Optional<String> implied, boolean planned) {
         if (event.equals("A13")) {
             FhirJsonBuilder.set(encounter, END, MissingNode.getInstance());
             FhirJsonBuilder.set(encounter, "hospitalization.dischargeDisposition", MissingNode.getInstance());
+            FhirJsonBuilder.set(encounter, "hospitalization.destination", MissingNode.getInstance());
         }
-        String status = CodeMappingTables.fhir("visit-status", event)
-                .filter(mapped -> !mapped.equals("planned")
-                        || !encounter.path(STATUS).asText().equals("in-progress"))
-                .orElse(encounter.path(STATUS).asText("unknown"));
+        String stored = encounter.path(STATUS).asText("unknown");
+        String status = implied.filter(
+                        next -> !PROGRESS.contains(next) || PROGRESS.indexOf(next) >= PROGRESS.indexOf(stored))
+                .orElse(stored);
         if (!status.equals("cancelled") && !FhirJsonBuilder.get(encounter, END).isMissingNode()) {
             status = "finished";
         }
         encounter.put(STATUS, planned && status.equals("in-progress") ? "planned" : status);
     }
 
-    /** Maps the relatives, allergies, diagnoses, procedures and observations of an ADT message. */
+    /** Maps the relatives, procedures and observations of an ADT message. */
     static List<ResourceUpdate> relatedEntries(
             MappingContext context, SegmentGroup group, Optional<ResourceUpdate> visit) {
         Optional<ObjectNode> encounter = visit.map(ResourceUpdate::reference);
@@ -105,15 +154,6 @@ final class EncounterAndAdtMapper {
                         2,
                         nk1 -> nk1.first(2).text(2) + "|" + nk1.text(3))
                 .forEach(relative -> entries.add(relative.set("patient", ResourceUpdate.patient())));
-        mapSegments(context, group.all("AL1"), "AllergyIntolerance", 3, al1 -> "")
-                .forEach(allergy -> entries.add(allergy.set("patient", ResourceUpdate.patient())
-                        .setIfAbsent(
-                                "clinicalStatus",
-                                FhirJsonBuilder.concept(
-                                        CodeMappingTables.HL7 + "allergyintolerance-clinical", "active"))));
-        mapSegments(context, group.all("DG1"), "Condition", 3, dg1 -> visitKey)
-                .forEach(diagnosis -> entries.add(
-                        diagnosis.set("subject", ResourceUpdate.patient()).set("encounter", encounter)));
         mapSegments(context, group.all("PR1"), "Procedure", 3, pr1 -> visitKey + "|" + pr1.text(5))
                 .forEach(procedure -> entries.add(procedure
                         .set("subject", ResourceUpdate.patient())
@@ -124,8 +164,8 @@ final class EncounterAndAdtMapper {
     }
 
     /**
-     * Maps each segment to a FHIR resource update. A segment without a code is skipped, unless it is a diagnosis (DG1)
-     * or procedure (PR1) that has a description.
+     * Maps each segment to a FHIR resource update. A segment without a code is skipped, unless it is a procedure (PR1)
+     * that has a description.
      *
      * @param field the number of the field that holds the code; the description is in the next field
      */
@@ -138,18 +178,10 @@ final class EncounterAndAdtMapper {
         List<ResourceUpdate> entries = new ArrayList<>();
         for (Segment segment : segments) {
             String code = MappingContext.code(segment.values(field).stream().findFirst());
-            String label = code.isEmpty() && (segment.is("DG1") || segment.is("PR1")) ? segment.text(field + 1) : code;
+            String label = code.isEmpty() && segment.is("PR1") ? segment.text(field + 1) : code;
             if (!label.isEmpty()) {
-                ResourceUpdate entry = context.fill(
-                        new ResourceUpdate(type, label + "|" + keySuffix.apply(segment)), SegmentGroup.of(segment));
-                if (segment.is("DG1") && segment.text(21).equals("D")) {
-                    entry.set(
-                            "verificationStatus",
-                            FhirJsonBuilder.concept(
-                                    CodeMappingTables.HL7 + "condition-ver-status", "entered-in-error"));
-                }
-                ConfidentialityMapper.labelDiagnoses(context, SegmentGroup.of(segment), entry);
-                entries.add(entry);
+                entries.add(context.fill(
+                        new ResourceUpdate(type, label + "|" + keySuffix.apply(segment)), SegmentGroup.of(segment)));
             }
         }
         return entries;

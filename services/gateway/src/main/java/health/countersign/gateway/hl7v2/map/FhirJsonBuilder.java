@@ -13,14 +13,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Builds JSON that follows FHIR's rule that strings, arrays and objects are never empty. */
-final class FhirJsonBuilder {
+public final class FhirJsonBuilder {
     private FhirJsonBuilder() {}
 
     /**
      * Builds an object from alternating names and values. A value is a string, a node, or a list or optional of these.
      * Empty values are omitted.
      */
-    static ObjectNode object(Object... namesAndValues) {
+    public static ObjectNode object(Object... namesAndValues) {
         ObjectNode object = JsonNodeFactory.instance.objectNode();
         for (int i = 0; i + 1 < namesAndValues.length; i += 2) {
             JsonNode value = node(namesAndValues[i + 1]);
@@ -89,8 +89,21 @@ final class FhirJsonBuilder {
         set(parent, path, node(all.stream().distinct().toList()));
     }
 
-    static ObjectNode concept(String system, String code) {
+    public static ObjectNode concept(String system, String code) {
         return object("coding", List.of(object("system", system, "code", code)));
+    }
+
+    /** Returns one Annotation for each text. */
+    static List<ObjectNode> annotations(List<String> texts) {
+        return texts.stream().map(text -> object("text", text)).toList();
+    }
+
+    /** Returns a value for an element of a complex type that FHIR requires, but that the message does not provide. */
+    static ObjectNode unknown() {
+        return object(
+                "extension",
+                List.of(object(
+                        "url", "http://hl7.org/fhir/StructureDefinition/data-absent-reason", "valueCode", "unknown")));
     }
 
     static String joined(String separator, String... texts) {

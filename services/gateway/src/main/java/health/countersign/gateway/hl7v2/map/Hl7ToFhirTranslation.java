@@ -22,14 +22,21 @@ import java.util.TreeSet;
  */
 public record Hl7ToFhirTranslation(
         List<PatientResourceUpdates> subjects, List<Hl7Error> warnings, boolean newRegistration) {
-    private static final Map<String, List<String>> EVENTS = Map.of(
-            "ADT", List.of("A01", "A02", "A03", "A04", "A08", "A11", "A13", "A31", "A37", "A40"),
-            "ORU", List.of("R01"),
-            "ORM", List.of("O01"),
-            "OML", List.of("O21"),
-            "SIU", List.of("S12", "S13", "S14", "S15"),
-            "MDM", List.of("T02"),
-            "DFT", List.of("P03"));
+    private static final Map<String, List<String>> EVENTS = Map.ofEntries(
+            events("ADT", "A01 A02 A03 A04 A05 A06 A07 A08 A11 A12 A13 A28 A31 A34 A37 A40 A47 A60"),
+            events("ORU", "R01 R30"),
+            events("OUL", "R21 R22 R24"),
+            events("ORM", "O01"),
+            events("OML", "O21"),
+            events("RDE", "O11 O01"),
+            events("VXU", "V04"),
+            events("PPR", "PC1 PC2 PC3"),
+            events("SIU", "S12 S13 S14 S15"),
+            events("MDM", "T02 T04 T08 T10 T11"),
+            events("DFT", "P03"));
+
+    /** The messages with several events that may omit the event. They are then read like their first event. */
+    private static final List<String> EVENT_OPTIONAL = List.of("ORU", "RDE", "MDM");
 
     /** The events whose purpose is to change a patient's demographics. */
     private static final List<String> UPDATE_EVENTS = List.of("A08", "A31");
@@ -37,6 +44,10 @@ public record Hl7ToFhirTranslation(
     public Hl7ToFhirTranslation {
         subjects = List.copyOf(subjects);
         warnings = List.copyOf(warnings);
+    }
+
+    private static Map.Entry<String, List<String>> events(String code, String events) {
+        return Map.entry(code, List.of(events.split(" ", -1)));
     }
 
     /**
@@ -53,9 +64,13 @@ public record Hl7ToFhirTranslation(
         all.required("PID");
         List<PatientResourceUpdates> subjects =
                 switch (message.event()) {
-                    case "A40" ->
+                    case "A34", "A40" ->
                         all.split("PID").stream()
                                 .map(group -> PidMapper.merged(context, group))
+                                .toList();
+                    case "A47" ->
+                        all.split("PID").stream()
+                                .map(group -> PidMapper.withChangedIdentifier(context, group))
                                 .toList();
                     case "A37" -> PidMapper.unlinked(context, all);
                     default ->
@@ -64,7 +79,7 @@ public record Hl7ToFhirTranslation(
                                 .toList();
                 };
         ConfidentialityMapper.warnAboutAccessRestrictions(context, all);
-        if (List.of("A37", "A40").contains(message.event())) {
+        if (List.of("A34", "A37", "A40", "A47").contains(message.event())) {
             ConfidentialityMapper.protectPatient(context, all, List.of());
         }
         // Check whether the event reason (EVN-4) is NEWREG, which declares a new patient registration. NEWREG is not a
@@ -72,7 +87,9 @@ public record Hl7ToFhirTranslation(
         boolean newRegistration = message.first("EVN")
                 .filter(event -> event.text(4).equals("NEWREG"))
                 .isPresent();
-        return new Hl7ToFhirTranslation(subjects, context.types().warnings(), newRegistration);
+        List<Hl7Error> warnings = new ArrayList<>(context.types().warnings());
+        warnings.addAll(UnmappedFieldFinder.warnings(message));
+        return new Hl7ToFhirTranslation(subjects, warnings, newRegistration);
     }
 
     /**
@@ -103,12 +120,17 @@ public record Hl7ToFhirTranslation(
         entries.addAll(
                 switch (code) {
                     case "ADT" -> EncounterAndAdtMapper.relatedEntries(context, group, visit);
-                    case "ORU" -> OruMapper.of(context, encounter).reports(group);
+                    case "ORU", "OUL" -> OruMapper.of(context, encounter).reports(group);
                     case "ORM", "OML" -> ServiceRequestMapper.of(context, group, encounter);
+                    case "RDE" -> MedicationRequestMapper.of(context, group, encounter);
+                    case "VXU" -> ImmunizationMapper.of(context, group, encounter);
+                    case "PPR" -> ProblemMapper.of(context, group, encounter);
                     case "SIU" -> List.of(SiuMapper.of(context, group));
-                    case "MDM" -> List.of(MdmMapper.of(context, group, encounter));
+                    case "MDM" -> MdmMapper.of(context, group, encounter);
                     default -> DftMapper.of(context, group, encounter);
                 });
+        entries.addAll(NoteMapper.aboutPatient(context, group));
+        entries.addAll(AllergyAndDiagnosisMapper.of(context, group, visit));
         ConfidentialityMapper.protectPatient(context, group, entries);
         PatientResourceUpdates.Role role =
                 switch (code) {
@@ -119,7 +141,7 @@ public record Hl7ToFhirTranslation(
                     case "DFT" -> PatientResourceUpdates.Role.NEEDS;
                     default -> PatientResourceUpdates.Role.MENTIONS;
                 };
-        return new PatientResourceUpdates(PidMapper.of(context, group.required("PID")), role, entries);
+        return new PatientResourceUpdates(PidMapper.of(context, group), role, entries);
     }
 
     private static void requireHeader(Hl7Message message) {
@@ -153,7 +175,8 @@ public record Hl7ToFhirTranslation(
                     "MSH^1^9",
                     "Unsupported message type. Use one of " + String.join(", ", new TreeSet<>(EVENTS.keySet())) + ".");
         }
-        if (!events.contains(message.event()) && !(message.event().isEmpty() && events.size() == 1)) {
+        boolean mayOmitEvent = events.size() == 1 || EVENT_OPTIONAL.contains(message.code());
+        if (!events.contains(message.event()) && !(message.event().isEmpty() && mayOmitEvent)) {
             throw new InvalidMessageException(
                     Hl7Error.Code.EVENT, "MSH^1^9", "Unsupported event. Use one of " + String.join(", ", events) + ".");
         }

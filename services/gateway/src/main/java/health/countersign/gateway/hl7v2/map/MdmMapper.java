@@ -3,20 +3,92 @@ package health.countersign.gateway.hl7v2.map;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.gateway.hl7v2.wire.Hl7Error;
+import health.countersign.gateway.hl7v2.wire.InvalidMessageException;
 import health.countersign.gateway.hl7v2.wire.Segment;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Translates an HL7 v2 MDM (medical document) message into a DocumentReference. */
+/** Translates an HL7 v2 MDM (medical document) message into DocumentReference resources. */
 final class MdmMapper {
+    private static final String TYPE = "DocumentReference";
+    private static final String STATUS = "status";
+    private static final String CONTENT = "content";
+
+    /** The events that change the status of a document. They do not have to repeat its content. */
+    private static final Set<String> STATUS_EVENTS = Set.of("T04", "T11");
+
+    /** The events that refer to an earlier document by its number (TXA-12). */
+    private static final Set<String> UPDATE_EVENTS = Set.of("T04", "T08", "T11");
+
     private MdmMapper() {}
 
-    static ResourceUpdate of(MappingContext context, SegmentGroup group, Optional<ObjectNode> visit) {
+    /** Returns the update of the document. For a replacement (T10), the update of the replaced document comes first. */
+    static List<ResourceUpdate> of(MappingContext context, SegmentGroup group, Optional<ObjectNode> visit) {
         Segment txa = group.required("TXA");
+        String event = context.message().event();
         ObjectNode identifier = context.identifiers().fromEi(txa.first(12), "");
+        if (identifier.isEmpty() && UPDATE_EVENTS.contains(event)) {
+            throw new InvalidMessageException(
+                    Hl7Error.Code.MISSING, txa.location(12), "The number of the changed document (TXA-12) is missing.");
+        }
+        String key = identifier.isEmpty()
+                ? context.messageScopedKey(group)
+                : identifier.path("value").asText();
+        String availability =
+                Map.of("OB", "superseded", "CA", "entered-in-error").getOrDefault(txa.text(19), "");
+        ResourceUpdate document = context.fill(document(context, txa, key, identifier), group)
+                .set(STATUS, UPDATE_EVENTS.contains(event) ? "" : "current")
+                .set(STATUS, availability)
+                .set(STATUS, event.equals("T11") ? "entered-in-error" : "")
+                .setIfAbsent(STATUS, "current")
+                .set("context.encounter", visit.stream().toList())
+                .set(CONTENT, content(group));
+        if (STATUS_EVENTS.contains(event)) {
+            document.setIfAbsent(CONTENT, unknownContent());
+        }
+        document.require(CONTENT, "OBX^1^5", "The document has no content.");
+        Optional<ResourceUpdate> replaced = event.equals("T10") ? replaced(context, txa, identifier) : Optional.empty();
+        return replaced.map(old -> List.of(
+                        old,
+                        document.set(
+                                "relatesTo",
+                                List.of(FhirJsonBuilder.object("code", "replaces", "target", old.reference())))))
+                .orElse(List.of(document));
+    }
+
+    private static ResourceUpdate document(MappingContext context, Segment txa, String key, ObjectNode identifier) {
+        ResourceUpdate document = new ResourceUpdate(TYPE, key, List.of(identifier));
+        ConfidentialityMapper.labelDocument(context, txa, document);
+        return document.set("masterIdentifier", identifier).set("subject", ResourceUpdate.patient());
+    }
+
+    /** Marks the parent document (TXA-13) as superseded, unless the replacement reuses the parent's number. */
+    private static Optional<ResourceUpdate> replaced(MappingContext context, Segment txa, ObjectNode replacement) {
+        ObjectNode parent = context.identifiers().fromEi(txa.first(13), "");
+        if (parent.isEmpty()) {
+            context.types()
+                    .warn(
+                            Hl7Error.Code.MISSING,
+                            txa.location(13),
+                            "No document was marked as replaced, because the parent document number is missing.");
+        }
+        return Optional.of(parent)
+                .filter(number -> !number.isEmpty() && !number.path("value").equals(replacement.path("value")))
+                .map(number -> document(context, txa, number.path("value").asText(), number)
+                        .edit(old -> {
+                            if (!old.path(STATUS).asText().equals("entered-in-error")) {
+                                old.put(STATUS, "superseded");
+                            }
+                        })
+                        .setIfAbsent(CONTENT, unknownContent()));
+    }
+
+    private static List<ObjectNode> content(SegmentGroup group) {
         String text = group.all("OBX").stream()
                 .filter(obx -> !EncapsulatedDataMapper.isEncapsulated(obx))
                 .map(obx -> obx.lines(5))
@@ -24,26 +96,24 @@ final class MdmMapper {
                 .stripTrailing();
         List<ObjectNode> attachments = new ArrayList<>(EncapsulatedDataMapper.of(group.all("OBX")));
         if (!text.isEmpty()) {
-            String contentType = text.chars().allMatch(c -> c < 128) ? "text/plain" : "text/plain; charset=utf-8";
-            attachments.add(EncapsulatedDataMapper.attachment(contentType, text.getBytes(UTF_8), ""));
+            attachments.add(plainText(text, ""));
         }
-        String key = identifier.isEmpty()
-                ? context.messageScopedKey(group)
-                : identifier.path("value").asText();
-        ResourceUpdate document = new ResourceUpdate("DocumentReference", key, List.of(identifier));
-        ConfidentialityMapper.labelDocument(context, txa, document);
-        return context.fill(document, group)
-                .set("masterIdentifier", identifier)
-                .set(
-                        "status",
-                        Map.of("OB", "superseded", "CA", "entered-in-error").getOrDefault(txa.text(19), "current"))
-                .set("subject", ResourceUpdate.patient())
-                .set("context.encounter", visit.stream().toList())
-                .set(
-                        "content",
-                        attachments.stream()
-                                .map(attachment -> FhirJsonBuilder.object("attachment", attachment))
-                                .toList())
-                .require("content", "OBX^1^5", "The document has no content.");
+        // Notes alone must not replace the stored content of a document.
+        if (!attachments.isEmpty() && !group.notes().isEmpty()) {
+            attachments.add(plainText(group.notes(), "Notes"));
+        }
+        return attachments.stream()
+                .map(attachment -> FhirJsonBuilder.object("attachment", attachment))
+                .toList();
+    }
+
+    private static ObjectNode plainText(String text, String title) {
+        String contentType = text.chars().allMatch(c -> c < 128) ? "text/plain" : "text/plain; charset=utf-8";
+        return EncapsulatedDataMapper.attachment(contentType, text.getBytes(UTF_8), title);
+    }
+
+    /** Returns the content for a document that the gateway has never received. FHIR requires an attachment. */
+    private static List<ObjectNode> unknownContent() {
+        return List.of(FhirJsonBuilder.object("attachment", FhirJsonBuilder.unknown()));
     }
 }

@@ -1,24 +1,45 @@
 package health.countersign.gateway.hl7v2.map;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.gateway.hl7v2.map.ResourceUpdate.Extent;
 import health.countersign.gateway.hl7v2.wire.Hl7Error;
+import health.countersign.gateway.hl7v2.wire.InvalidMessageException;
 import health.countersign.gateway.hl7v2.wire.Segment;
+import health.countersign.gateway.hl7v2.wire.Value;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Translates the orders of an ORU message into reports, and their OBX segments into observations. */
-record OruMapper(MappingContext context, Optional<ObjectNode> visit) {
+/** Translates the orders of an ORU or OUL message into reports, and their OBX segments into observations. */
+final class OruMapper {
     private static final String STATUS = "status";
     private static final String OBX = "OBX";
+    private static final String OBR = "OBR";
+    private static final String SPM = "SPM";
+    private static final String CLINICAL_INFORMATION = "https://countersign.health/clinical-information";
 
-    /**
-     * The result status codes (OBX-11) with which a sender changes only the status of an earlier result. An OBX segment
-     * with one of these codes does not have to repeat the result's value.
-     */
-    private static final Set<String> ONLY_STATUS = Set.of("U", "D", "W");
+    private final MappingContext context;
+    private final Optional<ObjectNode> visit;
+    private final ObservationMapper observations;
+    private final ResultLinker linker;
+    private final SenderListing listing;
+
+    /** The errors for the results and documents that were omitted. */
+    private final List<InvalidMessageException> omissions = new ArrayList<>();
+
+    private boolean hasContent;
+
+    private OruMapper(MappingContext context, Optional<ObjectNode> visit) {
+        this.context = context;
+        this.visit = visit;
+        this.observations = new ObservationMapper(context, visit);
+        this.linker = new ResultLinker(context);
+        this.listing = SenderListing.of(context);
+    }
 
     /**
      * Creates a mapper for one patient in the HL7 v2 message. If the same lab result occurs several times for a
@@ -30,13 +51,45 @@ record OruMapper(MappingContext context, Optional<ObjectNode> visit) {
         return new OruMapper(context, visit);
     }
 
+    /**
+     * Maps the patient's reports. An unreadable result or document is omitted with a warning.
+     *
+     * @throws InvalidMessageException if the patient has no report, or none of the results and documents is readable
+     */
     List<ResourceUpdate> reports(SegmentGroup patient) {
-        List<ResourceUpdate> entries = new ArrayList<>(standaloneObservations(patient.before("ORC", "OBR"), ""));
-        patient.orders().forEach(order -> entries.addAll(report(order)));
+        String event = context.message().code() + "^" + context.message().event();
+        boolean specimenFirst = event.equals("OUL^R22");
+        List<ResourceUpdate> entries =
+                new ArrayList<>(standaloneObservations(patient.before("ORC", OBR, specimenFirst ? SPM : OBR), ""));
+        List<SegmentGroup> orders = specimenFirst
+                ? ordersBySpecimen(patient)
+                : event.equals("OUL^R24") ? patient.split(OBR) : patient.orders();
+        orders.forEach(order -> linker.register(order, key(order)));
+        orders.stream()
+                .sorted(Comparator.comparing(ResultLinker::isChild))
+                .forEachOrdered(order -> entries.addAll(report(order)));
+        if (!hasContent && !omissions.isEmpty()) {
+            throw omissions.get(0);
+        }
         if (entries.isEmpty()) {
-            patient.required("OBR");
+            patient.required(OBR);
         }
         return entries;
+    }
+
+    /** Regroups an OUL R22, in which a specimen precedes its orders, so that each order ends with its specimen. */
+    private static List<SegmentGroup> ordersBySpecimen(SegmentGroup patient) {
+        List<SegmentGroup> orders = new ArrayList<>(patient.before(SPM).split(OBR));
+        for (SegmentGroup specimen : patient.split(SPM)) {
+            specimen.required(OBR);
+            SegmentGroup description = specimen.before(OBR);
+            for (SegmentGroup order : specimen.split(OBR)) {
+                orders.add(order.with(description.segments()));
+                // Observations about the specimen itself are stored once, with its first order.
+                description = description.before(OBX);
+            }
+        }
+        return orders;
     }
 
     /**
@@ -46,60 +99,191 @@ record OruMapper(MappingContext context, Optional<ObjectNode> visit) {
      *     value
      */
     List<ResourceUpdate> standaloneObservations(SegmentGroup group, String owner) {
-        group.all(OBX).stream()
-                .filter(EncapsulatedDataMapper::isEncapsulated)
-                .forEach(obx -> context.types()
-                        .warn(
-                                Hl7Error.Code.SEGMENT,
-                                obx.location(5),
-                                "An embedded document was omitted because it is not part of a report."));
-        return results(group).stream()
+        Set<Segment> documents = EncapsulatedDataMapper.documentSegments(group.all(OBX));
+        documents.forEach(obx -> context.types()
+                .warn(
+                        Hl7Error.Code.SEGMENT,
+                        obx.location(5),
+                        "An embedded document was omitted because it is not part of a report."));
+        return ObservationMapper.split(group, documents).stream()
+                .filter(result -> !documents.contains(result.head()) && isReadable(result, SegmentGroup.of()))
                 .map(result -> {
                     String time = result.head().text(14);
-                    return observation(
+                    return observations.map(
                             result,
                             owner.isEmpty() && time.isEmpty() ? context.messageScopedKey(result) : owner + "|" + time,
-                            List.of());
+                            SegmentGroup.of(),
+                            Optional.empty());
                 })
                 .toList();
     }
 
+    private boolean isReadable(SegmentGroup result, SegmentGroup order) {
+        boolean readable = observations.hasCode(result, order);
+        hasContent |= readable;
+        if (!readable) {
+            omissions.add(new InvalidMessageException(
+                    Hl7Error.Code.MISSING, result.head().location(3), "The result has no code."));
+        }
+        return readable;
+    }
+
     private List<ResourceUpdate> report(SegmentGroup order) {
-        Segment obr = order.required("OBR");
+        Segment obr = order.required(OBR);
         String key = key(order);
-        List<ResourceUpdate> specimens =
-                order.all("SPM").stream().map(spm -> specimen(spm, key)).toList();
-        List<ResourceUpdate> observations = results(order).stream()
-                .map(result -> observation(result, key, List.of(obr)))
-                .toList();
+        int earlierOmissions = omissions.size();
+        Optional<ResultLinker.Parent> parent = linker.parent(obr, key);
+        ResourceUpdate report = identify(order, key, parent);
+        List<ResourceUpdate> specimens = new SpecimenMapper(context).of(order, key);
+        Set<Segment> documents = EncapsulatedDataMapper.documentSegments(order.all(OBX));
+        List<SegmentGroup> parts = ObservationMapper.split(order, documents);
+        List<ResourceUpdate> results = results(
+                order,
+                parts.stream().filter(part -> !documents.contains(part.head())).toList(),
+                report,
+                parent);
         if (specimens.size() == 1) {
-            observations.forEach(
-                    observation -> observation.set("specimen", specimens.get(0).reference()));
+            results.forEach(result -> result.set("specimen", specimens.get(0).reference()));
         }
         Optional<ResourceUpdate> request = ServiceRequestMapper.referenced(context, order);
-        ResourceUpdate report = context.fill(
-                        new ResourceUpdate("DiagnosticReport", key + "|" + MappingContext.code(order.value("OBR", 4))),
-                        order)
-                .require("code", obr.location(4), "The order has no code.")
+        Stream<SegmentGroup> annotated = Stream.concat(
+                Stream.of(order.before(OBX, SPM)), parts.stream().filter(part -> documents.contains(part.head())));
+        describe(report, order)
+                .set("basedOn", references(request.stream().toList()))
+                .set("specimen", references(specimens))
+                .set(
+                        "conclusion",
+                        annotated
+                                .map(SegmentGroup::notes)
+                                .collect(Collectors.joining("\n"))
+                                .strip())
+                .edit(resource -> FhirJsonBuilder.replace(resource, "result", earlier -> false, references(results)));
+        attachDocuments(report, order);
+        report.listedBy(listing, extent(order, omissions.size() == earlierOmissions))
+                .edit(resource -> listing.write(resource, true));
+        List<ResourceUpdate> referenced = Stream.concat(
+                        request.stream(), parent.map(ResultLinker.Parent::result).stream())
+                .toList();
+        return Stream.of(referenced, specimens, results, List.of(report))
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    private static ResourceUpdate identify(SegmentGroup order, String orderKey, Optional<ResultLinker.Parent> parent) {
+        String key = orderKey + "|" + MappingContext.code(order.value(OBR, 4));
+        ResourceUpdate report = new ResourceUpdate(
+                "DiagnosticReport",
+                key + parent.map(ResultLinker.Parent::keySuffix).orElse(""));
+        parent.map(found -> found.ofReport(key))
+                .ifPresent(identity -> report.childOf(identity).edit(identity::write));
+        return report;
+    }
+
+    private List<ResourceUpdate> results(
+            SegmentGroup order, List<SegmentGroup> parts, ResourceUpdate report, Optional<ResultLinker.Parent> parent) {
+        Segment obr = order.required(OBR);
+        String key = key(order);
+        SegmentGroup header =
+                SegmentGroup.of(obr).with(order.first(SPM).stream().toList());
+        Optional<String> concluded = context.types()
+                .dateTime(obr.first(7))
+                .filter(time -> obr.text(25).matches("[FCX]"));
+        List<ObservationMapper.Result> results = new ArrayList<>();
+        for (SegmentGroup part : parts) {
+            if (isReadable(part, header)) {
+                ResourceUpdate update = observations
+                        .map(part, key, header, parent)
+                        .listedBy(listing, startsText(part.head()) && replaces() ? Extent.TEXT : Extent.PART)
+                        .edit(resource -> listing.write(resource, true));
+                concluded.ifPresent(time -> update.concludedBy(new ResourceUpdate.Conclusion(report.key(), time)));
+                results.add(new ObservationMapper.Result(part.head(), update));
+            }
+        }
+        if (parent.isEmpty()) {
+            linker.linkBySubId(obr, key, results);
+        }
+        return results.stream().map(ObservationMapper.Result::update).toList();
+    }
+
+    private ResourceUpdate describe(ResourceUpdate report, SegmentGroup order) {
+        Segment obr = order.required(OBR);
+        context.fill(report, order);
+        if (order.first(OBX).isEmpty()) {
+            report.require("code", obr.location(4), "The order has neither a code nor results.");
+        }
+        List<ObjectNode> information = obr.values(13).stream()
+                .map(Value::text)
+                .filter(text -> !text.isEmpty())
+                .map(text -> FhirJsonBuilder.object("url", CLINICAL_INFORMATION, "valueString", text))
+                .toList();
+        if (!information.isEmpty() || obr.first(13).isNull()) {
+            report.edit(resource -> FhirJsonBuilder.replace(
+                    resource,
+                    "extension",
+                    item -> item.path("url").asText().equals(CLINICAL_INFORMATION),
+                    information));
+        }
+        return report.setIfAbsent("code", FhirJsonBuilder.concept(CodeMappingTables.HL7 + "v3-NullFlavor", "UNK"))
                 .addIdentifiers(ServiceRequestMapper.identifiers(context, order))
                 .set("subject", ResourceUpdate.patient())
                 .set("encounter", visit)
-                .set("basedOn", request.stream().map(ResourceUpdate::reference).toList())
-                .set(
-                        "specimen",
-                        specimens.stream().map(ResourceUpdate::reference).toList())
-                .set("conclusion", order.before(OBX, "SPM").notes())
-                .set("presentedForm", EncapsulatedDataMapper.of(order.all(OBX)))
                 .set(STATUS, obr.text(25).isEmpty() ? status(order) : "")
-                .setIfAbsent(STATUS, "unknown")
-                .edit(resource -> FhirJsonBuilder.replace(
-                        resource,
-                        "result",
-                        earlier -> false,
-                        observations.stream().map(ResourceUpdate::reference).toList()));
-        return Stream.of(request.stream().toList(), specimens, observations, List.of(report))
-                .flatMap(List::stream)
-                .toList();
+                .setIfAbsent(STATUS, "unknown");
+    }
+
+    /** Stores the order's documents in the report, and removes those that the sender deletes (OBX-11 D or W). */
+    private void attachDocuments(ResourceUpdate report, SegmentGroup order) {
+        List<ObjectNode> attachments = EncapsulatedDataMapper.current(order.all(OBX), unreadable -> {
+            omissions.add(unreadable);
+            Hl7Error error = unreadable.error();
+            context.types().warn(error.code(), error.location(), error.text() + " The document was omitted.");
+        });
+        List<ObjectNode> deleted = EncapsulatedDataMapper.deleted(order.all(OBX));
+        hasContent |= !attachments.isEmpty() || !deleted.isEmpty();
+        report.set("presentedForm", attachments);
+        if (attachments.isEmpty() && !deleted.isEmpty()) {
+            report.edit(resource -> {
+                deleted.forEach(document -> EncapsulatedDataMapper.remove(resource, "presentedForm", document));
+                if (!resource.has("presentedForm") && !resource.has("result")) {
+                    resource.put(STATUS, "entered-in-error");
+                }
+            });
+        }
+    }
+
+    /**
+     * Returns how much of the report the order represents. Only a final or corrected report is complete. An order whose
+     * results are all changes is not, because many senders transmit only the results that they correct.
+     */
+    private Extent extent(SegmentGroup order, boolean readable) {
+        String status = order.text(OBR, 25);
+        if (status.equals("X")) {
+            return Extent.CANCELLATION;
+        }
+        if (!replaces() || !readable) {
+            return Extent.PART;
+        }
+        Set<Segment> documents = EncapsulatedDataMapper.documentSegments(order.all(OBX));
+        List<Segment> results =
+                order.all(OBX).stream().filter(obx -> !documents.contains(obx)).toList();
+        if (status.matches("[FC]")
+                && results.stream().anyMatch(obx -> !obx.text(11).matches("[ABCDUWX]"))) {
+            return Extent.WHOLE;
+        }
+        return results.stream().anyMatch(OruMapper::startsText) ? Extent.TEXT : Extent.PART;
+    }
+
+    /** Returns whether an OBX is the first line of a text. Some senders number the lines in the sub-id (OBX-4). */
+    private static boolean startsText(Segment obx) {
+        return ObxValueMapper.isText(obx) && obx.text(4).matches("0*1?");
+    }
+
+    private boolean replaces() {
+        return context.identifiers().defaults().replaces();
+    }
+
+    private static List<ObjectNode> references(List<ResourceUpdate> entries) {
+        return entries.stream().map(ResourceUpdate::reference).toList();
     }
 
     /** Derives a report's status from its results, for messages without OBR-25. */
@@ -119,85 +303,13 @@ record OruMapper(MappingContext context, Optional<ObjectNode> visit) {
      * available of these values: the filler order number, the placer order number, the observation time.
      */
     private String key(SegmentGroup order) {
-        return Stream.of(order.value("OBR", 3), order.value("ORC", 3), order.value("OBR", 2), order.value("ORC", 2))
+        return Stream.of(order.value(OBR, 3), order.value("ORC", 3), order.value(OBR, 2), order.value("ORC", 2))
                 .flatMap(Optional::stream)
                 .filter(number -> !number.text(1).isEmpty())
                 .map(number -> number.text(1))
                 .findFirst()
-                .or(() -> order.value("OBR", 7).map(time -> "at " + time.text(1)))
+                .or(() -> order.value(OBR, 7).map(time -> "at " + time.text(1)))
                 .map(number -> context.sender() + "|" + number)
                 .orElseGet(() -> context.messageScopedKey(order));
-    }
-
-    private ResourceUpdate specimen(Segment spm, String order) {
-        List<ObjectNode> numbers = List.of(
-                context.identifiers().fromEi(spm.first(2).part(1), "PLAC"),
-                context.identifiers().fromEi(spm.first(2).part(2), "FILL"));
-        return context.fill(
-                        new ResourceUpdate("Specimen", order + "|" + spm.text(1) + "|" + spm.text(4)),
-                        SegmentGroup.of(spm))
-                .addIdentifiers(numbers)
-                .set("subject", ResourceUpdate.patient());
-    }
-
-    /**
-     * Returns one segment group per result: an OBX with its notes (NTE). Consecutive OBX segments that hold lines of
-     * the same text form one result. Embedded documents are left out.
-     */
-    private static List<SegmentGroup> results(SegmentGroup order) {
-        List<List<Segment>> results = new ArrayList<>();
-        for (SegmentGroup each : order.split(OBX)) {
-            List<Segment> segments =
-                    each.before("SPM", "ORC", "OBR", "DG1", "PR1", "IN1").segments();
-            if (!results.isEmpty()
-                    && continues(each.head(), results.get(results.size() - 1).get(0))) {
-                results.get(results.size() - 1).addAll(segments);
-            } else {
-                results.add(new ArrayList<>(segments));
-            }
-        }
-        return results.stream()
-                .map(SegmentGroup::new)
-                .filter(result -> !EncapsulatedDataMapper.isEncapsulated(result.head()))
-                .toList();
-    }
-
-    private static boolean continues(Segment next, Segment first) {
-        return ObxValueMapper.isText(first)
-                && ObxValueMapper.isText(next)
-                && next.first(4).text().equals(first.first(4).text())
-                && Stream.of(3, 11, 14)
-                        .allMatch(field -> next.first(field).isEmpty()
-                                || next.first(field)
-                                        .text()
-                                        .equals(first.first(field).text()));
-    }
-
-    /**
-     * Maps one OBX result to an Observation. The Observation is identified by its order, its code and the sub-id
-     * (OBX-4). The new Observation completely replaces any stored version, unless the OBX segment changes only the
-     * status.
-     */
-    private ResourceUpdate observation(SegmentGroup result, String order, List<Segment> obr) {
-        Segment obx = result.head();
-        String key = order + "|" + MappingContext.code(result.value(OBX, 3)) + "|"
-                + obx.first(4).text();
-        ResourceUpdate entry = new ResourceUpdate("Observation", context.uniqueKey(key));
-        ObjectNode values = ObxValueMapper.of(context.types(), result);
-        if (!ONLY_STATUS.contains(obx.text(11)) || !obx.values(5).isEmpty()) {
-            entry.edit(observation -> observation.retain("resourceType", "id", "meta"));
-        }
-        String reportStatus = obr.stream()
-                .map(report -> report.text(25))
-                .filter(status -> status.matches("[FPCX]"))
-                .findFirst()
-                .flatMap(status -> CodeMappingTables.fhir("result-status", status))
-                .orElse("unknown");
-        return context.fill(entry, result.with(obr))
-                .require("code", obx.location(3), "The result has no code.")
-                .setIfAbsent(STATUS, reportStatus)
-                .set("subject", ResourceUpdate.patient())
-                .set("encounter", visit)
-                .edit(observation -> observation.setAll(values.deepCopy()));
     }
 }

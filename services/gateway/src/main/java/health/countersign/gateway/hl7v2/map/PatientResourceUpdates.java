@@ -19,7 +19,7 @@ public record PatientResourceUpdates(
         entries = List.copyOf(entries);
     }
 
-    PatientResourceUpdates(ResourceUpdate patient, Role role, List<ResourceUpdate> entries) {
+    public PatientResourceUpdates(ResourceUpdate patient, Role role, List<ResourceUpdate> entries) {
         this(patient, role, entries, Optional.empty());
     }
 

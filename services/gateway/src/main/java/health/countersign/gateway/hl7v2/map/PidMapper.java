@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.gateway.hl7v2.wire.Hl7Error;
 import health.countersign.gateway.hl7v2.wire.InvalidMessageException;
 import health.countersign.gateway.hl7v2.wire.Segment;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -16,41 +17,43 @@ final class PidMapper {
 
     private PidMapper() {}
 
-    static ResourceUpdate of(MappingContext context, Segment pid) {
-        List<ObjectNode> identifiers = context.identifiers().ofPatient(pid, 3, 2, 4);
-        return context.fill(
-                        new ResourceUpdate("Patient", "", identifiers).addIdentifiers(identifiers),
-                        SegmentGroup.of(pid))
-                .edit(patient -> {
-                    if (pid.text(30).equals("N") && pid.text(29).isEmpty()) {
-                        patient.remove("deceasedDateTime");
-                    }
-                    // FHIR allows only one form of deceased[x], so prefer deceasedDateTime to deceasedBoolean.
-                    if (patient.has("deceasedDateTime")) {
-                        patient.remove("deceasedBoolean");
-                    }
-                    if (patient.has("multipleBirthInteger")) {
-                        patient.remove("multipleBirthBoolean");
-                    }
-                });
+    /** Maps the demographics (PID, PD1) of a patient. For an ADT message, also maps the presented coverages (IN1). */
+    static ResourceUpdate of(MappingContext context, SegmentGroup group) {
+        return of(context, group, context.identifiers().ofPatient(group.required("PID"), 3, 2, 4));
+    }
+
+    private static ResourceUpdate of(MappingContext context, SegmentGroup group, List<ObjectNode> lookupIdentifiers) {
+        Segment pid = group.required("PID");
+        ResourceUpdate update = context.fill(
+                new ResourceUpdate("Patient", "", lookupIdentifiers)
+                        .addIdentifiers(context.identifiers().ofPatient(pid, 3, 2, 4)),
+                group);
+        PatientExtensionMapper.fill(context, pid, update);
+        if (context.message().code().equals("ADT")) {
+            CoverageMapper.fill(context, group, update);
+        }
+        return update.edit(patient -> {
+            if (pid.text(30).equals("N") && pid.text(29).isEmpty()) {
+                patient.remove("deceasedDateTime");
+            }
+            // FHIR allows only one form of deceased[x], so prefer deceasedDateTime to deceasedBoolean.
+            if (patient.has("deceasedDateTime")) {
+                patient.remove("deceasedBoolean");
+            }
+            if (patient.has("multipleBirthInteger")) {
+                patient.remove("multipleBirthBoolean");
+            }
+        });
     }
 
     /**
-     * Translates an HL7 v2 patient merge (A40) into updates of the surviving and the replaced Patient. The two Patients
-     * are linked to each other by identifier. Other resources keep their existing patient references.
+     * Translates an HL7 v2 patient merge (A34, A40) into updates of the surviving and the replaced Patient. The two
+     * Patients are linked to each other by identifier. Other resources keep their existing patient references.
      */
     static PatientResourceUpdates merged(MappingContext context, SegmentGroup group) {
-        ResourceUpdate surviving = of(context, group.head());
+        ResourceUpdate surviving = of(context, group);
         ObjectNode identifier = surviving.identifiers().get(0);
-        List<ObjectNode> old = context.identifiers().ofPatient(group.required("MRG"), 1, 4, 2).stream()
-                .filter(other -> surviving.identifiers().stream().noneMatch(kept -> IdentifierMapper.same(kept, other)))
-                .toList();
-        if (old.isEmpty()) {
-            throw new InvalidMessageException(
-                    Hl7Error.Code.DATA_TYPE,
-                    group.required("MRG").location(1),
-                    "Cannot merge a patient with itself: MRG and PID identify the same patient.");
-        }
+        List<ObjectNode> old = priorIdentifiers(context, group, surviving, "Cannot merge a patient with itself");
         surviving.edit(patient -> unlink(patient, old)).edit(patient -> link(patient, old.get(0), "replaces"));
         ResourceUpdate replaced = new ResourceUpdate("Patient", "", old)
                 .edit(patient -> link(patient, identifier, "replaced-by"))
@@ -60,6 +63,60 @@ final class PidMapper {
                 PatientResourceUpdates.Role.REGISTERS,
                 List.of(),
                 Optional.of(new PatientResourceUpdates(replaced, PatientResourceUpdates.Role.AMENDS, List.of())));
+    }
+
+    /**
+     * Translates a change of the patient identifier (A47). The prior identifier (MRG-1) stays on the Patient with the
+     * use {@code old}. Both returned updates make that change: one finds the Patient by the new identifier, and the
+     * {@code former} one finds it by the prior identifier.
+     */
+    static PatientResourceUpdates withChangedIdentifier(MappingContext context, SegmentGroup group) {
+        ResourceUpdate byNew = of(context, group);
+        List<ObjectNode> current = byNew.identifiers();
+        List<ObjectNode> old = priorIdentifiers(context, group, byNew, "The identifier does not change");
+        ResourceUpdate byOld = of(context, group, old).addIdentifiers(old);
+        Stream.of(byNew, byOld).forEach(update -> update.edit(patient -> retire(patient, old, current)));
+        return new PatientResourceUpdates(
+                byNew,
+                PatientResourceUpdates.Role.REGISTERS,
+                List.of(),
+                Optional.of(new PatientResourceUpdates(byOld, PatientResourceUpdates.Role.REGISTERS, List.of())));
+    }
+
+    /** Marks the prior identifiers as old, and moves them behind the identifiers that are in use. */
+    private static void retire(ObjectNode patient, List<ObjectNode> old, List<ObjectNode> current) {
+        List<JsonNode> identifiers = patient.path("identifier").valueStream().toList();
+        for (JsonNode identifier : identifiers) {
+            if (old.stream().anyMatch(prior -> IdentifierMapper.same(identifier, prior))) {
+                ((ObjectNode) identifier).put("use", "old");
+            } else if (isOld(identifier)
+                    && current.stream().anyMatch(used -> IdentifierMapper.same(identifier, used))) {
+                ((ObjectNode) identifier).remove("use");
+            }
+        }
+        patient.putArray("identifier")
+                .addAll(identifiers.stream()
+                        .sorted(Comparator.comparing(PidMapper::isOld))
+                        .toList());
+    }
+
+    private static boolean isOld(JsonNode identifier) {
+        return identifier.path("use").asText().equals("old");
+    }
+
+    /** Returns the identifiers in MRG that PID does not repeat. If there are none, rejects the message. */
+    private static List<ObjectNode> priorIdentifiers(
+            MappingContext context, SegmentGroup group, ResourceUpdate patient, String error) {
+        List<ObjectNode> old = context.identifiers().ofPatient(group.required("MRG"), 1, 4, 2).stream()
+                .filter(other -> patient.identifiers().stream().noneMatch(kept -> IdentifierMapper.same(kept, other)))
+                .toList();
+        if (old.isEmpty()) {
+            throw new InvalidMessageException(
+                    Hl7Error.Code.DATA_TYPE,
+                    group.required("MRG").location(1),
+                    error + ": MRG and PID identify the same patient.");
+        }
+        return old;
     }
 
     /** Translates an HL7 v2 unlink message (A37) into updates that remove the links between its two patients. */

@@ -6,6 +6,7 @@ import health.countersign.gateway.hl7v2.wire.Hl7Error;
 import health.countersign.gateway.hl7v2.wire.InvalidMessageException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -25,6 +26,30 @@ public final class ResourceUpdate {
     private final List<ObjectNode> numbers;
     private final List<Consumer<ObjectNode>> edits = new ArrayList<>();
     private String code = "";
+    private String display = "";
+    private Optional<SenderListing> listing = Optional.empty();
+    private Extent extent = Extent.PART;
+    private Optional<ParentResult> parent = Optional.empty();
+    private Optional<Conclusion> conclusion = Optional.empty();
+
+    /** How much of the sender's report, allergy list or diagnosis list a message represents. */
+    public enum Extent {
+        /** The message adds or changes single entries. */
+        PART,
+        /** The message has all lines of each text result that it contains. */
+        TEXT,
+        /** The message has all entries. */
+        WHOLE,
+        /** The message cancels the report with all its results. */
+        CANCELLATION
+    }
+
+    /**
+     * The final, corrected or canceled report that contains a result.
+     *
+     * @param observed the report's observation time (OBR-7)
+     */
+    public record Conclusion(String reportKey, String observed) {}
 
     /**
      * Creates an update that has no edits yet.
@@ -34,7 +59,7 @@ public final class ResourceUpdate {
      * @param numbers the business identifiers by which to search for the stored resource. This search also finds
      *     resources that other organizations wrote. If the list is empty, the resource is looked up by its id instead.
      */
-    ResourceUpdate(String type, String key, List<ObjectNode> numbers) {
+    public ResourceUpdate(String type, String key, List<ObjectNode> numbers) {
         this.type = type;
         this.key = key;
         this.numbers =
@@ -55,6 +80,48 @@ public final class ResourceUpdate {
 
     public List<ObjectNode> identifiers() {
         return numbers;
+    }
+
+    /** Returns the text that replaces a reference to this resource if the resource is not stored. */
+    public String display() {
+        return display;
+    }
+
+    /** Returns the sender's statement, if the resource is a report, a result, an allergy or a diagnosis. */
+    public Optional<SenderListing> listing() {
+        return listing;
+    }
+
+    public Extent extent() {
+        return extent;
+    }
+
+    public Optional<ParentResult> parent() {
+        return parent;
+    }
+
+    public Optional<Conclusion> conclusion() {
+        return conclusion;
+    }
+
+    ResourceUpdate displayedAs(String text) {
+        display = text;
+        return this;
+    }
+
+    ResourceUpdate listedBy(SenderListing sender, Extent represented) {
+        listing = Optional.of(sender);
+        extent = represented;
+        return this;
+    }
+
+    ResourceUpdate childOf(ParentResult result) {
+        parent = Optional.of(result);
+        return this;
+    }
+
+    void concludedBy(Conclusion report) {
+        conclusion = Optional.of(report);
     }
 
     /** Returns whether the HL7 v2 message only mentions this resource, without changing it. */
@@ -112,7 +179,7 @@ public final class ResourceUpdate {
         return this;
     }
 
-    ResourceUpdate edit(Consumer<ObjectNode> edit) {
+    public ResourceUpdate edit(Consumer<ObjectNode> edit) {
         edits.add(edit);
         return this;
     }

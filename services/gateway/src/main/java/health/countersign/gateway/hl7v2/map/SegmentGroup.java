@@ -54,8 +54,13 @@ record SegmentGroup(List<Segment> segments) {
 
     /** Returns one group per order: an ORC with the following OBR, or an OBR alone. */
     List<SegmentGroup> orders() {
+        return orders("OBR");
+    }
+
+    /** Returns one group per order: an ORC with the following detail segment, such as RXA, or that segment alone. */
+    List<SegmentGroup> orders(String detail) {
         return split((earlier, segment) -> segment.is("ORC")
-                || (segment.is("OBR") && (earlier.isEmpty() || earlier.stream().anyMatch(other -> other.is("OBR")))));
+                || (segment.is(detail) && (earlier.isEmpty() || earlier.stream().anyMatch(other -> other.is(detail)))));
     }
 
     private List<SegmentGroup> split(BiFunction<List<Segment>, Segment, Boolean> startsGroup) {

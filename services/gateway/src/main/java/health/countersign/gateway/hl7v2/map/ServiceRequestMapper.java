@@ -7,12 +7,15 @@ import health.countersign.gateway.hl7v2.wire.Segment;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Translates the orders in HL7 v2 ORM and OML messages into FHIR ServiceRequest resources. */
 final class ServiceRequestMapper {
     private static final String TYPE = "ServiceRequest";
     private static final String STATUS = "status";
+    private static final String CLINICAL_INFORMATION = "Clinical information";
 
     private ServiceRequestMapper() {}
 
@@ -48,7 +51,9 @@ final class ServiceRequestMapper {
                 .or(() -> patient.first("RQD"))
                 .isPresent()) {
             throw new InvalidMessageException(
-                    Hl7Error.Code.MESSAGE_TYPE, "ORC^1", "Medication, diet and supply orders are not supported.");
+                    Hl7Error.Code.MESSAGE_TYPE,
+                    "ORC^1",
+                    "Diet and supply orders are not supported. Send medication orders as RDE.");
         }
         OruMapper results = OruMapper.of(context, visit);
         List<ResourceUpdate> entries = new ArrayList<>();
@@ -90,10 +95,25 @@ final class ServiceRequestMapper {
                 .setIfAbsent("intent", "order")
                 .set("subject", ResourceUpdate.patient())
                 .set("reasonCode", reasons)
-                .set(
-                        "note",
-                        List.of(FhirJsonBuilder.object(
-                                "text", order.before("OBX").notes())));
+                .edit(comment(order.before("OBX").notes()))
+                .edit(NoteMapper.labeled(CLINICAL_INFORMATION, clinicalInformation(order)));
+    }
+
+    /** Returns an edit that replaces the order's comment, and keeps its clinical information. */
+    private static Consumer<ObjectNode> comment(String text) {
+        return request -> FhirJsonBuilder.replace(
+                request,
+                "note",
+                note -> !text.isEmpty() && !note.path("text").asText().startsWith(CLINICAL_INFORMATION + ": "),
+                FhirJsonBuilder.annotations(List.of(text)));
+    }
+
+    /** Returns the relevant clinical information (OBR-13), which is free text or, since HL7 v2.7, a coded value. */
+    private static String clinicalInformation(SegmentGroup order) {
+        return order.all("OBR").stream()
+                .flatMap(obr -> obr.values(13).stream())
+                .map(value -> value.text(3).isEmpty() ? value.text() : DataTypeMapper.label(value))
+                .collect(Collectors.joining("\n"));
     }
 
     private static String key(ObjectNode number, SegmentGroup order) {

@@ -18,6 +18,7 @@ final class SiuMapper {
     private static final String START = "start";
     private static final String END = "end";
     private static final String PARTICIPANT = "participant";
+    private static final int MIN_PLAUSIBLE_SECONDS = 300;
 
     private SiuMapper() {}
 
@@ -29,13 +30,12 @@ final class SiuMapper {
                         "Appointment", numbers.get(0).path("value").asText(), numbers)
                 .addIdentifiers(numbers);
         if (mapped.has(START) && !mapped.has(END)) {
-            entry.edit(appointment -> FhirJsonBuilder.set(
-                    appointment,
+            String start = mapped.get(START).asText();
+            Optional<Long> minutes = minutes(context, group);
+            entry.edit(appointment -> appointment.put(
                     END,
-                    FhirJsonBuilder.node(minutes(group)
-                            .or(() -> minutes(appointment))
-                            .map(length -> TimestampMapper.plusMinutes(
-                                    mapped.get(START).asText(), length)))));
+                    TimestampMapper.plusMinutes(
+                            start, minutes.or(() -> minutes(appointment)).orElse(0L))));
         }
         String event = context.message().event();
         boolean canceled = event.equals("S15") && !mapped.path(STATUS).asText().matches("noshow|entered-in-error");
@@ -46,12 +46,26 @@ final class SiuMapper {
                 .setIfAbsent(STATUS, "booked")
                 .set("comment", group.notes())
                 .set(
+                        "cancelationReason",
+                        canceled
+                                ? group.value("SCH", 6)
+                                        .map(why -> context.types().concept(why, ""))
+                                : "")
+                .edit(SiuMapper::removeOutdatedCancellationReason)
+                .set(
                         PARTICIPANT,
                         others.isEmpty()
                                 ? List.of()
                                 : Stream.concat(Stream.of(participant(ResourceUpdate.patient())), others.stream())
                                         .toList())
                 .setIfAbsent(PARTICIPANT, List.of(participant(ResourceUpdate.patient())));
+    }
+
+    /** FHIR allows a cancellation reason only on an appointment that was canceled or missed. */
+    private static void removeOutdatedCancellationReason(ObjectNode appointment) {
+        if (!appointment.path(STATUS).asText().matches("cancelled|noshow")) {
+            appointment.remove("cancelationReason");
+        }
     }
 
     private static List<ObjectNode> appointmentIds(MappingContext context, SegmentGroup group) {
@@ -87,10 +101,36 @@ final class SiuMapper {
         return FhirJsonBuilder.object("actor", actor, STATUS, "accepted");
     }
 
-    /** Returns the duration in minutes from SCH-9 or AIS-7 and their units. HL7's default unit is seconds. */
-    private static Optional<Long> minutes(SegmentGroup group) {
-        return minutes(group.text("SCH", 9), group.text("SCH", 10))
-                .or(() -> minutes(group.text("AIS", 7), group.text("AIS", 8)));
+    /** Returns the duration in minutes. A duration that states its unit takes precedence over one that does not. */
+    private static Optional<Long> minutes(MappingContext context, SegmentGroup group) {
+        String timing = group.value("SCH", 11).map(tq -> tq.text(3)).orElse("");
+        Optional<Long> minutes = minutes(group.text("SCH", 9), group.text("SCH", 10))
+                .or(() -> minutes(group.text("AIS", 7), group.text("AIS", 8)))
+                .or(() -> group.value("TQ1", 6)
+                        .flatMap(
+                                length -> minutes(length.text(1), length.part(2).text(1))))
+                .or(() -> timing.isEmpty() ? Optional.empty() : minutes(timing.substring(1), timing.substring(0, 1)))
+                .or(() -> Stream.of(group.text("SCH", 9), group.text("AIS", 7), timing)
+                        .filter(amount -> amount.matches("\\d{1,5}"))
+                        .findFirst()
+                        .flatMap(amount -> minutesWithoutUnit(context, group, amount)));
+        if (minutes.isEmpty() && context.message().event().equals("S12")) {
+            warn(context, group, "The appointment has neither an end nor a duration, so its end was set to its start.");
+        }
+        return minutes;
+    }
+
+    /** HL7's default unit is seconds, but many schedulers omit the unit and mean minutes. */
+    private static Optional<Long> minutesWithoutUnit(MappingContext context, SegmentGroup group, String amount) {
+        if (Integer.parseInt(amount) >= MIN_PLAUSIBLE_SECONDS) {
+            return minutes(amount, "s");
+        }
+        warn(context, group, "The duration has no known unit and was read as minutes.");
+        return minutes(amount, "min");
+    }
+
+    private static void warn(MappingContext context, SegmentGroup group, String text) {
+        context.types().warn(Hl7Error.Code.MISSING, group.required("SCH").location(9), text);
     }
 
     private static Optional<Long> minutes(String amount, String unit) {
@@ -99,7 +139,8 @@ final class SiuMapper {
                     case "m", "min", "mins", "minute", "minutes" -> 60;
                     case "h", "hr", "hour", "hours" -> 3_600;
                     case "d", "day", "days" -> 86_400;
-                    default -> 1;
+                    case "s", "sec", "second", "seconds" -> 1;
+                    default -> 0;
                 };
         return Optional.of(amount)
                 .filter(text -> text.matches("\\d{1,5}"))

@@ -3,9 +3,14 @@ package health.countersign.gateway.hl7v2.map;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.gateway.hl7v2.wire.Value;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -30,20 +35,39 @@ final class TableDrivenFieldMapper {
             List<List<Value>> alternatives = Stream.of(row.get(1).split("\\|", -1))
                     .map(field -> values(field, group))
                     .toList();
-            List<JsonNode> read = alternatives.stream()
-                    .map(values -> values.stream()
-                            .filter(value -> !value.isEmpty())
-                            .map(value -> types.read(type[0], type[1], value))
-                            .filter(node -> !FhirJsonBuilder.isEmpty(node))
-                            .toList())
-                    .filter(nodes -> !nodes.isEmpty())
-                    .findFirst()
-                    .orElse(List.of());
+            List<JsonNode> read =
+                    readFirst(alternatives, row.get(3).endsWith("[]"), value -> types.read(type[0], type[1], value));
             if (!read.isEmpty() || alternatives.get(0).stream().anyMatch(Value::isNull)) {
                 entry.edit(edit(row.get(3), item -> DataTypeMapper.fills(type[0], type[1], item), read));
             }
         }
         return entry;
+    }
+
+    /**
+     * Converts the first alternative that has a usable value. Values that are not needed stay unread, so that they are
+     * reported as unmapped, unless they only repeat a value that was used.
+     *
+     * @param all whether every repetition is converted, or only the first usable one
+     */
+    private static List<JsonNode> readFirst(
+            List<List<Value>> alternatives, boolean all, Function<Value, JsonNode> converter) {
+        List<JsonNode> converted = new ArrayList<>();
+        Set<String> used = new HashSet<>();
+        for (List<Value> repetitions : alternatives) {
+            boolean isFallback = !converted.isEmpty();
+            for (Value value : repetitions) {
+                if (!value.isEmpty() && !isFallback && (all || converted.isEmpty())) {
+                    used.add(value.raw());
+                    Optional.of(converter.apply(value))
+                            .filter(node -> !FhirJsonBuilder.isEmpty(node))
+                            .ifPresent(converted::add);
+                } else if (used.contains(value.raw())) {
+                    value.onRead().run();
+                }
+            }
+        }
+        return converted;
     }
 
     private static Consumer<ObjectNode> edit(String element, Predicate<JsonNode> part, List<JsonNode> read) {

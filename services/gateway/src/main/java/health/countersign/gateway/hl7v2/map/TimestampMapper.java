@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
  * Converts HL7 v2 timestamps to FHIR. Seconds and a UTC offset are added to a time that lacks them, because FHIR
  * requires both. A date without a time remains a date.
  */
-final class TimestampMapper {
+public final class TimestampMapper {
     private static final Pattern TIME = Pattern.compile("(\\d{4})(?:-?(\\d\\d)(?:-?(\\d\\d)"
             + "(?:[T ]?(\\d\\d)(?::?(\\d\\d)(?::?(\\d\\d)(\\.\\d{1,9})?)?)?)?)?)?(Z|[+-]\\d\\d(?::?\\d\\d)?)?");
     private static final Pattern OF_DAY =
@@ -33,7 +33,7 @@ final class TimestampMapper {
      *
      * @param sent the message time (MSH-7). Its UTC offset is used for timestamps that have no offset of their own.
      */
-    TimestampMapper(String sent, ZoneId defaultZone) {
+    public TimestampMapper(String sent, ZoneId defaultZone) {
         this.zone = new TimestampMapper(defaultZone)
                 .dateTime(sent)
                 .filter(time -> time.contains("T") && sent.matches(".{10,}(Z|[+-][\\d:]{2,5})"))
@@ -46,7 +46,7 @@ final class TimestampMapper {
     }
 
     /** Converts a timestamp. Empty if the string is not a valid date. */
-    Optional<String> dateTime(String text) {
+    public Optional<String> dateTime(String text) {
         Matcher time = TIME.matcher(text);
         if (!time.matches() || time.group(1).equals("0000")) {
             return Optional.empty();
@@ -77,6 +77,14 @@ final class TimestampMapper {
                 ? Optional.of(String.format(
                         Locale.ROOT, "%02d:%02d:%02d", number(time, 1, 0), number(time, 2, 0), number(time, 3, 0)))
                 : Optional.empty();
+    }
+
+    /** Compares two FHIR dateTime values. If one of them has no time of day, only their dates are compared. */
+    static boolean isAfter(String one, String other) {
+        boolean bothHaveTime = one.contains("T") && other.contains("T");
+        return bothHaveTime
+                ? OffsetDateTime.parse(one).isAfter(OffsetDateTime.parse(other))
+                : one.split("T", 2)[0].compareTo(other.split("T", 2)[0]) > 0;
     }
 
     static String plusMinutes(String instant, long minutes) {

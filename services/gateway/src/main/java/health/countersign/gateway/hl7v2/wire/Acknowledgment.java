@@ -40,21 +40,33 @@ public record Acknowledgment(Hl7Message message, Optional<Hl7Error> error, List<
 
     /**
      * Encodes the acknowledgment, without an MLLP frame. Warnings are omitted if including them would make the
-     * acknowledgment exceed its size limit.
+     * acknowledgment exceed its size limit. MSA-3 then says how many were omitted.
      *
      * @param batchSize the number of acknowledgments that are sent together; the size limit is divided among them
      */
     public Buffer bytes(String controlId, Instant time, int batchSize) {
-        String text = header(controlId, time).toString()
-                + outcome()
-                + error.map(finding -> errSegment(finding, "E")).orElse("");
-        Buffer ack = Buffer.buffer(text.getBytes(message.charset()));
-        warnings.stream()
-                .limit(MAX_WARNINGS)
-                .map(finding -> errSegment(finding, "W").getBytes(message.charset()))
-                .takeWhile(bytes -> ack.length() + bytes.length <= MAX_BYTES / batchSize)
-                .forEach(ack::appendBytes);
+        int included = Math.min(warnings.size(), MAX_WARNINGS);
+        Buffer ack = encode(header(controlId, time), code(), included);
+        while (included > 0 && ack.length() > MAX_BYTES / batchSize) {
+            included--;
+            ack = encode(header(controlId, time), code(), included);
+        }
         return ack;
+    }
+
+    /**
+     * Encodes an application acknowledgment of the enhanced mode (HL7 v2.5.1, section 2.9.3), without an MLLP frame. It
+     * is a message of its own, which asks for an accept acknowledgment.
+     */
+    public Buffer applicationBytes(String controlId, Instant time) {
+        return encode(header(controlId, time).set(15, "AL").set(16, "NE"), error.isPresent() ? "AE" : "AA", 0);
+    }
+
+    private Buffer encode(SegmentBuilder header, String code, int includedWarnings) {
+        StringBuilder text = new StringBuilder(header.toString()).append(outcome(code, includedWarnings));
+        error.ifPresent(finding -> text.append(errSegment(finding, "E")));
+        warnings.subList(0, includedWarnings).forEach(finding -> text.append(errSegment(finding, "W")));
+        return Buffer.buffer(text.toString().getBytes(message.charset()));
     }
 
     private SegmentBuilder header(String controlId, Instant time) {
@@ -77,17 +89,26 @@ public record Acknowledgment(Hl7Message message, Optional<Hl7Error> error, List<
         return named ? header.set(18, echo(18)) : header;
     }
 
-    private SegmentBuilder outcome() {
-        String mode = ENHANCED.contains(message.header().text(15)) ? "C" : "A";
-        SegmentBuilder outcome = new SegmentBuilder("MSA")
-                .set(
-                        1,
-                        mode
-                                + error.map(finding -> finding.isRejection() ? "R" : "E")
-                                        .orElse("A"))
-                .set(2, truncate(message.controlId(), MAX_CONTROL_ID_LENGTH));
+    private SegmentBuilder outcome(String code, int includedWarnings) {
+        SegmentBuilder outcome =
+                new SegmentBuilder("MSA").set(1, code).set(2, truncate(message.controlId(), MAX_CONTROL_ID_LENGTH));
+        if (includedWarnings < warnings.size()) {
+            outcome.set(3, (warnings.size() - includedWarnings) + " of " + warnings.size() + " warnings omitted");
+        }
         error.ifPresent(finding -> outcome.set(3, truncate(finding.text(), 80)));
         return outcome;
+    }
+
+    /**
+     * Returns the acknowledgment code (MSA-1). In enhanced mode, CE asks the sender to try again, and CR means that the
+     * same message will never be accepted.
+     */
+    private String code() {
+        if (ENHANCED.contains(message.header().text(15))) {
+            return error.map(finding -> finding.code() == Hl7Error.Code.TRANSIENT ? "CE" : "CR")
+                    .orElse("CA");
+        }
+        return error.map(finding -> finding.isRejection() ? "AR" : "AE").orElse("AA");
     }
 
     private String errSegment(Hl7Error finding, String severity) {

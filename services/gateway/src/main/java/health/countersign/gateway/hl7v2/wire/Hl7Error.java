@@ -15,7 +15,9 @@ public record Hl7Error(Code code, String location, String text) {
         MESSAGE_TYPE(200, "Unsupported message type"),
         EVENT(201, "Unsupported event code"),
         VERSION(203, "Unsupported version id"),
-        INTERNAL(207, "Application internal error");
+        INTERNAL(207, "Application internal error"),
+        /** A failure that is unrelated to the message, so the same message can succeed later. */
+        TRANSIENT(207, "Application internal error");
 
         final int number;
         final String title;

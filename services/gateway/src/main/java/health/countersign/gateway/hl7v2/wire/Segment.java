@@ -1,13 +1,23 @@
 package health.countersign.gateway.hl7v2.wire;
 
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
-/** One segment of a message. Fields are numbered from 1, as in the standard, and missing fields are empty. */
+/**
+ * One segment of a message. Fields are numbered from 1, as in the standard, and missing fields are empty. The segment
+ * remembers which values have been read as text, so that the others can be reported. Not thread-safe.
+ */
 public final class Segment {
     private final List<String> fields;
     private final int sequence;
     private final EscapeSequenceDecoder escapes;
+    private final Set<Position> read = new HashSet<>();
+
+    /** The position of one repetition of a field. */
+    private record Position(int field, int repetition) {}
 
     /**
      * Parses a segment.
@@ -38,12 +48,31 @@ public final class Segment {
 
     /** Returns all repetitions of a field, or one empty value if the field is missing. */
     public List<Value> all(int field) {
-        return Delimiters.split(
-                        field < fields.size() ? fields.get(field) : "",
-                        escapes.delimiters().repetition())
-                .stream()
-                .map(raw -> new Value(raw, escapes, 0, location(field)))
+        List<String> repetitions = Delimiters.split(
+                field < fields.size() ? fields.get(field) : "",
+                escapes.delimiters().repetition());
+        return IntStream.range(0, repetitions.size())
+                .mapToObj(index -> new Value(
+                        repetitions.get(index),
+                        escapes,
+                        0,
+                        location(field),
+                        () -> read.add(new Position(field, index))))
                 .toList();
+    }
+
+    /** Returns the numbers of the fields that have a non-empty repetition that nobody has read as text. */
+    public List<Integer> unreadFields() {
+        return IntStream.range(1, fields.size())
+                .filter(this::hasUnreadValue)
+                .boxed()
+                .toList();
+    }
+
+    private boolean hasUnreadValue(int field) {
+        List<Value> repetitions = all(field);
+        return IntStream.range(0, repetitions.size())
+                .anyMatch(index -> !repetitions.get(index).isEmpty() && !read.contains(new Position(field, index)));
     }
 
     /** Returns the non-empty repetitions of a field. */

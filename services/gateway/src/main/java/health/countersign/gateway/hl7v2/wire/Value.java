@@ -9,8 +9,9 @@ import java.util.regex.Pattern;
  *
  * @param location the location of its field in the format of ERR-2, such as {@code PID^1^7}
  * @param depth 0 for a repetition, 1 for a component, 2 for a subcomponent
+ * @param onRead records in the segment that the repetition has been read
  */
-public record Value(String raw, EscapeSequenceDecoder escapes, int depth, String location) {
+public record Value(String raw, EscapeSequenceDecoder escapes, int depth, String location, Runnable onRead) {
     private static final String NULL = "\"\"";
     private static final Pattern CONTROLS = Pattern.compile("[\\p{Cc}&&[^\\n\\t]]");
 
@@ -32,13 +33,13 @@ public record Value(String raw, EscapeSequenceDecoder escapes, int depth, String
                 ? List.of(raw)
                 : Delimiters.split(raw, depth == 0 ? delimiters.component() : delimiters.subcomponent());
         return parts.stream()
-                .map(part -> new Value(part, escapes, depth + 1, location))
+                .map(part -> new Value(part, escapes, depth + 1, location, onRead))
                 .toList();
     }
 
     public Value part(int number) {
         List<Value> parts = parts();
-        return number <= parts.size() ? parts.get(number - 1) : new Value("", escapes, depth + 1, location);
+        return number <= parts.size() ? parts.get(number - 1) : new Value("", escapes, depth + 1, location, onRead);
     }
 
     /**
@@ -46,6 +47,7 @@ public record Value(String raw, EscapeSequenceDecoder escapes, int depth, String
      * text, because senders often forget to escape them in free text.
      */
     public String lines() {
+        onRead.run();
         return isEmpty() ? "" : CONTROLS.matcher(escapes.unescape(raw)).replaceAll("");
     }
 

@@ -64,8 +64,13 @@ class OutboundLabelTest {
         store("Patient", "").putArray("name").addObject().put("family", "Weber");
         ObjectNode provenance = FhirServer.JSON.createObjectNode();
         provenance.putArray("target").addObject().put("reference", type + "/1");
-        return new OutboundMessageBuilder(new ReadOnlyServer(resources), SETTINGS)
-                .of(provenance, "clinic")
+        return new OutboundMessageBuilder(
+                        new ReadOnlyServer(resources),
+                        change -> Future.failedFuture("unexpected trace"),
+                        SETTINGS,
+                        provenance,
+                        "clinic")
+                .build()
                 .await()
                 .get(0)
                 .toString();

@@ -1,0 +1,139 @@
+package health.countersign.gateway.cda;
+
+import static health.countersign.gateway.hl7v2.map.FhirJsonBuilder.object;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.fhir.value.ConfidentialityCodes;
+import health.countersign.gateway.hl7v2.map.ResourceUpdate;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** Finds the entries in all sections of a document, maps them, and accounts for those that it leaves out. */
+final class BodyMapper {
+    static final int MAX_ENTRIES = 20_000;
+
+    private static final int RESULT_ORGANIZER = 1;
+
+    private final CdaTypeMapper types;
+    private final List<CdaElement> sections = new ArrayList<>();
+    private final Map<String, Integer> mapped = new LinkedHashMap<>();
+    private final List<LeftOutEntry> leftOut = new ArrayList<>();
+
+    /** The mapped resources, grouped by the organizer that contains them. Any other entry is a group of its own. */
+    private final Map<CdaElement, List<ObjectNode>> groups = new LinkedHashMap<>();
+
+    private int entries;
+
+    /** An entry that remains only in the original document. Its location is an XPath. */
+    record LeftOutEntry(String kind, String location, String reason) {}
+
+    BodyMapper(CdaTypeMapper types, CdaElement document) {
+        this.types = types;
+        Stream.of(EntryKind.values()).forEach(kind -> mapped.put(kind.wire(), 0));
+        document.all("component").forEach(this::visit);
+    }
+
+    List<CdaElement> sections() {
+        return sections;
+    }
+
+    /** Returns the number of mapped entries of each kind. */
+    Map<String, Integer> mapped() {
+        return mapped;
+    }
+
+    List<LeftOutEntry> leftOut() {
+        return leftOut;
+    }
+
+    Stream<ObjectNode> resources() {
+        return groups.values().stream().flatMap(List::stream);
+    }
+
+    /** Returns the updates in groups. The updates of one group refer to each other, so they are written together. */
+    List<List<ResourceUpdate>> updates(EntryUpdates builder) {
+        List<List<ResourceUpdate>> all = new ArrayList<>();
+        groups.forEach((owner, resources) -> {
+            List<ResourceUpdate> group = new ArrayList<>(ObservationMapper.joinBloodPressure(resources).stream()
+                    .map(builder::of)
+                    .distinct()
+                    .toList());
+            if (owner.name().equals("organizer") && owner.hasTemplate(RESULT_ORGANIZER)) {
+                List<ObjectNode> results = group.stream()
+                        .filter(update -> update.type().equals("Observation"))
+                        .map(update -> object("reference", update.placeholder()))
+                        .toList();
+                new ObservationMapper(types).report(owner).ifPresent(report -> {
+                    report.setAll(object("result", results));
+                    group.add(builder.of(complete(report, owner)));
+                });
+            }
+            all.add(group);
+        });
+        return all;
+    }
+
+    /** Adds the identifiers, the security label and a nullified status of an element to its resource. */
+    ObjectNode complete(ObjectNode resource, CdaElement element) {
+        resource.setAll(object("identifier", CdaTypeMapper.identifiers(element)));
+        new ConfidentialityReader(types)
+                .inherited(element)
+                .ifPresent(label -> resource.putObject("meta")
+                        .putArray("security")
+                        .add(object("system", ConfidentialityCodes.SYSTEM, "code", label)));
+        if (ClinicalStatement.isNullified(element)) {
+            EntryUpdates.retract(resource);
+        }
+        return resource;
+    }
+
+    private void visit(CdaElement element) {
+        if (element.name().equals("section")) {
+            sections.add(element);
+        }
+        int before = entries;
+        EntryKind.of(element).ifPresent(kind -> map(new ClinicalStatement(kind, element)));
+        element.children().forEach(this::visit);
+        boolean member =
+                element.name().equals("component") && element.parent().name().equals("organizer");
+        if (entries == before && (element.name().equals("entry") || member)) {
+            count();
+            leftOut.add(new LeftOutEntry("other", element.location(), "Entries of this kind are not mapped."));
+        }
+    }
+
+    private void map(ClinicalStatement statement) {
+        count();
+        CdaElement element = statement.element();
+        MappingOutcome outcome = statement
+                .obstacle()
+                .<MappingOutcome>map(MappingOutcome.LeftOut::new)
+                .orElseGet(() -> convert(statement));
+        if (outcome instanceof MappingOutcome.Mapped result) {
+            mapped.merge(statement.kind().wire(), 1, Integer::sum);
+            CdaElement owner = statement.wrapper().name().equals("organizer") ? statement.wrapper() : element;
+            groups.computeIfAbsent(owner, key -> new ArrayList<>()).add(complete(result.resource(), element));
+        } else if (outcome instanceof MappingOutcome.LeftOut omitted) {
+            leftOut.add(new LeftOutEntry(statement.kind().wire(), element.location(), omitted.reason()));
+        }
+    }
+
+    private MappingOutcome convert(ClinicalStatement statement) {
+        return switch (statement.kind()) {
+            case ALLERGY -> new ConcernMapper(types).allergy(statement);
+            case PROBLEM -> new ConcernMapper(types).problem(statement);
+            case MEDICATION -> new SubstanceMapper(types).medication(statement);
+            case IMMUNIZATION -> new SubstanceMapper(types).immunization(statement);
+            case VITAL, RESULT -> new ObservationMapper(types).observation(statement);
+            case PROCEDURE, PROCEDURE_OBSERVATION, PROCEDURE_ACT -> new CareMapper(types).procedure(statement);
+            case ENCOUNTER -> new CareMapper(types).encounter(statement);
+        };
+    }
+
+    private void count() {
+        CdaParser.require(++entries <= MAX_ENTRIES, MAX_ENTRIES, "entries");
+    }
+}

@@ -1,0 +1,143 @@
+package health.countersign.gateway.cda;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * An element of a parsed CDA document. Elements and attributes are addressed by their local names. Navigation never
+ * fails: a path that matches nothing leads to {@link #MISSING}, which has no attributes, children or text.
+ */
+final class CdaElement {
+    static final CdaElement MISSING = new CdaElement("", Map.of(), new StringBuilder());
+
+    /** The maximum number of characters that {@link #text} returns. */
+    static final int MAX_TEXT_LENGTH = 10_000;
+
+    private static final Pattern WHITESPACE = Pattern.compile("[\\s\\h]+");
+
+    private final String name;
+    private final Map<String, String> attributes;
+    private final List<CdaElement> children = new ArrayList<>(0);
+    private final Map<String, List<CdaElement>> childrenByName = new HashMap<>();
+
+    /** The text of the whole document. This element's text is the range from {@code start} to {@code end}. */
+    private final StringBuilder documentText;
+
+    private final int start;
+    private int end;
+    private int position;
+    private CdaElement parent = MISSING;
+
+    /** Creates an element whose text begins at the current end of {@code documentText}. */
+    CdaElement(String name, Map<String, String> attributes, StringBuilder documentText) {
+        this.name = name;
+        this.attributes = attributes;
+        this.documentText = documentText;
+        this.start = documentText.length();
+    }
+
+    void append(CdaElement child) {
+        List<CdaElement> sameName = childrenByName.computeIfAbsent(child.name, key -> new ArrayList<>(1));
+        sameName.add(child);
+        children.add(child);
+        child.position = sameName.size();
+        child.parent = this;
+    }
+
+    /** Ends this element's text at the current end of the document's text. */
+    void close() {
+        end = documentText.length();
+    }
+
+    String name() {
+        return name;
+    }
+
+    boolean exists() {
+        return !name.isEmpty();
+    }
+
+    CdaElement parent() {
+        return exists() ? parent : MISSING;
+    }
+
+    /** Returns the ancestors, starting with the parent. */
+    Stream<CdaElement> ancestors() {
+        return Stream.iterate(parent(), CdaElement::exists, CdaElement::parent);
+    }
+
+    List<CdaElement> children() {
+        return children;
+    }
+
+    /** Returns the element at a path such as {@code effectiveTime/low}, taking the first match at each step. */
+    CdaElement first(String path) {
+        CdaElement found = this;
+        for (String step : path.split("/", -1)) {
+            List<CdaElement> matches = found.childrenByName.getOrDefault(step, List.of());
+            found = matches.isEmpty() ? MISSING : matches.get(0);
+        }
+        return found;
+    }
+
+    /** Returns all elements at a path. */
+    Stream<CdaElement> all(String path) {
+        Stream<CdaElement> found = Stream.of(this);
+        for (String step : path.split("/", -1)) {
+            found = found.flatMap(element -> element.childrenByName.getOrDefault(step, List.of()).stream());
+        }
+        return found;
+    }
+
+    /** Returns the value of an attribute, or an empty string. */
+    String attribute(String attribute) {
+        return attributes.getOrDefault(attribute, "");
+    }
+
+    /** Returns the {@code code} attribute of the element at a path. */
+    String code(String path) {
+        return first(path).attribute("code");
+    }
+
+    /** Returns whether the element declares the C-CDA entry template with the given last number, in any version. */
+    boolean hasTemplate(int number) {
+        String root = "2.16.840.1.113883.10.20.22.4." + number;
+        return all("templateId").anyMatch(template -> template.attribute("root").equals(root));
+    }
+
+    boolean isNegated() {
+        return Stream.of("negationInd", "actionNegationInd", "valueNegationInd")
+                .map(this::attribute)
+                .anyMatch(value -> value.equalsIgnoreCase("true") || value.equals("1"));
+    }
+
+    /** Returns the text of the element and its descendants on one line. A shortened text ends with an ellipsis. */
+    String text() {
+        int cut = Math.min(end, start + MAX_TEXT_LENGTH);
+        if (cut < end && Character.isLowSurrogate(documentText.charAt(cut))) {
+            cut--;
+        }
+        return WHITESPACE
+                        .matcher(documentText.substring(start, cut))
+                        .replaceAll(" ")
+                        .strip()
+                + (cut < end ? "…" : "");
+    }
+
+    /** Returns the whole text, with a line for each paragraph, list item and table row, and a tab after each cell. */
+    String lines() {
+        return documentText.substring(start, end);
+    }
+
+    /** Returns the element's XPath. */
+    String location() {
+        return parent().exists()
+                ? parent.location() + "/" + name
+                        + (parent.childrenByName.get(name).size() > 1 ? "[" + position + "]" : "")
+                : "/" + name;
+    }
+}

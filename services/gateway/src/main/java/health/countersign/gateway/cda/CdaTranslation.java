@@ -1,0 +1,84 @@
+package health.countersign.gateway.cda;
+
+import static health.countersign.gateway.hl7v2.map.FhirJsonBuilder.object;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.gateway.hl7v2.map.ConfidentialityMapper;
+import health.countersign.gateway.hl7v2.map.ResourceUpdate;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The FHIR translation of one CDA document. Translating calls no service, and the same bytes give the same result.
+ *
+ * @param document the update that writes the DocumentReference
+ * @param visit the update that writes the encounter of the header
+ * @param groups the updates of the entries. The updates of one group must be written together.
+ * @param mapped the number of mapped entries of each kind
+ */
+record CdaTranslation(
+        ResourceUpdate patient,
+        ResourceUpdate document,
+        Optional<ResourceUpdate> visit,
+        List<List<ResourceUpdate>> groups,
+        Map<String, Integer> mapped,
+        List<BodyMapper.LeftOutEntry> leftOut,
+        List<String> warnings) {
+
+    /**
+     * Translates a document.
+     *
+     * @throws InvalidDocumentException if the document cannot be read, or does not identify one patient
+     */
+    static CdaTranslation of(byte[] bytes, ZoneId zone, String organization) {
+        CdaParser.Document parsed = CdaParser.parse(bytes);
+        CdaElement root = parsed.root();
+        CdaTypeMapper types = new CdaTypeMapper(parsed, zone);
+        ResourceUpdate patient = new PatientMapper(types, organization).map(root);
+        BodyMapper body = new BodyMapper(types, root);
+        DocumentMapper header = new DocumentMapper(types, root, organization);
+        ObjectNode hash = header.hashIdentifier(bytes);
+        ResourceUpdate document = new ResourceUpdate(
+                "DocumentReference", organization + "|" + hash.path("value").asText(), List.of(hash));
+        EntryUpdates updates = new EntryUpdates(
+                organization + "|" + DocumentVersions.custodianKey(header.custodian()),
+                patient,
+                document,
+                types.documentTime());
+
+        ObjectNode content = header.map(bytes, hash, body.sections());
+        content.set("subject", object("reference", patient.placeholder()));
+        Optional<ResourceUpdate> visit = visit(root, types, body).map(updates::of);
+        document.edit(stored -> {
+            // The same bytes give the same resource, so a stored one is complete and may since have been superseded.
+            if (!stored.has("content")) {
+                stored.setAll(content.deepCopy());
+            }
+        });
+        new ConfidentialityReader(types)
+                .highest(Stream.concat(
+                        Stream.of(root, root.first("component/structuredBody"), root.first("component/nonXMLBody")),
+                        body.sections().stream()))
+                .ifPresent(label -> ConfidentialityMapper.label(document, label));
+        List<List<ResourceUpdate>> groups = body.updates(updates);
+        return new CdaTranslation(patient, document, visit, groups, body.mapped(), body.leftOut(), types.warnings());
+    }
+
+    /** Returns the encounter of the header. If a section lists the same visit, returns that entry's resource. */
+    private static Optional<ObjectNode> visit(CdaElement root, CdaTypeMapper types, BodyMapper body) {
+        CdaElement element = root.first("componentOf/encompassingEncounter");
+        ObjectNode header = body.complete(new CareMapper(types).visit(element), element);
+        if (!header.has("period") && !header.has("type")) {
+            return Optional.empty();
+        }
+        Optional<ObjectNode> listed = body.resources()
+                .filter(resource -> resource.path("resourceType").asText().equals("Encounter")
+                        && CareMapper.isSameVisit(header, resource))
+                .findFirst();
+        listed.ifPresent(entry -> CareMapper.complete(entry, header));
+        return Optional.of(listed.orElse(header));
+    }
+}

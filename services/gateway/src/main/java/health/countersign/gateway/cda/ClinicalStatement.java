@@ -1,0 +1,123 @@
+package health.countersign.gateway.cda;
+
+import static health.countersign.gateway.hl7v2.map.FhirJsonBuilder.object;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * A C-CDA entry of a mapped kind, read together with the elements that enclose it. An enclosing element can negate or
+ * nullify the entry, or make it a statement about another person.
+ */
+record ClinicalStatement(EntryKind kind, CdaElement element) {
+    private static final int RISK_CONCERN = 136;
+    private static final int COMMENT = 64;
+    private static final int INDICATION = 19;
+    private static final Set<String> INTENDED_MOODS = Set.of("INT", "RQO", "PRMS", "PRP", "ARQ", "APT");
+
+    /** Returns the concern act or organizer that directly wraps the entry, if there is one. */
+    CdaElement wrapper() {
+        CdaElement outer = element.parent().parent();
+        return Set.of("act", "organizer").contains(outer.name()) ? outer : CdaElement.MISSING;
+    }
+
+    boolean isNegated() {
+        return element.isNegated() || wrapper().isNegated();
+    }
+
+    static boolean isNullified(CdaElement element) {
+        return Stream.concat(Stream.of(element), element.ancestors())
+                .anyMatch(act -> Set.of("nullified", "obsolete").contains(status(act)));
+    }
+
+    boolean isIntended() {
+        return INTENDED_MOODS.contains(mood(element));
+    }
+
+    String status() {
+        return status(element);
+    }
+
+    static String status(CdaElement act) {
+        return act.code("statusCode").toLowerCase(Locale.ROOT);
+    }
+
+    /** Returns the reason why the entry does not state a fact about the patient, if it does not. */
+    Optional<String> obstacle() {
+        if (Stream.concat(Stream.of(element), element.ancestors()).anyMatch(ClinicalStatement::hasOtherSubject)) {
+            return Optional.of("The entry is about another person, such as a relative.");
+        }
+        if (element.ancestors().anyMatch(outer -> outer.isNegated() && !outer.equals(wrapper()))) {
+            return Optional.of("The entry is part of a negated statement.");
+        }
+        if (element.ancestors()
+                .anyMatch(
+                        outer -> !isEvent(outer) || (outer.name().equals("act") && outer.hasTemplate(RISK_CONCERN)))) {
+            return Optional.of("The entry is part of a plan, a goal or a risk.");
+        }
+        boolean mayBeIntended = kind == EntryKind.MEDICATION
+                || kind == EntryKind.ENCOUNTER
+                || (kind == EntryKind.IMMUNIZATION && isNegated());
+        return isEvent(element) || (isIntended() && mayBeIntended)
+                ? Optional.empty()
+                : Optional.of("The entry's moodCode is not EVN, so it does not describe something that took place.");
+    }
+
+    /** Returns the observations with a template that are attached to the entry and are not negated. */
+    Stream<CdaElement> related(int template) {
+        return related(element, template);
+    }
+
+    static Stream<CdaElement> related(CdaElement act, int template) {
+        return act.all("entryRelationship")
+                .filter(relationship -> !relationship.isNegated())
+                .flatMap(relationship -> relationship.children().stream())
+                .filter(target -> target.hasTemplate(template)
+                        && !target.isNegated()
+                        && !status(target).equals("nullified"));
+    }
+
+    /** Returns the code in the value of the first related observation with a template, or an empty string. */
+    static String relatedCode(CdaElement act, int template) {
+        return related(act, template)
+                .map(observation -> observation.code("value"))
+                .findFirst()
+                .orElse("");
+    }
+
+    /** Returns the entry's comments as FHIR Annotations. */
+    List<ObjectNode> notes(CdaTypeMapper types) {
+        return related(COMMENT)
+                .map(comment -> object("text", types.text(comment.first("text"))))
+                .toList();
+    }
+
+    /** Returns the entry's indications as CodeableConcepts. */
+    List<ObjectNode> reasons(CdaTypeMapper types) {
+        return types.codeables(related(INDICATION).map(indication -> indication.first("value")));
+    }
+
+    /** Returns the author of the entry, or else of its wrapper. */
+    CdaElement author() {
+        return element.first("author").exists()
+                ? element.first("author")
+                : wrapper().first("author");
+    }
+
+    private static boolean hasOtherSubject(CdaElement act) {
+        return act.first("subject").exists()
+                && !act.code("subject/relatedSubject/code").equals("ONESELF");
+    }
+
+    private static boolean isEvent(CdaElement act) {
+        return mood(act).isEmpty() || mood(act).equals("EVN");
+    }
+
+    private static String mood(CdaElement act) {
+        return act.attribute("moodCode").toUpperCase(Locale.ROOT);
+    }
+}

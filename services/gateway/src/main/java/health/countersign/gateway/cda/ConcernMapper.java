@@ -1,0 +1,258 @@
+package health.countersign.gateway.cda;
+
+import static health.countersign.gateway.hl7v2.map.FhirJsonBuilder.concept;
+import static health.countersign.gateway.hl7v2.map.FhirJsonBuilder.object;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** Maps allergies to AllergyIntolerance and problems to Condition, following HL7's C-CDA on FHIR. */
+record ConcernMapper(CdaTypeMapper types) {
+    private static final int PROBLEM_STATUS = 6;
+    private static final int SEVERITY = 8;
+    private static final int REACTION = 9;
+    private static final int ALLERGY_STATUS = 28;
+    private static final int ENCOUNTER_DIAGNOSIS = 80;
+    private static final int CRITICALITY = 145;
+    private static final String ACTIVE = "active";
+
+    private static final Map<String, String> STATUSES =
+            Map.of("55561003", ACTIVE, "73425007", "inactive", "413322009", "resolved");
+    private static final Map<String, String> SEVERITIES =
+            Map.of("255604002", "mild", "6736007", "moderate", "24484000", "severe");
+    private static final Map<String, String> CRITICALITIES =
+            Map.of("CRITL", "low", "CRITH", "high", "CRITU", "unable-to-assess");
+    private static final Map<String, String> CATEGORIES = Map.of(
+            "416098002",
+            "medication",
+            "59037007",
+            "medication",
+            "419511003",
+            "medication",
+            "414285001",
+            "food",
+            "235719002",
+            "food",
+            "418471000",
+            "food",
+            "426232007",
+            "environment");
+    private static final Map<String, String> TYPES = Map.of(
+            "419199007",
+            "allergy",
+            "416098002",
+            "allergy",
+            "414285001",
+            "allergy",
+            "59037007",
+            "intolerance",
+            "235719002",
+            "intolerance");
+
+    /** The SNOMED CT codes that stand for any substance or any drug, or that state the absence of allergies. */
+    private static final Set<String> UNSPECIFIC_SUBSTANCES =
+            Set.of("105590001", "410942007", "373873005", "716186003", "160244002", "409137002");
+
+    private static final Set<String> ANY_DRUG = Set.of("410942007", "373873005", "409137002");
+    private static final Pattern ABSENCE =
+            Pattern.compile("(?i)^(no|none|nkd?a|nkma|denies|n/?a)\\b|\\bno (known|active|current)\\b");
+    private static final Pattern FILLER = Pattern.compile("(?i)^none$|\\bnot available$"
+            + "|^no (\\w+ ){0,3}(medications?|drugs?|procedures?|immunizations?|information|data)\\b");
+    private static final Pattern NO_INFORMATION = Pattern.compile(
+            "(?i)\\b(no (\\w+ )?(information|data)|unknown|not (available|assessed|recorded|documented|on file))\\b");
+
+    MappingOutcome allergy(ClinicalStatement allergy) {
+        CdaElement element = allergy.element();
+        CdaElement agent = element.first("participant/participantRole/playingEntity");
+        ObjectNode substance = types.codeable(agent.first("code"), agent.first("name"));
+        ObjectNode resource = object(
+                "resourceType", "AllergyIntolerance",
+                "recordedDate", types.time(allergy.author().first("time")),
+                "recorder", CdaTypeMapper.actor(allergy.author().first("assignedAuthor")),
+                "note", allergy.notes(types));
+        if (allergy.isNegated()) {
+            return negatedAllergy(allergy, substance, resource);
+        }
+        String type = element.code("value");
+        List<ObjectNode> reactions = reactions(allergy);
+        if (substance.isEmpty()) {
+            substance = object("text", types.text(element.first("text")));
+        }
+        if (substance.isEmpty() && (!reactions.isEmpty() || !isGeneralAllergy(type))) {
+            substance = types.codeable(element.first("value"));
+        }
+        if (substance.isEmpty() && reactions.isEmpty()) {
+            return new MappingOutcome.LeftOut("The allergy names neither a substance nor a reaction.");
+        }
+        resource.setAll(object(
+                "code", substance,
+                "type", TYPES.getOrDefault(type, ""),
+                "category", List.of(CATEGORIES.getOrDefault(type, "")),
+                "criticality", CRITICALITIES.getOrDefault(ClinicalStatement.relatedCode(element, CRITICALITY), ""),
+                "onsetDateTime", types.start(element.first("effectiveTime")),
+                "reaction", reactions));
+        return withStatus(allergy, resource, clinicalStatus(allergy, ALLERGY_STATUS), "");
+    }
+
+    /** Returns whether the value of an allergy observation only classifies the allergy, without naming its cause. */
+    private static boolean isGeneralAllergy(String type) {
+        return CATEGORIES.containsKey(type)
+                || Set.of("", "419199007", "420134006", "418038007").contains(type);
+    }
+
+    /** Maps "not allergic to peanuts" to a refuted allergy, and "no known allergies" to the code for that statement. */
+    private MappingOutcome negatedAllergy(ClinicalStatement allergy, ObjectNode substance, ObjectNode resource) {
+        String code = substance.at("/coding/0/code").asText();
+        String name = CdaTypeMapper.name(substance);
+        String wording = name + " " + types.text(allergy.element().first("text"));
+        if (code.isEmpty() && NO_INFORMATION.matcher(wording).find()) {
+            return new MappingOutcome.LeftOut("The negated allergy states only that there is no information.");
+        }
+        String type = allergy.element().code("value");
+        boolean unspecific = substance.isEmpty()
+                || UNSPECIFIC_SUBSTANCES.contains(code)
+                || ABSENCE.matcher(name).find();
+        if (!unspecific) {
+            return withStatus(allergy, resource.set("code", withoutAbsence(substance)), "inactive", "refuted");
+        }
+        if (substance.isEmpty() && !isGeneralAllergy(type) && !UNSPECIFIC_SUBSTANCES.contains(type)) {
+            ObjectNode named = types.codeable(allergy.element().first("value"));
+            return ABSENCE.matcher(CdaTypeMapper.name(named)).find()
+                    ? withStatus(allergy, resource.set("code", named), ACTIVE, "")
+                    : withStatus(allergy, resource.set("code", named), "inactive", "refuted");
+        }
+        boolean drugs = ANY_DRUG.contains(code) || wording.matches("(?i).*\\b(drugs?|medications?|nkda)\\b.*");
+        if (!code.isEmpty()
+                && !UNSPECIFIC_SUBSTANCES.contains(code)
+                && !withoutAbsence(substance).findValues("display").isEmpty()) {
+            return withStatus(allergy, resource.set("code", withoutAbsence(substance)), "inactive", "refuted");
+        }
+        resource.set("code", noKnownAllergy(CATEGORIES.getOrDefault(type, drugs ? "medication" : "")));
+        return withStatus(allergy, resource, ACTIVE, "");
+    }
+
+    private static ObjectNode noKnownAllergy(String category) {
+        return switch (category) {
+            case "medication" -> CodeSystems.snomed("409137002", "No known drug allergy");
+            case "food" -> CodeSystems.snomed("429625007", "No known food allergy");
+            case "environment" -> CodeSystems.snomed("428607008", "No known environmental allergy");
+            default -> CodeSystems.snomed("716186003", "No known allergy");
+        };
+    }
+
+    /** Returns whether a drug, vaccine or procedure is only a filler for an empty section, such as "No medications". */
+    static boolean isFiller(ObjectNode codeable) {
+        return FILLER.matcher(CdaTypeMapper.name(codeable)).find();
+    }
+
+    /** Removes wording such as "No known problems", which would be a double negative beside a negating status. */
+    static ObjectNode withoutAbsence(ObjectNode codeable) {
+        return object(
+                "coding",
+                codeable.path("coding")
+                        .valueStream()
+                        .filter(coding -> !ABSENCE.matcher(
+                                        coding.path("display").asText())
+                                .find())
+                        .toList(),
+                "text",
+                ABSENCE.matcher(codeable.path("text").asText()).find() ? "" : codeable.path("text"));
+    }
+
+    private List<ObjectNode> reactions(ClinicalStatement allergy) {
+        String overall = SEVERITIES.getOrDefault(ClinicalStatement.relatedCode(allergy.element(), SEVERITY), "");
+        List<ObjectNode> reactions = allergy.related(REACTION)
+                .map(reaction -> object(
+                        "manifestation", List.of(types.codeable(reaction.first("value"), reaction.first("text"))),
+                        "severity",
+                                SEVERITIES.getOrDefault(ClinicalStatement.relatedCode(reaction, SEVERITY), overall)))
+                .filter(reaction -> !reaction.isEmpty())
+                .toList();
+        List<ObjectNode> all =
+                reactions.isEmpty() && !overall.isEmpty() ? List.of(object("severity", overall)) : reactions;
+        // FHIR stores a severity only in a reaction, and requires a manifestation there.
+        all.stream()
+                .filter(reaction -> !reaction.has("manifestation"))
+                .forEach(reaction -> reaction.putArray("manifestation").add(object("text", "Unspecified reaction")));
+        return all;
+    }
+
+    MappingOutcome problem(ClinicalStatement problem) {
+        CdaElement element = problem.element();
+        ObjectNode code = types.codeable(element.first("value"), element.first("text"));
+        if (problem.isNegated()) {
+            code = withoutAbsence(code);
+            if (code.isEmpty()
+                    || Set.of("55607006", "160245001")
+                            .contains(code.at("/coding/0/code").asText())) {
+                code = CodeSystems.snomed("55607006", "Problem");
+            }
+        } else if (code.isEmpty()) {
+            return new MappingOutcome.LeftOut("The problem has neither a code nor a text.");
+        }
+        boolean diagnosis = problem.wrapper().hasTemplate(ENCOUNTER_DIAGNOSIS)
+                || element.ancestors().anyMatch(outer -> outer.name().equals("encounter"));
+        String status = problem.isNegated() ? "inactive" : clinicalStatus(problem, PROBLEM_STATUS);
+        String end = types.period(element.first("effectiveTime")).path("end").asText();
+        if (status.equals(ACTIVE) && !end.isEmpty()) {
+            types.warn(element, "The problem is active, so its end date was left out.");
+        }
+        ObjectNode resource = object(
+                "resourceType", "Condition",
+                "category",
+                        List.of(concept(
+                                CodeSystems.HL7 + "condition-category",
+                                diagnosis ? "encounter-diagnosis" : "problem-list-item")),
+                "code", code,
+                "onsetDateTime", types.start(element.first("effectiveTime")),
+                "abatementDateTime", status.equals(ACTIVE) ? "" : end,
+                "recordedDate", types.time(problem.author().first("time")),
+                "recorder", CdaTypeMapper.actor(problem.author().first("assignedAuthor")),
+                "note", problem.notes(types));
+        return withStatus(problem, resource, status, problem.isNegated() ? "refuted" : "");
+    }
+
+    /**
+     * Returns the clinical status of an allergy or problem. Some systems mark every concern as completed, so that
+     * status alone never ends an allergy.
+     */
+    private String clinicalStatus(ClinicalStatement statement, int statusTemplate) {
+        String stated = ClinicalStatement.relatedCode(statement.element(), statusTemplate);
+        if (STATUSES.containsKey(stated)) {
+            return STATUSES.get(stated);
+        }
+        String concern = ClinicalStatement.status(statement.wrapper());
+        String end = types.time(statement.element().first("effectiveTime/high"));
+        boolean allergy = statement.kind() == EntryKind.ALLERGY;
+        if (!end.isEmpty()
+                && !CdaTypeMapper.isBefore(types.documentTime(), end)
+                && !(allergy && concern.equals(ACTIVE))) {
+            return "resolved";
+        }
+        if (concern.equals("completed")
+                && allergy
+                && types.time(statement.wrapper().first("effectiveTime/high")).isEmpty()) {
+            types.warn(
+                    statement.element(),
+                    "The allergy's concern is completed but has no end, so the allergy is active.");
+            return ACTIVE;
+        }
+        boolean tracked = allergy || statement.wrapper().code("code").equals("CONC");
+        return tracked && Set.of("completed", "suspended", "aborted").contains(concern) ? "inactive" : ACTIVE;
+    }
+
+    private static MappingOutcome withStatus(
+            ClinicalStatement statement, ObjectNode resource, String clinical, String verification) {
+        boolean allergy = statement.kind() == EntryKind.ALLERGY;
+        resource.set(
+                "clinicalStatus",
+                concept(CodeSystems.HL7 + (allergy ? "allergyintolerance" : "condition") + "-clinical", clinical));
+        if (!verification.isEmpty()) {
+            resource.set("verificationStatus", EntryUpdates.verificationStatus(resource, verification));
+        }
+        return new MappingOutcome.Mapped(resource);
+    }
+}

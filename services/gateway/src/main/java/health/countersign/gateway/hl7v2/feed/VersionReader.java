@@ -1,0 +1,154 @@
+package health.countersign.gateway.hl7v2.feed;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.gateway.delivery.FhirServer;
+import health.countersign.gateway.delivery.UnavailableException;
+import health.countersign.platform.SequentialFutures;
+import io.vertx.core.Future;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/**
+ * Reads resources as they were when one change was committed. A feed can be days behind, so the current version of a
+ * resource can be newer than the change that the feed is sending. Use an instance for one change only.
+ */
+final class VersionReader {
+    private static final String FIRST_PAGE = "?_count=10";
+
+    private final FhirServer fhir;
+    private final Function<String, Future<ObjectNode>> trace;
+    private final String change;
+    private final Map<String, Future<JsonNode>> receipts = new HashMap<>();
+    private final Map<String, Future<List<ObjectNode>>> histories = new HashMap<>();
+
+    /**
+     * Creates a reader for one change.
+     *
+     * @param trace returns the response of {@code GET /v1/trace} for the id of a change
+     */
+    VersionReader(FhirServer fhir, Function<String, Future<ObjectNode>> trace, String change) {
+        this.fhir = fhir;
+        this.trace = trace;
+        this.change = change;
+    }
+
+    /** Reads the resources or versions sequentially, omitting those that are not found. */
+    Future<List<ObjectNode>> read(Collection<String> references) {
+        List<String> local = references.stream()
+                .filter(reference -> reference.matches("\\w+/[\\w.-]+(/_history/\\w+)?"))
+                .toList();
+        return SequentialFutures.map(local, fhir::read).map(VersionReader::present);
+    }
+
+    /** Returns the readable version before the given one, or a missing node if there is none. */
+    Future<JsonNode> previous(JsonNode resource) {
+        Function<List<ObjectNode>, Optional<ObjectNode>> previous = versions -> versions.stream()
+                .dropWhile(other -> !versionId(other).equals(versionId(resource)))
+                .skip(1)
+                .findFirst();
+        return pages(
+                        path(resource),
+                        FIRST_PAGE,
+                        new ArrayList<>(),
+                        versions -> previous.apply(versions).isPresent())
+                .map(versions ->
+                        previous.apply(versions).map(JsonNode.class::cast).orElse(MissingNode.getInstance()));
+    }
+
+    /** Returns all readable versions of a resource, newest first. */
+    Future<List<ObjectNode>> history(JsonNode resource) {
+        return histories.computeIfAbsent(
+                path(resource), path -> pages(path, FIRST_PAGE, new ArrayList<>(), versions -> false));
+    }
+
+    /** Returns the version of each resource that was current after the change, omitting resources created later. */
+    Future<List<ObjectNode>> asOfChange(List<ObjectNode> resources) {
+        return SequentialFutures.map(
+                        resources,
+                        resource -> isLater(resource)
+                                .compose(later -> later
+                                        ? history(resource).compose(this::firstNotLater)
+                                        : Future.succeededFuture(Optional.of(resource))))
+                .map(VersionReader::present);
+    }
+
+    private Future<Optional<ObjectNode>> firstNotLater(List<ObjectNode> versions) {
+        Future<Optional<ObjectNode>> found = Future.succeededFuture(Optional.empty());
+        for (ObjectNode version : versions) {
+            found = found.compose(newer -> newer.isPresent()
+                    ? Future.succeededFuture(newer)
+                    : isLater(version).map(later -> later ? Optional.empty() : Optional.of(version)));
+        }
+        return found;
+    }
+
+    /**
+     * Returns whether a version was committed after the change. The positions on the ledger decide, because {@code
+     * meta.lastUpdated} depends on when the organization's service received a version.
+     */
+    private Future<Boolean> isLater(JsonNode version) {
+        if (versionId(version).equals(change)) {
+            return Future.succeededFuture(false);
+        }
+        return receipt(change)
+                .compose(own -> receipt(versionId(version)).map(other -> {
+                    String position = own.path("lane").equals(other.path("lane")) ? "seq" : "height";
+                    return other.path(position).asLong() > own.path(position).asLong(Long.MAX_VALUE);
+                }));
+    }
+
+    private Future<JsonNode> receipt(String id) {
+        return receipts.computeIfAbsent(
+                id,
+                unknown -> trace.apply(id).map(report -> {
+                    if (!report.has("changes")) {
+                        throw new UnavailableException(
+                                "The organization's service did not return the status of a change.");
+                    }
+                    return report.at("/changes/0/receipt");
+                }));
+    }
+
+    private Future<List<ObjectNode>> pages(
+            String path, String query, List<ObjectNode> versions, Predicate<List<ObjectNode>> enough) {
+        return fhir.read(path + "/_history" + query).compose(found -> {
+            JsonNode page = found.map(JsonNode.class::cast).orElse(MissingNode.getInstance());
+            page.path("entry").forEach(entry -> {
+                if (entry.get("resource") instanceof ObjectNode version) {
+                    versions.add(version);
+                }
+            });
+            // Use only the query of the link, because the gateway may be unable to reach the server's public URL.
+            return page.path("link")
+                    .valueStream()
+                    .filter(link -> link.path("relation").asText().equals("next") && !enough.test(versions))
+                    .map(link -> link.path("url").asText())
+                    .findFirst()
+                    .map(url -> pages(path, url.substring(url.indexOf('?')), versions, enough))
+                    .orElseGet(() -> Future.succeededFuture(versions));
+        });
+    }
+
+    /** Returns the id of the change that wrote a version. */
+    static String versionId(JsonNode resource) {
+        return resource.at("/meta/versionId").asText();
+    }
+
+    /** Returns {@code Type/id}. */
+    static String path(JsonNode resource) {
+        return resource.path("resourceType").asText() + "/"
+                + resource.path("id").asText();
+    }
+
+    private static <T> List<T> present(List<Optional<T>> all) {
+        return all.stream().flatMap(Optional::stream).toList();
+    }
+}

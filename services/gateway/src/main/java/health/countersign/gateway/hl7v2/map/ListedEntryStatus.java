@@ -1,0 +1,97 @@
+package health.countersign.gateway.hl7v2.map;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Sets the status of an allergy or diagnosis when a sender adds it to its list or withdraws it. */
+public final class ListedEntryStatus {
+    private static final String CLINICAL = "clinicalStatus";
+    private static final String VERIFICATION = "verificationStatus";
+    private static final String ERROR = "entered-in-error";
+    private static final String ANY_CATEGORY = "any";
+
+    /** The SNOMED CT codes, abbreviations and phrases that deny allergies, by the category that they deny. */
+    private static final Map<String, Pattern> DENIALS = Map.of(
+            ANY_CATEGORY,
+            Pattern.compile("716186003|160244002|nka|no (known )?allerg(y|ies)"),
+            "medication",
+            Pattern.compile("409137002|nk[dm]a|no (known )?(drug|medication) allerg(y|ies)"),
+            "food",
+            Pattern.compile("429625007|nkfa|no (known )?food allerg(y|ies)"),
+            "environment",
+            Pattern.compile("428607008|no (known )?environmental allerg(y|ies)"));
+
+    private ListedEntryStatus() {}
+
+    /** Records that the sender lists the entry. An entry that all its senders had withdrawn becomes valid again. */
+    static void list(ObjectNode entry, SenderListing listing) {
+        if (SenderListing.isWithdrawn(entry)) {
+            Stream.of(CLINICAL, VERIFICATION)
+                    .filter(element -> code(entry, element).matches("inactive|" + ERROR))
+                    .forEach(entry::remove);
+        }
+        listing.write(entry, true);
+        if (isAllergy(entry)
+                && !entry.has(CLINICAL)
+                && !code(entry, VERIFICATION).equals(ERROR)) {
+            entry.set(CLINICAL, concept("allergyintolerance-clinical", "active"));
+        }
+    }
+
+    /**
+     * Records that the sender no longer lists the entry, and retracts the entry if nobody else lists it.
+     *
+     * @param erroneous whether the sender deleted the entry explicitly. An allergy that is merely missing from a list
+     *     becomes inactive instead of entered in error, because the message does not give a reason.
+     */
+    public static void withdraw(ObjectNode entry, SenderListing listing, boolean erroneous) {
+        listing.write(entry, false);
+        if (SenderListing.isListed(entry) || code(entry, VERIFICATION).equals(ERROR)) {
+            return;
+        }
+        if (isAllergy(entry) && !erroneous) {
+            entry.set(CLINICAL, concept("allergyintolerance-clinical", "inactive"));
+        } else {
+            // FHIR forbids a clinical status beside entered-in-error (invariants ait-2 and con-5).
+            entry.remove(CLINICAL);
+            entry.set(
+                    VERIFICATION,
+                    concept(isAllergy(entry) ? "allergyintolerance-verification" : "condition-ver-status", ERROR));
+        }
+    }
+
+    /** Returns the category of allergies that an entry such as "No known drug allergies" denies, if it denies any. */
+    public static Optional<String> deniedCategory(JsonNode allergy) {
+        return Stream.of("code", "display", "text")
+                .flatMap(name -> allergy.path("code").findValuesAsText(name).stream())
+                .map(text -> text.toLowerCase(Locale.ROOT))
+                .flatMap(text -> DENIALS.entrySet().stream()
+                        .filter(denial -> denial.getValue().matcher(text).matches()))
+                .map(Map.Entry::getKey)
+                .findFirst();
+    }
+
+    /** Returns whether an allergy may belong to a category that {@link #deniedCategory} returned. */
+    public static boolean mayBelongTo(JsonNode allergy, String category) {
+        return category.equals(ANY_CATEGORY)
+                || !allergy.has("category")
+                || allergy.get("category").valueStream().map(JsonNode::asText).anyMatch(category::equals);
+    }
+
+    private static boolean isAllergy(JsonNode entry) {
+        return entry.path("resourceType").asText().equals("AllergyIntolerance");
+    }
+
+    private static String code(JsonNode entry, String element) {
+        return entry.path(element).at("/coding/0/code").asText();
+    }
+
+    private static ObjectNode concept(String system, String code) {
+        return FhirJsonBuilder.concept(CodeMappingTables.HL7 + system, code);
+    }
+}

@@ -1,0 +1,18 @@
+package health.countersign.gateway.journal;
+
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * The result of a delivery attempt, as the journal records it.
+ *
+ * @param entries the FHIR resource versions that the attempt wrote or found already stored
+ * @param pause the delay before the next attempt, if the delivery will be retried
+ * @param blocking whether later messages about the same patient continue to wait for this one
+ */
+public record DeliveryAttempt(
+        MessageState state, UndeliveredReason reason, List<String> entries, Duration pause, boolean blocking) {
+    public DeliveryAttempt {
+        entries = List.copyOf(entries);
+    }
+}
