@@ -104,11 +104,12 @@ public final class RestClient implements AutoCloseable {
                 idempotencyKey.map(key -> Map.of("idempotency-key", key)).orElse(Map.of()));
     }
 
-    /** Posts a JSON body with additional headers, such as {@code Prefer}. */
-    public Future<Response> post(String path, Buffer json, Map<String, String> headers) {
+    /** Posts a body with additional headers, such as {@code Prefer}. The default content type is JSON. */
+    public Future<Response> post(String path, Buffer body, Map<String, String> headers) {
         return send(HttpMethod.POST, path, request -> {
-            headers.forEach(request::putHeader);
-            return request.putHeader("content-type", "application/json").sendBuffer(json);
+            request.putHeader("content-type", "application/json");
+            headers.forEach(request.headers()::set);
+            return request.sendBuffer(body);
         });
     }
 

@@ -83,15 +83,13 @@ final class DuplicatePatientWarningWriter {
         if (hasIssue(entry)) {
             return;
         }
-        ObjectNode warning = OperationOutcomeFormatter.warnings(List.of(new OperationOutcomeIssue(
-                "duplicate",
-                DuplicatePatientWarningPolicy.CODE,
-                DuplicatePatientWarningPolicy.MESSAGE,
-                Optional.empty())));
-        entry.withObject("/response/outcome")
-                .put("resourceType", "OperationOutcome")
-                .withArrayProperty("issue")
-                .add(warning.at("/issue/0"));
+        OperationOutcomeFormatter.addWarning(
+                entry,
+                new OperationOutcomeIssue(
+                        "duplicate",
+                        DuplicatePatientWarningPolicy.CODE,
+                        DuplicatePatientWarningPolicy.MESSAGE,
+                        Optional.empty()));
     }
 
     private static boolean hasIssue(JsonNode entry) {

@@ -15,6 +15,8 @@ import health.countersign.fhirapi.plan.ConditionalWriteQuery;
 import health.countersign.fhirapi.plan.EntryDecision;
 import health.countersign.fhirapi.plan.PatchToUpdateConverter;
 import health.countersign.fhirapi.response.FhirResponseBuilder;
+import health.countersign.fhirapi.response.OperationOutcomeFormatter;
+import health.countersign.fhirapi.response.OperationOutcomeIssue;
 import health.countersign.fhirapi.response.ResultBundleBuilder;
 import health.countersign.fhirapi.write.BundleExecutor;
 import health.countersign.fhirapi.write.BundleExecutor.Completion;
@@ -250,9 +252,25 @@ record FhirWriteApi(
             if (minimal && !result.bundle().entries().get(index).isRead()) {
                 entry.remove("resource");
             }
-            bundle.add(entry);
+            bundle.add(index == 0 ? withOmissionWarning(result.bundle(), entry) : entry);
         }
         return FhirResponseBuilder.of(200, bundle.build());
+    }
+
+    /** Adds a document's warning to a copy of the response entry, because several entries can share one response. */
+    private static ObjectNode withOmissionWarning(BundleRequest request, ObjectNode entry) {
+        if (request.omissionWarning().isEmpty()) {
+            return entry;
+        }
+        ObjectNode copy = entry.deepCopy();
+        OperationOutcomeFormatter.addWarning(
+                copy,
+                new OperationOutcomeIssue(
+                        "informational",
+                        "elements-not-stored",
+                        request.omissionWarning().get(),
+                        Optional.empty()));
+        return copy;
     }
 
     private static ObjectNode response(WriteResult result, int index) {

@@ -119,10 +119,18 @@ public final class BundleTestDriver implements AutoCloseable {
      * </ul>
      */
     public List<String> send(Sender sender, List<ObjectNode> entries) {
-        BundlePlan plan = plan(sender, entries);
+        return write(sender, plan(sender, entries));
+    }
+
+    /** Sends a Bundle of any type, and returns the same results as {@link #send(Sender, List)}. */
+    List<String> send(BundleRequest bundle) {
+        return write(bundle.sender(), plan(bundle));
+    }
+
+    private List<String> write(Sender sender, BundlePlan plan) {
         String organization = sender.caller().organization().value();
         Map<Integer, String> results = new TreeMap<>();
-        for (int index = 0; index < entries.size(); index++) {
+        for (int index = 0; index < plan.decisions().size(); index++) {
             EntryDecision placement = plan.decisions().get(index);
             results.put(
                     index, placement.response().map(BundleTestDriver::describe).orElse("same"));

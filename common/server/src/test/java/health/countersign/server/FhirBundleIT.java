@@ -70,6 +70,27 @@ class FhirBundleIT extends MemberApiTestBase {
     }
 
     @Test
+    void documentIsStoredAndWarnsAboutOmittedElements() throws Exception {
+        String patient = urn();
+        JsonObject composition = resource("Composition", "status", "final", "date", "2026-01-01", "title", "Summary")
+                .put("type", JsonObject.of("text", "Summary"))
+                .put("subject", reference(patient))
+                .put("author", JsonArray.of(reference(patient)));
+        JsonArray entries = JsonArray.of(
+                JsonObject.of("fullUrl", urn(), "resource", composition),
+                JsonObject.of("fullUrl", patient, "resource", person("Documented")));
+        JsonObject document = resource("Bundle", "type", "document", "timestamp", "2026-01-01T10:00:00Z")
+                .put("entry", entries);
+
+        HttpResponse<Buffer> response = send(document).await();
+
+        assertThat(statuses(response)).containsExactly("201 Created", "201 Created");
+        assertThat(response.bodyAsString())
+                .containsOnlyOnce("elements-not-stored")
+                .contains("Bundle.timestamp");
+    }
+
+    @Test
     void eachEntryHasItsOwnResponse() throws Exception {
         String patient = urn();
         String clinic = urn();

@@ -17,6 +17,7 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -206,6 +207,53 @@ class SubmitRecordsIT {
 
         assertThat(output("history", "--patient", "Carver"))
                 .contains("New: Result histology", "histology date: Mar 12, 2026 → Mar 1, 2026", "Countersigned by");
+    }
+
+    @Test
+    void filesDocumentsOnceForPatientThatTwoOrganizationsRegistered() throws Exception {
+        register("hospital-a", "hospital-b");
+        String patient = register("hospital-b", "hospital-a");
+        String content = "%PDF-1.4 " + "scan ".repeat(52_000);
+        String[] command = {
+            "submit",
+            write("note", "Seen today.").toString(),
+            write("scan", content).toString(),
+            "--patient",
+            "urn:oid:1.2.3|47,11"
+        };
+
+        assertThat(cli.run(command).ok().text()).contains("committed").doesNotContain("already there");
+        assertThat(cli.run(command).ok().text()).contains("already there").doesNotContain("committed");
+        cli.run("submit", command[1], "--patient", patient).is(ExitCode.OK, "already there");
+
+        String documents = until(
+                () -> read("hospital-b", "/fhir/DocumentReference?patient=" + patient),
+                found -> found.contains("text/plain") && found.contains("application/pdf"));
+        assertThat(documents).contains(Base64.getEncoder().encodeToString(content.getBytes(UTF_8)));
+        cli.run("submit", write("large", content.repeat(2)).toString(), "--patient", patient)
+                .is(ExitCode.NO, "Attachments are not enabled yet");
+    }
+
+    /** Registers one fixed person, waits until the reader has the new Patient, and returns the Patient's id. */
+    private static String register(String author, String reader) throws IOException {
+        String id = UUID.randomUUID().toString();
+        Path file = write(id + ".json", """
+            {"resourceType": "Patient", "id": "%s", "identifier": [{"system": "urn:oid:1.2.3", "value": "47,11"}],
+             "name": [{"family": "Filer", "given": ["Ida"]}], "birthDate": "1951-02-03"}
+            """.formatted(id));
+        cli.run("submit", "--as", author, file.toString()).ok();
+        until(() -> read(reader, "/fhir/Patient?family=Filer"), found -> found.contains(id));
+        return id;
+    }
+
+    private static String read(String organization, String path) {
+        return cli.clients()
+                .members()
+                .of(new OrganizationId(organization))
+                .get(path)
+                .await()
+                .body()
+                .toString();
     }
 
     /** Runs a command and returns its output with normalized whitespace. */

@@ -1,9 +1,11 @@
 package health.countersign.fhirapi.plan;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import health.countersign.domain.CardId;
 import health.countersign.domain.Digest;
 import health.countersign.domain.MalformedException;
+import health.countersign.fhir.FhirDocument;
 import health.countersign.member.submit.ErasedDataCheckMode;
 import health.countersign.member.submit.RawJsonSplitter;
 import health.countersign.platform.auth.Caller;
@@ -13,6 +15,8 @@ import health.countersign.platform.http.Problems;
 import health.countersign.rules.resource.FhirJsonCodec;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
@@ -20,14 +24,18 @@ import java.util.stream.IntStream;
  *
  * @param fingerprint a value that identifies the request; it is the same each time that the request is sent
  * @param entries the entries, with each resource preserved byte for byte
+ * @param omissionWarning names the elements of a document Bundle that are not stored
  */
-public record BundleRequest(Sender sender, Kind kind, String fingerprint, List<Entry> entries) {
+public record BundleRequest(
+        Sender sender, Kind kind, String fingerprint, List<Entry> entries, Optional<String> omissionWarning) {
     /** The maximum number of entries in a Bundle. */
     static final int MAX_ENTRIES = 5_000;
 
     private static final String ENTRY = "entry";
+    private static final Set<String> BUNDLE_TYPES = Set.of("batch", "transaction", FhirDocument.BUNDLE_TYPE);
+    private static final Pattern RESOURCE_TYPE = Pattern.compile("[A-Za-z]{1,64}");
 
-    /** Whether the request is a single resource, a batch or a transaction. */
+    /** Whether the request is a single resource, a batch or a transaction. A document is processed as a batch. */
     public enum Kind {
         SINGLE,
         BATCH,
@@ -177,7 +185,7 @@ public record BundleRequest(Sender sender, Kind kind, String fingerprint, List<E
                         + Digest.of(body).hex();
         String id = url.contains("/") ? url.substring(url.indexOf('/') + 1) : "";
         Entry entry = new Entry("", id, method, url, ifNoneExist, ifMatch, Optional.of(body), Optional.empty());
-        return new BundleRequest(sender, Kind.SINGLE, fingerprint, List.of(entry));
+        return new BundleRequest(sender, Kind.SINGLE, fingerprint, List.of(entry), Optional.empty());
     }
 
     /** Parses a request body as JSON. */
@@ -193,42 +201,70 @@ public record BundleRequest(Sender sender, Kind kind, String fingerprint, List<E
         return Problems.malformed("The request body is not valid JSON: " + e.getMessage() + ".");
     }
 
-    /** Parses a batch or transaction Bundle. */
+    /** Parses a batch, transaction or document Bundle. */
     public static BundleRequest read(Sender sender, byte[] body) {
         try {
             JsonNode bundle = FhirJsonCodec.read(body);
             String type = bundle.path("type").asText();
-            boolean transaction = type.equals("transaction");
-            if (!bundle.path("resourceType").asText().equals("Bundle") || !(transaction || type.equals("batch"))) {
-                throw Problems.malformed(
-                        "Send a Bundle of type batch or transaction, or a single resource to [base]/[type].");
+            if (!bundle.path("resourceType").asText().equals("Bundle") || !BUNDLE_TYPES.contains(type)) {
+                throw Problems.malformed("Send a Bundle of type batch, transaction or document, or a single resource"
+                        + " to [base]/[type].");
             }
             JsonNode entries = bundle.path(ENTRY);
             if (entries.size() > MAX_ENTRIES) {
                 throw Problems.malformed("A Bundle can have at most " + MAX_ENTRIES + " entries.");
             }
+            boolean document = type.equals(FhirDocument.BUNDLE_TYPE);
+            Optional<String> omissionWarning = document ? checkDocument(bundle) : Optional.empty();
             List<byte[]> bytes = entries.isArray()
                     ? RawJsonSplitter.elements(RawJsonSplitter.fields(body).get(ENTRY))
                     : List.of();
             String fingerprint = "Bundle " + Digest.of(body).hex();
-            return new BundleRequest(
-                    sender,
-                    transaction ? Kind.TRANSACTION : Kind.BATCH,
-                    fingerprint,
-                    IntStream.range(0, bytes.size())
-                            .mapToObj(index -> entry(index, entries.get(index), bytes.get(index), sender.baseUrl())
-                                    .withDefaultId(fingerprint + " " + index))
-                            .toList());
+            List<Entry> requests = IntStream.range(0, bytes.size())
+                    .mapToObj(index -> {
+                        JsonNode entry = entries.get(index);
+                        JsonNode request = document ? createRequest(index, entry) : explicitRequest(index, entry);
+                        return entry(entry, request, bytes.get(index), sender.baseUrl())
+                                .withDefaultId(fingerprint + " " + index);
+                    })
+                    .toList();
+            Kind kind = type.equals("transaction") ? Kind.TRANSACTION : Kind.BATCH;
+            return new BundleRequest(sender, kind, fingerprint, requests, omissionWarning);
         } catch (MalformedException e) {
             throw malformed(e);
         }
     }
 
-    private static Entry entry(int index, JsonNode entry, byte[] bytes, String baseUrl) {
+    /** Fails if a document cannot be imported, and otherwise returns the warning about its omitted elements. */
+    private static Optional<String> checkDocument(JsonNode bundle) {
+        if (!bundle.path(ENTRY).path(0).at("/resource/resourceType").asText().equals("Composition")) {
+            throw Problems.malformed("The first entry of a document must be a Composition.");
+        }
+        FhirDocument document = new FhirDocument(bundle);
+        document.ineffectiveRestriction().ifPresent(explanation -> {
+            throw Problems.malformed(explanation);
+        });
+        return document.omissionWarning();
+    }
+
+    /** Returns the request that creates the resource of a document's entry. */
+    private static JsonNode createRequest(int index, JsonNode entry) {
+        String type = entry.at("/resource/resourceType").asText();
+        if (!RESOURCE_TYPE.matcher(type).matches()) {
+            throw Problems.malformed("Bundle.entry[" + index + "] must have a resource with a valid resourceType.");
+        }
+        return JsonNodeFactory.instance.objectNode().put("method", "POST").put("url", type);
+    }
+
+    private static JsonNode explicitRequest(int index, JsonNode entry) {
         JsonNode request = entry.path("request");
         if (!request.path("method").isTextual() || !request.path("url").isTextual()) {
             throw Problems.malformed("Bundle.entry[" + index + "] must have request.method and request.url.");
         }
+        return request;
+    }
+
+    private static Entry entry(JsonNode entry, JsonNode request, byte[] bytes, String baseUrl) {
         String url = request.path("url").textValue();
         String relative = url.startsWith(baseUrl + "/") ? url.substring(baseUrl.length()) : url;
         return new Entry(
@@ -258,6 +294,6 @@ public record BundleRequest(Sender sender, Kind kind, String fingerprint, List<E
 
     /** Returns a copy of this request in which the entries are replaced with the given ones. */
     public BundleRequest with(List<Entry> others) {
-        return new BundleRequest(sender, kind, fingerprint, others);
+        return new BundleRequest(sender, kind, fingerprint, others, omissionWarning);
     }
 }

@@ -48,6 +48,12 @@ public final class OperationOutcomeFormatter implements ProblemFormatter {
         return outcome;
     }
 
+    /** Adds a warning to the outcome of an entry of a response Bundle, after any issues that it already has. */
+    public static void addWarning(ObjectNode entry, OperationOutcomeIssue warning) {
+        ObjectNode outcome = entry.withObject("/response/outcome").put("resourceType", "OperationOutcome");
+        add(outcome, "warning", warning.type(), warning.code(), warning.text()).put("diagnostics", warning.text());
+    }
+
     private static ObjectNode empty() {
         return JsonNodeFactory.instance.objectNode().put("resourceType", "OperationOutcome");
     }

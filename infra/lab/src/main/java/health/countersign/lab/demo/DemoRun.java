@@ -43,7 +43,7 @@ public final class DemoRun {
         this.settings = settings;
         this.records = DemoBundleLoader.read(settings.input());
         records.failures().forEach(failure -> console.note("cannot read input: " + failure.text()));
-        records.ignored().forEach(file -> console.note("skipped input file: " + file));
+        records.ignored().forEach(part -> console.note("skipped input: " + part));
     }
 
     /**

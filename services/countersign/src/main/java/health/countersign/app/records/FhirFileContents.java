@@ -7,7 +7,7 @@ import java.util.List;
  *
  * @param entries all resources that were read, in file order
  * @param failures the files or parts of files that could not be read
- * @param ignored the files that were skipped while reading a folder, each with the reason for skipping it
+ * @param ignored the skipped files of a folder and the skipped parts of FHIR documents, each with the reason
  * @param mistakes messages about values that do not conform to FHIR R4, with one line for each kind of mistake
  */
 public record FhirFileContents(

@@ -111,7 +111,7 @@ public final class FhirFileReader {
         try (InputStream file = source.get()) {
             byte[] text = FileDecoder.read(file);
             byte[] json = isXml(text) ? XmlToJsonConverter.toJson(new String(text, StandardCharsets.UTF_8)) : text;
-            new FhirJsonFileParser(name, json, entries, failures, mistakes).parse();
+            new FhirJsonFileParser(name, json, entries, failures, ignored, mistakes).parse();
         } catch (MalformedXmlException malformed) {
             failures.add(new ReadFailure(name, malformed.line(), malformed.column(), malformed.getMessage()));
         } catch (UndecodableFileException undecodable) {

@@ -6,7 +6,9 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import health.countersign.domain.MalformedException;
+import health.countersign.fhir.FhirDocument;
 import health.countersign.fhir.StructureValidator;
 import health.countersign.rules.resource.FhirJsonCodec;
 import java.io.IOException;
@@ -21,10 +23,13 @@ import java.util.Locale;
  */
 final class FhirJsonFileParser {
     private static final JsonFactory JSON = JsonFactory.builder()
+            // The text is already UTF-8. Detection would take a binary file that starts with zeros for UTF-32.
+            .disable(JsonFactory.Feature.CHARSET_DETECTION)
             .streamReadConstraints(StreamReadConstraints.builder()
                     .maxStringLength(Integer.MAX_VALUE)
                     .build())
             .build();
+    private static final ObjectMapper TREES = new ObjectMapper(JSON);
     private static final byte[] EMPTY_OBJECT = {'{', '}'};
 
     private final String file;
@@ -32,6 +37,7 @@ final class FhirJsonFileParser {
     private final TextPositionCalculator lines;
     private final List<SourceEntry> entries;
     private final List<ReadFailure> failures;
+    private final List<String> ignored;
     private final ReasonCounts mistakes;
     private int position;
 
@@ -40,15 +46,22 @@ final class FhirJsonFileParser {
      *
      * @param entries receives every resource
      * @param failures receives the parts that cannot be read
+     * @param ignored receives the warnings about parts of a document that are not imported
      * @param mistakes receives values that do not conform to FHIR R4
      */
     FhirJsonFileParser(
-            String file, byte[] text, List<SourceEntry> entries, List<ReadFailure> failures, ReasonCounts mistakes) {
+            String file,
+            byte[] text,
+            List<SourceEntry> entries,
+            List<ReadFailure> failures,
+            List<String> ignored,
+            ReasonCounts mistakes) {
         this.file = file;
         this.text = text;
         this.lines = new TextPositionCalculator(text);
         this.entries = entries;
         this.failures = failures;
+        this.ignored = ignored;
         this.mistakes = mistakes;
     }
 
@@ -133,7 +146,7 @@ final class FhirJsonFileParser {
     private void document(int from, int to) throws IOException {
         Outline outline = Outline.of(text, from, to);
         if (outline.isBundle()) {
-            parseBundle(outline);
+            parseBundle(outline, from, to);
         } else if (outline.type().isEmpty()) {
             add(new JsonSyntaxError(from, "not a FHIR resource: resourceType is missing"));
             position++;
@@ -146,7 +159,12 @@ final class FhirJsonFileParser {
      * Parses the entries of a bundle. The entries of a history bundle are reversed, because it lists the latest version
      * first.
      */
-    private void parseBundle(Outline outline) throws IOException {
+    private void parseBundle(Outline outline, int from, int to) throws IOException {
+        if (outline.bundleType().equals(FhirDocument.BUNDLE_TYPE)) {
+            FhirDocument document = new FhirDocument(TREES.readTree(text, from, to - from));
+            document.omissionWarning().ifPresent(warning -> ignored.add(file + ": " + warning));
+            document.ineffectiveRestriction().ifPresent(warning -> ignored.add(file + ": " + warning));
+        }
         int before = entries.size();
         if (outline.entriesTo() == 0) {
             return;
@@ -189,7 +207,7 @@ final class FhirJsonFileParser {
         }
         Outline outline = to == 0 ? Outline.NONE : Outline.of(text, from, to);
         if (outline.isBundle()) {
-            parseBundle(outline);
+            parseBundle(outline, from, to);
         } else {
             addResource(fullUrl, false, from, to);
         }

@@ -9,6 +9,7 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.zip.GZIPInputStream;
 
 /** Reads a text file, decompresses it if it is gzipped, and converts it from its original encoding to UTF-8. */
@@ -42,7 +43,7 @@ final class FileDecoder {
     /** Returns the whole text in UTF-8, without a byte order mark. */
     static byte[] read(InputStream file) throws IOException {
         byte[] raw = readLimited(file);
-        if (startsWith(raw, 0x1f, 0x8b)) {
+        if (isGzip(raw)) {
             try (InputStream unzipped = new GZIPInputStream(new ByteArrayInputStream(raw))) {
                 raw = readLimited(unzipped);
             } catch (UndecodableFileException tooLarge) {
@@ -67,20 +68,33 @@ final class FileDecoder {
         if (startsWith(raw, 0xef, 0xbb, 0xbf)) {
             return decode(Arrays.copyOfRange(raw, 3, raw.length));
         }
+        Optional<Charset> wide = wideCharset(raw);
+        if (wide.isPresent()) {
+            return toUtf8(raw, wide.get());
+        }
+        return isValidIn(raw, StandardCharsets.UTF_8) ? raw : decodeWindows(raw);
+    }
+
+    /** Returns the variant of UTF-16 or UTF-32 that the first bytes of a text indicate, if any. */
+    static Optional<Charset> wideCharset(byte[] raw) {
         if (startsWith(raw, 0xff, 0xfe, 0, 0) || startsWith(raw, 0, 0, 0xfe, 0xff)) {
-            return toUtf8(raw, UTF_32);
+            return Optional.of(UTF_32);
         }
         if (startsWith(raw, 0xff, 0xfe) || startsWith(raw, 0xfe, 0xff)) {
-            return toUtf8(raw, StandardCharsets.UTF_16);
+            return Optional.of(StandardCharsets.UTF_16);
         }
         // JSON starts with two ASCII characters, so zero bytes there indicate UTF-16 (RFC 4627, section 3)
         if (raw.length > 3 && raw[0] == 0 && raw[1] != 0) {
-            return toUtf8(raw, StandardCharsets.UTF_16BE);
+            return Optional.of(StandardCharsets.UTF_16BE);
         }
         if (raw.length > 3 && raw[0] != 0 && raw[1] == 0) {
-            return toUtf8(raw, StandardCharsets.UTF_16LE);
+            return Optional.of(StandardCharsets.UTF_16LE);
         }
-        return isValidIn(raw, StandardCharsets.UTF_8) ? raw : decodeWindows(raw);
+        return Optional.empty();
+    }
+
+    static boolean isGzip(byte[] raw) {
+        return startsWith(raw, 0x1f, 0x8b);
     }
 
     private static byte[] toUtf8(byte[] raw, Charset charset) throws UndecodableFileException {
@@ -133,7 +147,7 @@ final class FileDecoder {
         return WINDOWS.decode(ByteBuffer.wrap(new byte[] {each})).toString().matches(UNAMBIGUOUS);
     }
 
-    private static boolean startsWith(byte[] raw, int... bytes) {
+    static boolean startsWith(byte[] raw, int... bytes) {
         for (int i = 0; i < bytes.length; i++) {
             if (raw.length <= i || raw[i] != (byte) bytes[i]) {
                 return false;

@@ -7,6 +7,7 @@ import health.countersign.app.console.Console;
 import health.countersign.app.console.ExitCode;
 import health.countersign.app.records.FhirFileContents;
 import health.countersign.app.records.FhirFileReader;
+import health.countersign.app.records.OtherFormatExplainer;
 import health.countersign.app.records.ReadFailure;
 import health.countersign.app.records.SourceEntry;
 import health.countersign.app.submit.EntryResult;
@@ -23,6 +24,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Collectors;
@@ -31,13 +33,13 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * {@code countersign submit}: submits FHIR files, either as a single change or as a bulk import, and waits for the
- * outcome.
+ * {@code countersign submit}: submits files and waits for the outcome. FHIR files become a single change or a bulk
+ * import. Other formats are sent to a gateway, or filed as documents.
  */
 @Command(
         name = "submit",
         description = {
-            "Submits FHIR resources to a card and waits for the outcome.",
+            "Submits FHIR resources, claims or documents to a card and waits for the outcome.",
             "A file with one resource, or with several resources of the same section, becomes a single"
                     + " change to the patient's card. A Patient resource creates a new card if the patient has"
                     + " none.",
@@ -47,12 +49,18 @@ import picocli.CommandLine.Parameters;
                     + " interruption, or every night. Nothing is submitted twice, and a changed resource becomes a"
                     + " new version.",
             "X12 837 files are sent to the billing office's gateway, or to the gateway at --url. The"
-                    + " output lists the outcome of each claim. Sending the same file again has no further effect."
+                    + " output lists the outcome of each claim. Sending the same file again has no further effect.",
+            "C-CDA documents are sent to the organization's gateway, or to the gateway at --url. The output"
+                    + " lists the entries that were mapped and the entries that were left out.",
+            "With --patient, any other file, such as a PDF, an image or a spreadsheet, is filed unchanged as a"
+                    + " document of that patient. Filing the same content again has no further effect."
         },
         footer = {
             "  countersign submit patient.json",
             "  countersign submit export/",
             "  countersign submit claims.837 --answers answers/",
+            "  countersign submit letter.xml",
+            "  countersign submit scan.pdf --patient 'https://hospital.example/mrn|4711'",
             "  countersign submit --as clinic discharge.json visits.ndjson.gz",
             "  countersign submit --card 6f1c2f0e-… --as clinic observation.json",
             "  cat observation.json | countersign submit --card 6f1c2f0e-… -"
@@ -70,7 +78,8 @@ public final class SubmitCommand extends ServiceCommand {
             paramLabel = "FILE",
             arity = "1..*",
             description = "FHIR R4 resources or bundles of any type (JSON, NDJSON or XML, optionally gzipped),"
-                    + " folders of such files, or X12 837P and 837I files."
+                    + " folders of such files, C-CDA documents, or X12 837P and 837I files."
+                    + " With --patient, files of any other format."
                     + " Use - to read FHIR from standard input.")
     private List<Path> files;
 
@@ -79,6 +88,13 @@ public final class SubmitCommand extends ServiceCommand {
             paramLabel = "CARD",
             description = "ID of the target card. Default: each patient's own card.")
     private String card;
+
+    @Option(
+            names = "--patient",
+            paramLabel = "PATIENT",
+            description = "Patient for whom the files are filed as documents. Give the ID of the Patient resource,"
+                    + " or an identifier as SYSTEM|VALUE.")
+    private String patient;
 
     @Option(
             names = "--reason",
@@ -120,6 +136,27 @@ public final class SubmitCommand extends ServiceCommand {
 
     @Override
     protected int run(Console console) {
+        if (patient != null) {
+            return fileDocuments(console);
+        }
+        List<Path> documents = files.stream().filter(CdaFileSubmitter::isCda).toList();
+        return documents.isEmpty() ? sendClaimsOrRecords(console) : sendWithCdaDocuments(console, documents);
+    }
+
+    /** Sends the CDA documents after any other files, which may register their patients. */
+    private int sendWithCdaDocuments(Console console, List<Path> documents) {
+        if (card != null || !bases.isEmpty() || !reason.isEmpty() || newRegistration || answers != null) {
+            throw CommandFailure.usage(
+                    "--card, --base, --reason, --new-registration and --answers cannot be used with CDA documents");
+        }
+        Set<Path> cdaFiles = Set.copyOf(documents);
+        files = files.stream().filter(file -> !cdaFiles.contains(file)).toList();
+        int others = files.isEmpty() ? ExitCode.OK : sendClaimsOrRecords(console);
+        Duration timeout = Duration.ofSeconds(noWait ? 0 : Math.max(0, seconds));
+        return SubmitExitCodes.combine(List.of(others, new CdaFileSubmitter(console, caller, timeout).send(documents)));
+    }
+
+    private int sendClaimsOrRecords(Console console) {
         if (answers != null || files.stream().anyMatch(X12ClaimFileSubmitter::isX12)) {
             return sendClaims(console);
         }
@@ -143,6 +180,14 @@ public final class SubmitCommand extends ServiceCommand {
         return noWait
                 ? ExitCode.OK
                 : printOutcome(console, caller.outcome(accepted.getString("change"), Math.max(2, seconds)));
+    }
+
+    private int fileDocuments(Console console) {
+        if (card != null || !bases.isEmpty() || answers != null || noWait) {
+            throw CommandFailure.usage("--card, --base, --answers and --no-wait cannot be used with --patient");
+        }
+        Duration timeout = Duration.ofSeconds(Math.max(0, seconds));
+        return new PatientFileSubmitter(console, caller, timeout, reason, newRegistration).send(files, patient);
     }
 
     private int sendClaims(Console console) {
@@ -171,7 +216,7 @@ public final class SubmitCommand extends ServiceCommand {
                         "cannot read the file " + file + "; check the path, or use --card if this is a card ID");
             }
         }
-        FhirFileContents records = FhirFileReader.read(files, System.in);
+        FhirFileContents records = OtherFormatExplainer.explain(FhirFileReader.read(files, System.in), files);
         if (records.entries().isEmpty()) {
             String failures = records.failures().stream().map(ReadFailure::text).collect(Collectors.joining("; "));
             throw CommandFailure.usage(

@@ -10,13 +10,11 @@ import health.countersign.client.Response;
 import health.countersign.domain.ConsortiumDocument;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Section;
-import health.countersign.gateway.http.GatewayAddressFile;
 import health.countersign.gateway.x12.syntax.CleanedInterchangeText;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -24,7 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
 
 /**
  * Sends X12 837 files to a gateway and prints the outcome of each claim.
@@ -33,10 +30,7 @@ import java.util.function.Supplier;
  */
 record X12ClaimFileSubmitter(Console console, CallerOptions caller, Duration timeout, Optional<Path> responseDir) {
     private static final int FIRST_BYTES = 512;
-    private static final long MAX_BYTES = 10_000_000;
     private static final Set<String> PENDING_STATES = Set.of("queued", "waiting");
-
-    private record Gateway(URI address, Supplier<String> token) {}
 
     /** Returns whether the file is an X12 file, based on its extension or its first bytes. */
     static boolean isX12(Path file) {
@@ -57,19 +51,17 @@ record X12ClaimFileSubmitter(Console console, CallerOptions caller, Duration tim
      * @param explicitOrg whether the user specified the organization to act as
      */
     int send(List<Path> files, boolean explicitOrg) {
-        Gateway gateway = gateway(explicitOrg);
-        List<Integer> exits = files.stream().map(file -> send(gateway, file)).toList();
-        if (exits.contains(ExitCode.NO)) {
-            return ExitCode.NO;
-        }
-        return exits.contains(ExitCode.NOT_YET) && !timeout.isZero() ? ExitCode.NOT_YET : ExitCode.OK;
+        GatewayConnection gateway = GatewayConnection.of(caller, () -> organization(explicitOrg), "X12 claims");
+        int exitCode = SubmitExitCodes.combine(
+                files.stream().map(file -> send(gateway, file)).toList());
+        return exitCode == ExitCode.NOT_YET && timeout.isZero() ? ExitCode.OK : exitCode;
     }
 
-    private int send(Gateway gateway, Path file) {
-        Response reply = postAndAwait(gateway, read(file));
+    private int send(GatewayConnection gateway, Path file) {
+        Response reply = postAndAwait(gateway, GatewayConnection.read(file, "split it into smaller files"));
         if (reply.status() == 404) {
             throw CommandFailure.usage(
-                    gateway.address + " does not accept claims; --url must be the address of a gateway");
+                    gateway.address() + " does not accept claims; --url must be the address of a gateway");
         }
         console.line(file.toString());
         if (!reply.isSuccess()) {
@@ -103,7 +95,7 @@ record X12ClaimFileSubmitter(Console console, CallerOptions caller, Duration tim
      * gateway has tried to deliver every claim, or on timeout. Reposting is safe, because the gateway ignores claims
      * that it has already received.
      */
-    private Response postAndAwait(Gateway gateway, Buffer file) {
+    private Response postAndAwait(GatewayConnection gateway, Buffer file) {
         long deadline = System.nanoTime() + timeout.toNanos();
         Response reply;
         do {
@@ -112,13 +104,8 @@ record X12ClaimFileSubmitter(Console console, CallerOptions caller, Duration tim
                     Duration.ofNanos(deadline - System.nanoTime())
                             .plusMillis(999)
                             .toSeconds());
-            reply = CallerOptions.send(
-                    gateway.address,
-                    vertx -> CallerOptions.client(vertx, gateway.address, gateway.token)
-                            .post(
-                                    "/v1/claims?remittance=" + responseDir.isPresent(),
-                                    file,
-                                    Map.of("prefer", "wait=" + left)));
+            reply = gateway.send((vertx, client) -> client.post(
+                    "/v1/claims?remittance=" + responseDir.isPresent(), file, Map.of("prefer", "wait=" + left)));
         } while (reply.isSuccess()
                 && claims(reply.json()).stream()
                         .anyMatch(claim -> claim.getString("state").equals("queued"))
@@ -128,17 +115,6 @@ record X12ClaimFileSubmitter(Console console, CallerOptions caller, Duration tim
 
     private static List<JsonObject> claims(JsonObject report) {
         return ConsortiumStatusFormatter.objects(report.getJsonArray("claims"));
-    }
-
-    private static Buffer read(Path file) {
-        try {
-            if (Files.size(file) > MAX_BYTES) {
-                throw CommandFailure.usage(file + " exceeds the limit of 10 MB; split it into smaller files");
-            }
-            return Buffer.buffer(Files.readAllBytes(file));
-        } catch (IOException unreadable) {
-            throw CommandFailure.usage("cannot read the file " + file, unreadable);
-        }
     }
 
     private void saveResponses(Path folder, Path file, JsonObject texts) {
@@ -153,12 +129,6 @@ record X12ClaimFileSubmitter(Console console, CallerOptions caller, Duration tim
             }
             console.line("  wrote " + target);
         }
-    }
-
-    private Gateway gateway(boolean explicitOrg) {
-        return new Gateway(
-                caller.url().orElseGet(() -> address(organization(explicitOrg))),
-                caller.tokenFor(() -> organization(explicitOrg)));
     }
 
     /**
@@ -180,18 +150,5 @@ record X12ClaimFileSubmitter(Console console, CallerOptions caller, Duration tim
                 .filter(id -> document.writes(id, Section.BILLING))
                 .findFirst()
                 .orElseGet(caller::organization);
-    }
-
-    private URI address(OrganizationId organization) {
-        Path folder = caller.directory().files().organization(organization).resolve("gateway");
-        try {
-            return new GatewayAddressFile(folder).read();
-        } catch (IOException | IllegalArgumentException failure) {
-            throw CommandFailure.unreachable(
-                    ("X12 claims must be sent to a gateway, but none was started in %s;"
-                                    + " specify a gateway's address with --url")
-                            .formatted(folder),
-                    failure);
-        }
     }
 }

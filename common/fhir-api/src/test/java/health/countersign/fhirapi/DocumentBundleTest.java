@@ -1,0 +1,83 @@
+package health.countersign.fhirapi;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import health.countersign.fhirapi.plan.BundleRequest;
+import health.countersign.platform.http.ProblemException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Sends Bundles of type {@code document} to an in-memory consortium. */
+class DocumentBundleTest {
+    private static final String RESTRICTED = "'meta':{'security':[{'code':'R'}]},";
+    private static final String DOCUMENT = """
+            {'resourceType':'Bundle','type':'document','identifier':{'value':'7'},'signature':{'data':'AA=='},'entry':[
+             {'fullUrl':'https://ehr.example/Composition/c','link':[],'resource':{'resourceType':'Composition',
+              'status':'final','type':{'text':'Summary'},'subject':{'reference':'Patient/p'},'date':'2026-01-01',
+              'author':[{'reference':'Practitioner/d'}],'title':'Summary',
+              'section':[{'entry':[{'reference':'Condition/m'}]}]}},
+             {'fullUrl':'https://ehr.example/Patient/p','resource':{'resourceType':'Patient',
+              'name':[{'family':'Weber','given':['Ida']}],'birthDate':'1970-03-04'}},
+             {'fullUrl':'https://ehr.example/Practitioner/d','resource':{'resourceType':'Practitioner',
+              'name':[{'family':'Roth'}]}},
+             {'fullUrl':'https://ehr.example/Condition/m','resource':{'resourceType':'Condition',
+              'subject':{'reference':'Patient/p'},'code':{'text':'Migraine'}}}]}
+            """;
+
+    @TempDir
+    private Path directory;
+
+    @AutoClose
+    private BundleTestDriver driver;
+
+    @BeforeEach
+    void open() throws Exception {
+        driver = new BundleTestDriver(directory);
+    }
+
+    private BundleRequest read(String document) {
+        return BundleRequest.read(
+                driver.sender("hospital-a"), document.replace('\'', '"').getBytes(UTF_8));
+    }
+
+    private void assertRejected(String document, String detail) {
+        assertThatThrownBy(() -> read(document))
+                .isInstanceOfSatisfying(
+                        ProblemException.class,
+                        failure -> assertThat(failure.problem().detail()).contains(detail));
+    }
+
+    @Test
+    void storesEveryResourceOnceAndNamesOmittedElements() {
+        BundleRequest document = read(DOCUMENT);
+
+        assertThat(driver.send(document)).hasSize(4).containsOnly("written");
+        assertThat(driver.send(document)).hasSize(4).containsOnly("200 unchanged");
+
+        assertThat(driver.stored("hospital-b"))
+                .containsExactly("Composition v1", "Condition v1", "Patient v1", "Practitioner v1");
+        assertThat(document.omissionWarning().orElseThrow())
+                .endsWith(": Bundle.identifier, Bundle.signature, Bundle.entry.link.");
+    }
+
+    @Test
+    void rejectsMalformedDocument() {
+        assertRejected("{'resourceType':'Bundle','type':'document'}", "must be a Composition");
+        assertRejected(DOCUMENT.replace("'resourceType':'Condition',", ""), "Bundle.entry[3] must have a resource");
+    }
+
+    @Test
+    void rejectsRestrictedDocumentUnlessItsResourcesAreLabeled() {
+        String marked = DOCUMENT.replace("'status':'final',", "'status':'final','confidentiality':'R',");
+
+        assertRejected(marked, "does not restrict its resources");
+        assertRejected(DOCUMENT.replace("'identifier':", RESTRICTED + "'identifier':"), "does not restrict");
+        assertThat(read(marked.replace("'code':{", RESTRICTED + "'code':{")).entries())
+                .hasSize(4);
+    }
+}

@@ -1,0 +1,107 @@
+package health.countersign.app.command.card;
+
+import health.countersign.app.command.option.CallerOptions;
+import health.countersign.app.command.option.ConsortiumStatusFormatter;
+import health.countersign.app.console.CommandFailure;
+import health.countersign.app.console.Console;
+import health.countersign.app.console.ExitCode;
+import health.countersign.app.records.FileFormat;
+import health.countersign.app.records.FileFormatDetector;
+import health.countersign.client.Response;
+import health.countersign.client.Retry;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Sends CDA documents to the organization's gateway, and prints what was mapped and left out.
+ *
+ * @param timeout the maximum wait for the delivery of each document; zero to wait only for its acceptance
+ */
+record CdaFileSubmitter(Console console, CallerOptions caller, Duration timeout) {
+    private static final Set<String> PENDING_STATES = Set.of("queued", "waiting");
+
+    /** Returns whether the file's root element is {@code ClinicalDocument}. */
+    static boolean isCda(Path file) {
+        try {
+            return Files.isRegularFile(file) && FileFormatDetector.detect(file).equals(FileFormat.CDA);
+        } catch (IOException unreadable) {
+            return false;
+        }
+    }
+
+    /** Sends the files and returns the exit code. */
+    int send(List<Path> files) {
+        GatewayConnection gateway = GatewayConnection.of(caller, caller::organization, "CDA documents");
+        return SubmitExitCodes.combine(
+                files.stream().map(file -> send(gateway, file)).toList());
+    }
+
+    private int send(GatewayConnection gateway, Path file) {
+        Buffer document = GatewayConnection.read(file, "export a smaller document");
+        Response reply = gateway.send(
+                (vertx, client) -> client.post("/v1/documents", document, Map.of("content-type", "application/xml")));
+        if (reply.status() == 404) {
+            throw CommandFailure.usage(
+                    gateway.address() + " does not accept CDA documents; --url must be the address of a gateway");
+        }
+        console.line(file.toString());
+        if (!reply.isSuccess()) {
+            print("rejected", reply.problem().toString());
+            return ExitCode.NO;
+        }
+        JsonObject report = reply.json();
+        printMapping(report);
+        JsonObject status = timeout.isZero() ? report : awaitDelivery(gateway, report.getString("message"));
+        String state = status.getString("state");
+        print("state", state);
+        Optional.ofNullable(status.getString("reason"))
+                .filter(reason -> !reason.isEmpty())
+                .ifPresent(reason -> print("reason", reason));
+        Optional.ofNullable(status.getString("heldBackBy")).ifPresent(earlier -> print("waits for", earlier));
+        if (PENDING_STATES.contains(state)) {
+            return timeout.isZero() ? ExitCode.OK : ExitCode.NOT_YET;
+        }
+        return state.equals("delivered") ? ExitCode.OK : ExitCode.NO;
+    }
+
+    private void printMapping(JsonObject report) {
+        print("message", report.getString("message"));
+        report.getJsonObject("mapped", new JsonObject())
+                .forEach(kind -> print("mapped", kind.getKey() + ": " + kind.getValue()));
+        for (JsonObject entry : ConsortiumStatusFormatter.objects(report.getJsonArray("leftOut", new JsonArray()))) {
+            print(
+                    "left out",
+                    "%s at %s: %s"
+                            .formatted(
+                                    entry.getString("kind"), entry.getString("location"), entry.getString("reason")));
+        }
+        report.getJsonArray("warnings", new JsonArray()).forEach(warning -> print("warning", warning.toString()));
+    }
+
+    /** Polls the status of a message until it is final or the timeout expires, and returns the last status. */
+    private JsonObject awaitDelivery(GatewayConnection gateway, String message) {
+        Response status = gateway.send((vertx, client) ->
+                new Retry(vertx, timeout).send(() -> client.get("/v1/messages/" + message), CdaFileSubmitter::pause));
+        return CallerOptions.requireSuccess(status).json();
+    }
+
+    /** Polls at most once a second, because the gateway records each read of a message in the audit log. */
+    private static Optional<Duration> pause(Response status) {
+        return status.isSuccess() && PENDING_STATES.contains(status.json().getString("state"))
+                ? Optional.of(Duration.ofSeconds(1))
+                : status.pause();
+    }
+
+    private void print(String label, String value) {
+        console.line("  %-10s %s".formatted(label, value));
+    }
+}
