@@ -1,5 +1,6 @@
 package health.countersign.lab;
 
+import health.countersign.gateway.cda.DocumentsApi;
 import health.countersign.gateway.http.MessagesApi;
 import health.countersign.gateway.x12.ClaimAndRemittanceApi;
 import health.countersign.platform.ReleasedApiBaseline;
@@ -18,6 +19,7 @@ class ReleasedGatewayRoutesTest {
         // The APIs' dependencies can be null, because mounting an API only registers its handlers.
         new MessagesApi(null, null, null, null, null).mount(router);
         new ClaimAndRemittanceApi(null, null).mount(router);
+        new DocumentsApi(null, null).mount(router);
 
         ReleasedApiBaseline.check("routes-gateway.txt", ApiRouteLister.mounted(router));
     }

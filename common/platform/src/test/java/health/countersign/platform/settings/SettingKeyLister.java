@@ -108,6 +108,7 @@ public final class SettingKeyLister {
         return type instanceof Class<?> plain
                 && plain.isRecord()
                 && !(plain.getRecordComponents().length == 1
-                        && plain.getRecordComponents()[0].getType() == String.class);
+                        && plain.getRecordComponents()[0].getType() == String.class
+                        && !plain.getRecordComponents()[0].isAnnotationPresent(Default.class));
     }
 }

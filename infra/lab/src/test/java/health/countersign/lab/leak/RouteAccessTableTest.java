@@ -9,6 +9,7 @@ import health.countersign.consortium.keys.LocalConsortiumCreator;
 import health.countersign.domain.OrganizationId;
 import health.countersign.fhirapi.FhirApi;
 import health.countersign.fhirapi.FhirSettings;
+import health.countersign.gateway.cda.DocumentsApi;
 import health.countersign.gateway.http.MessagesApi;
 import health.countersign.gateway.x12.ClaimAndRemittanceApi;
 import health.countersign.lab.leak.RouteAccessTable.Row;
@@ -81,6 +82,7 @@ class RouteAccessTableTest {
         Router router = Router.router(vertx);
         new MessagesApi(null, null, null, null, null).mount(router);
         new ClaimAndRemittanceApi(null, null).mount(router);
+        new DocumentsApi(null, null).mount(router);
 
         assertThat(routes(Service.GATEWAY)).containsExactlyInAnyOrderElementsOf(ApiRouteLister.mounted(router));
     }
