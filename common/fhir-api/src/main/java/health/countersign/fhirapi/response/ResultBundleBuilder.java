@@ -4,7 +4,9 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.util.RawValue;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.UUID;
 
 /** Builds a Bundle, and preserves each resource byte for byte. */
 public final class ResultBundleBuilder {
@@ -46,7 +48,9 @@ public final class ResultBundleBuilder {
      * that the first entry is a search match.
      */
     public void addOutcome(ObjectNode outcome) {
-        ObjectNode entry = entries.addObject();
+        // Every entry of a search result needs a fullUrl, but the outcome has no address on this server.
+        UUID identity = UUID.nameUUIDFromBytes(outcome.toString().getBytes(StandardCharsets.UTF_8));
+        ObjectNode entry = entries.addObject().put("fullUrl", "urn:uuid:" + identity);
         entry.set("resource", outcome);
         entry.putObject("search").put("mode", "outcome");
     }

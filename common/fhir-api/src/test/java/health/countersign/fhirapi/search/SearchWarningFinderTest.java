@@ -99,6 +99,7 @@ class SearchWarningFinderTest extends InMemoryConsortiumTestBase {
 
         assertThat(found.path("total").asInt()).isZero();
         assertThat(codes(found)).containsExactly("undecided");
+        assertThat(found.at("/entry/0/fullUrl").asText()).startsWith("urn:uuid:");
         assertThat(found.toString()).contains(pending.proposal().id().hex());
         assertThat(codes(counted)).containsExactly("undecided");
         assertThat(codes(others)).isEmpty();
