@@ -181,6 +181,8 @@ class EmergencyAccessIT extends MemberApiTestBase {
         } finally {
             consortium.privacy = PrivacyMode.STRICT;
             restart(party);
+            // The party now listens on another port, and the clinic reads the ports of its peers only when it starts.
+            restart(CLINIC);
         }
     }
 
