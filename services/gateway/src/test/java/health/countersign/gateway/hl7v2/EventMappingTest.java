@@ -263,6 +263,16 @@ class EventMappingTest {
         assertThat(all(MEDICATION, "/medicationCodeableConcept/coding/0/code")).containsExactly("723");
     }
 
+    @ParameterizedTest
+    @CsvSource({"QS, ''", "QM, ''", "Q5M, min", "QD, d"})
+    void ambiguousRepeatPatternStaysText(String pattern, String unit) throws Exception {
+        deliver("RDE^O11", "ORC|NW|M1", "RXE|^" + pattern + "|723^Amoxicillin^RXNORM|500||mg");
+
+        assertThat(all(MEDICATION, "/dosageInstruction/0/timing/code/text")).containsExactly(pattern);
+        assertThat(all(MEDICATION, "/dosageInstruction/0/timing/repeat/periodUnit"))
+                .containsExactly(unit);
+    }
+
     @Test
     void medicationsThatSharePlacerNumberStaySeparate() throws Exception {
         deliver("RDE^O11", "ORC|NW|M1|F1", "RXE||A", "ORC|NW|M1|F2", "RXE||B", "ORC|DC|M9");

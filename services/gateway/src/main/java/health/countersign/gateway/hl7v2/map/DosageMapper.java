@@ -16,7 +16,9 @@ import java.util.stream.Stream;
 
 /** Translates the dose, route and timing of a pharmacy order into FHIR Dosage elements. */
 record DosageMapper(DataTypeMapper types) {
-    private static final Pattern INTERVAL = Pattern.compile("Q([1-9]\\d{0,3})?([SMHDWL])");
+    /** Only hours, days and weeks may omit the number. Prescribers use QS and QM for a shift and a month. */
+    private static final Pattern INTERVAL = Pattern.compile("Q(?![SML])([1-9]\\d{0,3})?([SMHDWL])");
+
     private static final Map<String, String> PERIOD_UNITS =
             Map.of("S", "s", "M", "min", "H", "h", "D", "d", "W", "wk", "L", "mo");
     private static final Map<String, Integer> TIMES_PER_DAY =
