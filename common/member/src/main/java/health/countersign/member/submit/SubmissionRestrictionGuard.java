@@ -68,7 +68,8 @@ record SubmissionRestrictionGuard(Epoch epoch, SqlSession session, Instant now) 
             case SECOND_CARD ->
                 violated("The patient already has a card, and does not share it with one of the new card's"
                         + " parties. A new card"
-                        + " would bypass that restriction.");
+                        + " would bypass that restriction. Write to the existing card,"
+                        + " or create the card without that party.");
             case NAMES_AUTHOR ->
                 violated("An organization cannot name itself as a reader of restricted entries. The patient can name it"
                         + " at another party, such as the author of the entries.");

@@ -30,8 +30,8 @@ record DocumentWriter(FhirServer fhir, CdaTranslation translation, String organi
     Future<DeliveryResult> run() {
         return writer(List.of()).find().compose(match -> {
             if (match.conflict().isPresent()) {
-                String reason = match.conflict().get().replace("PID-5, PID-7 and PID-8", "the document's recordTarget");
-                return Future.succeededFuture(DeliveryResult.refused(reason).nonBlocking());
+                return Future.succeededFuture(
+                        DeliveryResult.refused(match.conflict().get()).nonBlocking());
             }
             String patient =
                     match.patient().map(found -> found.path("id").asText()).orElse("");

@@ -23,9 +23,10 @@ public record PatientMatch(Optional<ObjectNode> patient, Optional<String> confli
             patient-placeholder: The identifier %s is a placeholder and identifies nobody. Resend the message with \
             the patient's own identifier.""";
     private static final String MISMATCH = """
-            patient-mismatch: The identifier %s belongs to a patient who does not match PID-5, PID-7 and PID-8. %s \
-            If the message is wrong, correct and resend it. If the stored patient is wrong, first send an A08 that \
-            lists the stored name as a further repetition of PID-5, and then resend this message.""";
+            patient-mismatch: The identifier %s belongs to a patient who does not match PID-5, PID-7 and PID-8, or \
+            the document's recordTarget. %s If the message is wrong, correct and resend it. If the stored patient is \
+            wrong, correct the Patient and then resend this message. To correct it with an A08, list the stored name \
+            as a further repetition of PID-5.""";
 
     /**
      * Selects the stored Patient that the message is about. The message's first patient identifier is tried first. If
