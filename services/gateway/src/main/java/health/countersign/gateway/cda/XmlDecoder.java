@@ -55,8 +55,8 @@ final class XmlDecoder {
     }
 
     /**
-     * Returns the declared encoding of a document whose first characters take one byte each. Such a document cannot be
-     * UTF-16, but some libraries declare UTF-16 for every string, even if it is later saved as UTF-8.
+     * Returns the declared encoding of a document whose first characters take one byte each. A declaration of UTF-16
+     * is ignored, because it cannot be true of such a document. Some XML libraries write it into UTF-8 files.
      */
     private static Charset declared(byte[] bytes, Charset family) {
         Matcher declaration =

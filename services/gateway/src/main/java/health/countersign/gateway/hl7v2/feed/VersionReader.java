@@ -48,7 +48,7 @@ final class VersionReader {
         return SequentialFutures.map(local, fhir::read).map(VersionReader::present);
     }
 
-    /** Returns the readable version before the given one, or a missing node if there is none. */
+    /** Returns the resource's previous version that the gateway can read, or a missing node if it has none. */
     Future<JsonNode> previous(JsonNode resource) {
         Function<List<ObjectNode>, Optional<ObjectNode>> previous = versions -> versions.stream()
                 .dropWhile(other -> !versionId(other).equals(versionId(resource)))

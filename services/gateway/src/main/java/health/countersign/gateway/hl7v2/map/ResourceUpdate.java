@@ -32,7 +32,7 @@ public final class ResourceUpdate {
     private Optional<ParentResult> parent = Optional.empty();
     private Optional<Conclusion> conclusion = Optional.empty();
 
-    /** How much of the sender's report, allergy list or diagnosis list a message represents. */
+    /** The portion of the sender's report, allergy list or diagnosis list that a message contains. */
     public enum Extent {
         /** The message adds or changes single entries. */
         PART,

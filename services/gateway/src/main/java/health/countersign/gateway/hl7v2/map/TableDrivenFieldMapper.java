@@ -63,7 +63,7 @@ final class TableDrivenFieldMapper {
                             .filter(node -> !FhirJsonBuilder.isEmpty(node))
                             .ifPresent(converted::add);
                 } else if (used.contains(value.raw())) {
-                    value.onRead().run();
+                    value.markRead();
                 }
             }
         }

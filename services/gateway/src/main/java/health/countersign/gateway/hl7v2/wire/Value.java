@@ -47,8 +47,13 @@ public record Value(String raw, EscapeSequenceDecoder escapes, int depth, String
      * text, because senders often forget to escape them in free text.
      */
     public String lines() {
-        onRead.run();
+        markRead();
         return isEmpty() ? "" : CONTROLS.matcher(escapes.unescape(raw)).replaceAll("");
+    }
+
+    /** Marks the value as read, so that it is not reported as unmapped. Reading its text does the same. */
+    public void markRead() {
+        onRead.run();
     }
 
     /** Returns the whole value as unescaped text, without leading and trailing whitespace. */
