@@ -81,6 +81,50 @@ class ConfidentialityTest {
                 .containsExactly("R", "R", "", "");
     }
 
+    @ParameterizedTest
+    @CsvSource({"ORM^O01, ServiceRequest", "OML^O21, ServiceRequest", "ORU^R01, DiagnosticReport", "OUL^R21, Specimen"})
+    void confidentialityCodeLabelsEverythingUpToTheNextOrderControl(String event, String type) throws IOException {
+        String ack = deliver(message(event, patient, control("V"), order("A"), order("B"), control(""), order("C")));
+
+        assertThat(ack).doesNotContain("ORC-28");
+        assertThat(labels(type)).containsExactly("V", "V", "");
+        assertThat(labels("Observation")).containsExactly("V", "V", "");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "MDM^T02, TXA|1|DS, R, DocumentReference, R",
+        "MDM^T02, TXA|1|DS, ^Psychiatry, DocumentReference, R",
+        "MDM^T02, TXA|1|DS, U~V, DocumentReference, V",
+        "VXU^V04, RXA|0|1|20261201||62^HPV^CVX, HIV, Immunization, R",
+        "RDE^O11, RXE||1^Biktarvy, ^^^V, MedicationRequest, V"
+    })
+    void confidentialityCodeIsReadInAnyForm(String event, String detail, String code, String type, String label)
+            throws IOException {
+        deliver(message(event, patient, control(code), detail, "OBX|1|TX|N||Notes"));
+
+        assertThat(labels(type)).containsExactly(label);
+    }
+
+    @Test
+    void childOrderTakesTheLabelOfItsParent() throws IOException {
+        String child = "OBR|2||B|T^Test" + "|".repeat(25) + "^A";
+        deliver(message("ORU^R01", patient, control("R"), order("A"), control(""), child));
+
+        assertThat(labels("DiagnosticReport")).containsExactly("R", "R");
+        assertThat(labels("ServiceRequest")).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', A|PSY, R", "'', D|PSY, ''", "'', A|PID-17, ''", "V, A|NO, V"})
+    void accessRestrictionOrMessageClassificationLabelsClinicalData(String tag, String restriction, String label)
+            throws IOException {
+        deliver(message("ADT^A01", patient, "ARV|1|" + restriction, VISIT)
+                .replace("|2.5.1", "|2.9" + "|".repeat(14) + tag));
+
+        assertThat(labels("Encounter")).containsExactly(label);
+    }
+
     @Test
     void correctedResultKeepsItsLabelAndReferencedVisitIsUnchanged() throws IOException {
         String order = "OBR|1||F1|T^Test";
@@ -149,6 +193,14 @@ class ConfidentialityTest {
 
     private String document(String status) {
         return message("MDM^T02", patient, "TXA|1|DS" + "|".repeat(10) + "D1|||||AU|" + status, "OBX|1|TX|N||Notes");
+    }
+
+    private static String control(String confidentiality) {
+        return "ORC|NW|P1" + "|".repeat(26) + confidentiality;
+    }
+
+    private static String order(String number) {
+        return "OBR|1|%1$s|%1$s|T^Test\rOBX|1|NM|T||1\rSPM|1|||BLD".formatted(number);
     }
 
     private static String diagnosis(String code, String confidential) {

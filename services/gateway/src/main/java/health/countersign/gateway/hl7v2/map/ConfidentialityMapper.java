@@ -6,8 +6,12 @@ import static health.countersign.fhir.value.ConfidentialityCodes.VERY_RESTRICTED
 import health.countersign.fhir.value.ConfidentialityCodes;
 import health.countersign.gateway.hl7v2.wire.Hl7Error;
 import health.countersign.gateway.hl7v2.wire.Segment;
+import health.countersign.gateway.hl7v2.wire.Value;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -20,31 +24,56 @@ public final class ConfidentialityMapper {
 
     private ConfidentialityMapper() {}
 
-    /** Labels a document according to its confidentiality status (TXA-18, HL7 table 0272). */
-    static void labelDocument(MappingContext context, Segment txa, ResourceUpdate document) {
-        labelByCode(context, txa, 18, document);
+    /** Labels documents according to their confidentiality status (TXA-18, HL7 table 0272) and their orders. */
+    static void labelDocuments(MappingContext context, SegmentGroup group, List<ResourceUpdate> documents) {
+        labelAll(documents, stricter(read(context, group.all("TXA"), 18), read(context, group.all("ORC"), 28)));
     }
 
     /** Labels a problem and its observations according to the problem's sensitivity (PRB-25). */
     static void labelProblem(MappingContext context, Segment prb, List<ResourceUpdate> entries) {
-        entries.forEach(entry -> labelByCode(context, prb, 25, entry));
+        labelAll(entries, read(context, List.of(prb), 25));
     }
 
-    /** Labels the entries of an order according to its confidentiality code (ORC-28, HL7 table 0177). */
-    static void labelOrder(MappingContext context, SegmentGroup order, List<ResourceUpdate> entries) {
-        order.first("ORC").ifPresent(orc -> entries.forEach(entry -> labelByCode(context, orc, 28, entry)));
-    }
-
-    private static void labelByCode(MappingContext context, Segment segment, int field, ResourceUpdate entry) {
-        switch (code(segment, field)) {
-            case "", "U", "UC", "N" -> {}
-            case "R", "RE" -> label(entry, RESTRICTED);
-            case "V", "VR" -> label(entry, VERY_RESTRICTED);
-            default -> {
-                warnAboutUnknownCode(context, segment, field);
-                label(entry, RESTRICTED);
-            }
+    /**
+     * Returns the label of each order according to its confidentiality code (ORC-28, HL7 table 0177), or an empty
+     * string. An order without an ORC takes the label of the preceding order, because senders often write one ORC for
+     * several orders.
+     */
+    static Map<SegmentGroup, String> ofOrders(MappingContext context, List<SegmentGroup> orders) {
+        Map<SegmentGroup, String> labels = new HashMap<>();
+        String label = "";
+        for (SegmentGroup order : orders) {
+            label = order.first("ORC").isPresent() ? read(context, order.all("ORC"), 28) : label;
+            labels.put(order, label);
         }
+        return labels;
+    }
+
+    /** Returns the strictest label that any repetition of a field asks for, or an empty string. */
+    private static String read(MappingContext context, List<Segment> segments, int field) {
+        return segments.stream()
+                .flatMap(segment -> segment.values(field).stream().map(value -> switch (code(value)) {
+                    case "U", "UC", "N" -> "";
+                    case "R", "RE" -> RESTRICTED;
+                    case "V", "VR" -> VERY_RESTRICTED;
+                    default -> {
+                        warnAboutUnknownCode(context, segment, field);
+                        yield RESTRICTED;
+                    }
+                }))
+                .reduce("", ConfidentialityMapper::stricter);
+    }
+
+    static String stricter(String label, String other) {
+        return label.isEmpty() || other.equals(VERY_RESTRICTED) ? other : label;
+    }
+
+    /** Labels the medical entries that the message writes. An empty label has no effect. */
+    static void labelAll(List<ResourceUpdate> entries, String label) {
+        entries.stream()
+                .filter(entry ->
+                        !label.isEmpty() && !entry.isReferenceOnly() && !NON_MEDICAL_TYPES.contains(entry.type()))
+                .forEach(entry -> label(entry, label));
     }
 
     /** Labels a resource that contains the group's diagnoses if any of them is confidential (DG1-18). */
@@ -54,30 +83,46 @@ public final class ConfidentialityMapper {
         }
     }
 
-    /** Labels the medical entries of a message if the patient (PD1-12) or the visit (PV2-22) is protected. */
+    /**
+     * Labels the medical entries of a message if the patient (PD1-12, ARV), the visit (PV2-22, ARV) or the message
+     * itself (MSH-26) is protected.
+     */
     static void protectPatient(MappingContext context, SegmentGroup group, List<ResourceUpdate> entries) {
         for (List<String> locations :
                 List.of(withIndicator(context, group.all("PD1"), 12), withIndicator(context, group.all("PV2"), 22))) {
-            if (!locations.isEmpty()) {
-                entries.stream()
-                        .filter(entry -> !entry.isReferenceOnly() && !NON_MEDICAL_TYPES.contains(entry.type()))
-                        .forEach(entry -> label(entry, RESTRICTED));
-                warn(
-                        context,
-                        locations.get(0),
-                        "Only the clinical data in this message is labeled restricted. Demographics, relatives and"
-                                + " charges stay shared.");
-            }
+            locations.stream().findFirst().ifPresent(location -> protect(context, location, entries, RESTRICTED));
+        }
+        group.all("ARV").stream()
+                .filter(ConfidentialityMapper::restrictsClinicalData)
+                .findFirst()
+                .ifPresent(arv -> protect(context, arv.location(3), entries, RESTRICTED));
+        Segment header = context.message().header();
+        protect(context, header.location(26), entries, read(context, List.of(header), 26));
+    }
+
+    private static void protect(MappingContext context, String location, List<ResourceUpdate> entries, String label) {
+        if (!label.isEmpty()) {
+            labelAll(entries, label);
+            warn(
+                    context,
+                    location,
+                    "Only the clinical data in this message is labeled restricted. Demographics, relatives and"
+                            + " charges stay shared.");
         }
     }
 
-    /** Warns about ARV segments, whose policies and scopes have no equivalent label. */
+    /** Returns false for a deleted restriction, and for the values of HL7 table 0717 that spare clinical data. */
+    private static boolean restrictsClinicalData(Segment arv) {
+        return !code(arv, 2).equals("D") && !code(arv, 3).matches("|NO|OI|DEM|PID-\\d+");
+    }
+
+    /** Warns about ARV segments, whose scopes and periods a label cannot express. */
     static void warnAboutAccessRestrictions(MappingContext context, SegmentGroup message) {
         message.first("ARV")
                 .ifPresent(arv -> warn(
                         context,
                         arv.location(3),
-                        "Access restrictions (ARV) are not applied. Use PD1-12, PV2-22, DG1-18 or TXA-18."));
+                        "The scope and period of an access restriction (ARV) are not applied."));
     }
 
     /** Returns the locations of the yes/no indicators (HL7 table 0136) that ask for protection. */
@@ -94,8 +139,13 @@ public final class ConfidentialityMapper {
     private static String code(Segment segment, int field) {
         return segment.values(field).stream()
                 .findFirst()
-                .map(value -> value.text(1).toUpperCase(Locale.ROOT))
+                .map(ConfidentialityMapper::code)
                 .orElse("");
+    }
+
+    /** Falls back to the alternate code and the text, so that a value such as {@code ^Psychiatry} is not overlooked. */
+    private static String code(Value value) {
+        return MappingContext.code(Optional.of(value)).toUpperCase(Locale.ROOT);
     }
 
     /** Adds the label {@code R} or {@code V} to a resource, unless the resource is already very restricted. */

@@ -9,6 +9,7 @@ import health.countersign.gateway.hl7v2.wire.Value;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 
 /** Translates the vaccinations (RXA) of a VXU message into Immunization resources. */
@@ -31,7 +32,9 @@ final class ImmunizationMapper {
         OruMapper results = OruMapper.of(context, visit);
         List<ResourceUpdate> entries =
                 new ArrayList<>(results.standaloneObservations(patient.before("ORC", "RXA"), ""));
-        for (SegmentGroup order : patient.orders("RXA")) {
+        List<SegmentGroup> orders = patient.orders("RXA");
+        Map<SegmentGroup, String> labels = ConfidentialityMapper.ofOrders(context, orders);
+        for (SegmentGroup order : orders) {
             boolean deleted = order.required("RXA").text(21).equalsIgnoreCase("D");
             ResourceUpdate immunization = immunization(context, order, visit, deleted);
             List<ResourceUpdate> own = new ArrayList<>(List.of(immunization));
@@ -40,7 +43,7 @@ final class ImmunizationMapper {
                         .set("partOf", List.of(immunization.reference()))
                         .set(STATUS, deleted ? DELETED : ""));
             }
-            ConfidentialityMapper.labelOrder(context, order, own);
+            ConfidentialityMapper.labelAll(own, labels.get(order));
             entries.addAll(own);
         }
         return entries;

@@ -41,7 +41,7 @@ final class MdmMapper {
                 : identifier.path("value").asText();
         String availability =
                 Map.of("OB", "superseded", "CA", "entered-in-error").getOrDefault(txa.text(19), "");
-        ResourceUpdate document = context.fill(document(context, txa, key, identifier), group)
+        ResourceUpdate document = context.fill(document(key, identifier), group)
                 .set(STATUS, UPDATE_EVENTS.contains(event) ? "" : "current")
                 .set(STATUS, availability)
                 .set(STATUS, event.equals("T11") ? "entered-in-error" : "")
@@ -53,18 +53,20 @@ final class MdmMapper {
         }
         document.require(CONTENT, "OBX^1^5", "The document has no content.");
         Optional<ResourceUpdate> replaced = event.equals("T10") ? replaced(context, txa, identifier) : Optional.empty();
-        return replaced.map(old -> List.of(
+        List<ResourceUpdate> documents = replaced.map(old -> List.of(
                         old,
                         document.set(
                                 "relatesTo",
                                 List.of(FhirJsonBuilder.object("code", "replaces", "target", old.reference())))))
                 .orElse(List.of(document));
+        ConfidentialityMapper.labelDocuments(context, group, documents);
+        return documents;
     }
 
-    private static ResourceUpdate document(MappingContext context, Segment txa, String key, ObjectNode identifier) {
-        ResourceUpdate document = new ResourceUpdate(TYPE, key, List.of(identifier));
-        ConfidentialityMapper.labelDocument(context, txa, document);
-        return document.set("masterIdentifier", identifier).set("subject", ResourceUpdate.patient());
+    private static ResourceUpdate document(String key, ObjectNode identifier) {
+        return new ResourceUpdate(TYPE, key, List.of(identifier))
+                .set("masterIdentifier", identifier)
+                .set("subject", ResourceUpdate.patient());
     }
 
     /** Marks the parent document (TXA-13) as superseded, unless the replacement reuses the parent's number. */
@@ -79,7 +81,7 @@ final class MdmMapper {
         }
         return Optional.of(parent)
                 .filter(number -> !number.isEmpty() && !number.path("value").equals(replacement.path("value")))
-                .map(number -> document(context, txa, number.path("value").asText(), number)
+                .map(number -> document(number.path("value").asText(), number)
                         .edit(old -> {
                             if (!old.path(STATUS).asText().equals("entered-in-error")) {
                                 old.put(STATUS, "superseded");

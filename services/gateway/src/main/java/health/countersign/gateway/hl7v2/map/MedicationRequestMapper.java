@@ -34,6 +34,7 @@ final class MedicationRequestMapper {
                 order.value("RXE", 2).ifPresent(drug -> drugs.add(MappingContext.code(Optional.of(drug))));
             }
         }
+        Map<SegmentGroup, String> labels = ConfidentialityMapper.ofOrders(context, orders);
         OruMapper results = OruMapper.of(context, visit);
         List<ResourceUpdate> entries = new ArrayList<>();
         for (SegmentGroup order : orders) {
@@ -43,8 +44,8 @@ final class MedicationRequestMapper {
                     .toList();
             ResourceUpdate request = request(context, order, numbers).set("encounter", visit);
             List<ResourceUpdate> observations = results.standaloneObservations(order, request.key());
-            ConfidentialityMapper.labelOrder(context, order, observations);
-            ConfidentialityMapper.labelOrder(context, order, List.of(request));
+            ConfidentialityMapper.labelAll(observations, labels.get(order));
+            ConfidentialityMapper.labelAll(List.of(request), labels.get(order));
             entries.addAll(observations);
             entries.add(request.set(
                     "supportingInformation",

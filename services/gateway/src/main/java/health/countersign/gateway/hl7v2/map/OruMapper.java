@@ -8,7 +8,9 @@ import health.countersign.gateway.hl7v2.wire.Segment;
 import health.countersign.gateway.hl7v2.wire.Value;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -65,14 +67,32 @@ final class OruMapper {
                 ? ordersBySpecimen(patient)
                 : event.equals("OUL^R24") ? patient.split(OBR) : patient.orders();
         orders.forEach(order -> linker.register(order, key(order)));
-        orders.stream()
-                .sorted(Comparator.comparing(ResultLinker::isChild))
-                .forEachOrdered(order -> entries.addAll(report(order)));
+        entries.addAll(labeledReports(orders));
         if (!hasContent && !omissions.isEmpty()) {
             throw omissions.get(0);
         }
         if (entries.isEmpty()) {
             patient.required(OBR);
+        }
+        return entries;
+    }
+
+    /** Maps parent orders before their children, which also take the security label of their parent. */
+    private List<ResourceUpdate> labeledReports(List<SegmentGroup> orders) {
+        Map<SegmentGroup, String> labels = ConfidentialityMapper.ofOrders(context, orders);
+        Map<String, String> labelsByKey = new HashMap<>();
+        List<ResourceUpdate> entries = new ArrayList<>();
+        for (SegmentGroup order : orders.stream()
+                .sorted(Comparator.comparing(ResultLinker::isChild))
+                .toList()) {
+            String inherited = ResultLinker.isChild(order)
+                    ? labelsByKey.getOrDefault(linker.parentOrder(order.required(OBR), key(order)), "")
+                    : "";
+            String label = ConfidentialityMapper.stricter(labels.get(order), inherited);
+            labelsByKey.merge(key(order), label, ConfidentialityMapper::stricter);
+            List<ResourceUpdate> report = report(order);
+            ConfidentialityMapper.labelAll(report, label);
+            entries.addAll(report);
         }
         return entries;
     }

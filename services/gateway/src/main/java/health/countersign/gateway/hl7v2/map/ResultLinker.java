@@ -94,7 +94,8 @@ final class ResultLinker {
         return Optional.of(new Parent(code + "|" + subId, result, unambiguous));
     }
 
-    private String parentOrder(Segment obr, String order) {
+    /** Returns the key of the parent order (OBR-29), or the given key if the OBR names no other order. */
+    String parentOrder(Segment obr, String order) {
         String filler = obr.first(29).part(2).text(1);
         return filler.isEmpty()
                 ? orderKeysByNumber.getOrDefault(obr.first(29).part(1).text(1), order)

@@ -6,6 +6,7 @@ import health.countersign.gateway.hl7v2.wire.InvalidMessageException;
 import health.countersign.gateway.hl7v2.wire.Segment;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -58,11 +59,15 @@ final class ServiceRequestMapper {
         OruMapper results = OruMapper.of(context, visit);
         List<ResourceUpdate> entries = new ArrayList<>();
         List<Segment> common = List.of();
-        for (SegmentGroup own : patient.orders()) {
+        List<SegmentGroup> orders = patient.orders();
+        Map<SegmentGroup, String> labels = ConfidentialityMapper.ofOrders(context, orders);
+        for (SegmentGroup own : orders) {
             common = own.first("ORC").isPresent() ? own.all("ORC") : common;
             SegmentGroup order = own.with(common);
             ResourceUpdate request = request(context, order).set("encounter", visit);
             List<ResourceUpdate> observations = results.standaloneObservations(own, request.key());
+            ConfidentialityMapper.labelAll(observations, labels.get(own));
+            ConfidentialityMapper.labelAll(List.of(request), labels.get(own));
             entries.addAll(observations);
             entries.add(request.set(
                     "supportingInfo",
