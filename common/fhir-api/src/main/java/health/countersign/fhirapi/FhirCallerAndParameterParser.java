@@ -154,7 +154,9 @@ public record FhirCallerAndParameterParser(
                     415,
                     "unsupported-media-type",
                     "Unsupported media type",
-                    "The Content-Type must be JSON. Use application/fhir+json.");
+                    "The Content-Type must be JSON. Use application/fhir+json."
+                            + " Send a C-CDA document to POST /v1/documents at the organization's gateway,"
+                            + " or use 'countersign submit'.");
         }
         return body;
     }

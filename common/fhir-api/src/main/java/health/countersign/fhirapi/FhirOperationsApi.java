@@ -44,6 +44,8 @@ record FhirOperationsApi(
                 router.post("/fhir/" + path.replace("$", dollar)).handler(this::read);
             }
             router.post("/fhir/Patient/" + dollar + "match").handler(matches::match);
+            router.post("/fhir/Patient/" + dollar + "check-erased")
+                    .handler(new ErasedDataCheckApi(store, requests)::check);
             router.post("/fhir/:type/" + dollar + "validate").handler(this::validate);
             router.post("/fhir/:type/:id/" + dollar + "validate").handler(this::validate);
         }

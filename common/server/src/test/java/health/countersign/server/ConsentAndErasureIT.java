@@ -166,6 +166,13 @@ class ConsentAndErasureIT extends MemberApiTestBase {
                 .allSatisfy(response -> assertThat(expect(422, response).bodyAsString())
                         .contains("patient-erased", "registration=new"));
 
+        String check = "/fhir/Patient/$check-erased";
+        JsonObject bundle = JsonObject.of(
+                "resourceType",
+                "Bundle",
+                "entry",
+                JsonArray.of(JsonObject.of("resource", patient(id)), JsonObject.of("resource", result)));
+        assertThat(expect(422, post(OWN, check, bundle)).bodyAsString()).contains("patient-erased");
         expect(400, post(OWN, "/v1/cards?registration=old", change(patient(id))));
         String second = committed(
                         OWN,
@@ -173,11 +180,15 @@ class ConsentAndErasureIT extends MemberApiTestBase {
                                 .bodyAsJsonObject())
                 .getString("card");
         assertThat(List.of(
+                        post(OWN, check, bundle),
                         post(OWN, "/v1/cards/" + second + "/changes", change(result)),
                         post(OWN, "/fhir/Observation", result)))
                 .allSatisfy(response ->
                         assertThat(expect(422, response).bodyAsString()).contains("entry-erased"));
-        expect(201, post(OWN, "/fhir/Observation?registration=new", result));
+        JsonObject created = expect(201, post(OWN, "/fhir/Observation?registration=new", result))
+                .bodyAsJsonObject();
+        result.put("id", created.getString("id"));
+        expect(200, post(OWN, check, bundle));
     }
 
     @Test

@@ -8,6 +8,7 @@ import health.countersign.store.ErasureTable;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.EntryTable;
 import health.countersign.store.entry.LinkedCardFinder;
+import health.countersign.store.entry.ResourceRepository;
 import health.countersign.store.erased.ErasedCopyTable;
 import health.countersign.store.erased.ErasedDataRegistry;
 import java.util.HashSet;
@@ -32,15 +33,43 @@ public record ErasedDataCheck(SqlSession session) {
      */
     public void check(Submission submission, ErasedDataCheckMode registration) {
         if (registration == ErasedDataCheckMode.EXISTING) {
-            ErasedDataRegistry.open(session).ifPresent(tombstones -> check(submission, tombstones));
+            ErasedDataRegistry.open(session)
+                    .ifPresent(tombstones -> checkOnCard(submission.card(), submission.resources(), tombstones));
         }
     }
 
-    private void check(Submission submission, ErasedDataRegistry tombstones) {
-        CardId card = submission.card();
+    /**
+     * Checks a patient's resources before any of them is submitted. If the Patient is not stored, it is checked too,
+     * and the resources are compared with the erased data of the same person.
+     *
+     * @throws ProblemException as {@link #check(Submission, ErasedDataCheckMode)} does
+     */
+    public void checkInAdvance(JsonNode patient, List<JsonNode> resources) {
+        ErasedDataRegistry.open(session)
+                .ifPresent(tombstones -> new ResourceRepository(session)
+                        .find(PATIENT, patient.path("id").asText())
+                        .ifPresentOrElse(
+                                stored -> checkOnCard(stored.card(), resources, tombstones),
+                                () -> checkWithoutCard(patient, resources, tombstones)));
+    }
+
+    private void checkWithoutCard(JsonNode patient, List<JsonNode> resources, ErasedDataRegistry tombstones) {
+        if (isErasedPatient(patient, Set.of(), tombstones)) {
+            throw patientErased();
+        }
+        Set<CardId> related = tombstones.cardsOfPerson(patient);
+        for (JsonNode resource : resources) {
+            if (tombstones.containsEntry(related, resource)) {
+                throw entryErased(resource.path("resourceType").asText() + "/"
+                        + resource.path("id").asText());
+            }
+        }
+    }
+
+    private void checkOnCard(CardId card, List<JsonNode> resources, ErasedDataRegistry tombstones) {
         ProposalEligibilityCheck.requireNotErased(session, card);
         Set<CardId> related = relatedErasures(card, tombstones);
-        for (JsonNode resource : submission.resources()) {
+        for (JsonNode resource : resources) {
             String type = resource.path("resourceType").asText();
             String id = resource.path("id").asText();
             boolean erased = type.equals(PATIENT)

@@ -4,6 +4,7 @@ import static health.countersign.gateway.hl7v2.map.FhirJsonBuilder.object;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.fhir.value.ConfidentialityCodes;
+import health.countersign.gateway.hl7v2.map.ListedEntryStatus;
 import health.countersign.gateway.hl7v2.map.ResourceUpdate;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -27,8 +28,15 @@ final class BodyMapper {
 
     private int entries;
 
-    /** An entry that remains only in the original document. Its location is an XPath. */
-    record LeftOutEntry(String kind, String location, String reason) {}
+    /**
+     * An entry that remains only in the original document.
+     *
+     * @param location the entry's XPath
+     * @param identifiers the identifiers of the stored entries that this entry may repeat
+     * @param resourceTypes the types of the stored entries that this entry may repeat under another identifier
+     */
+    record LeftOutEntry(
+            String kind, String location, String reason, List<ObjectNode> identifiers, List<String> resourceTypes) {}
 
     BodyMapper(CdaTypeMapper types, CdaElement document) {
         this.types = types;
@@ -85,7 +93,7 @@ final class BodyMapper {
                         .putArray("security")
                         .add(object("system", ConfidentialityCodes.SYSTEM, "code", label)));
         if (ClinicalStatement.isNullified(element)) {
-            EntryUpdates.retract(resource);
+            ListedEntryStatus.retract(resource, true);
         }
         return resource;
     }
@@ -101,23 +109,31 @@ final class BodyMapper {
                 element.name().equals("component") && element.parent().name().equals("organizer");
         if (entries == before && (element.name().equals("entry") || member)) {
             count();
-            leftOut.add(new LeftOutEntry("other", element.location(), "Entries of this kind are not mapped."));
+            leftOut.add(new LeftOutEntry(
+                    "other",
+                    element.location(),
+                    "Entries of this kind are not mapped.",
+                    identifiers(element),
+                    List.of()));
         }
     }
 
     private void map(ClinicalStatement statement) {
         count();
         CdaElement element = statement.element();
-        MappingOutcome outcome = statement
-                .obstacle()
-                .<MappingOutcome>map(MappingOutcome.LeftOut::new)
-                .orElseGet(() -> convert(statement));
+        MappingOutcome outcome =
+                statement.obstacle().map(MappingOutcome::notAFact).orElseGet(() -> convert(statement));
         if (outcome instanceof MappingOutcome.Mapped result) {
             mapped.merge(statement.kind().wire(), 1, Integer::sum);
             CdaElement owner = statement.wrapper().name().equals("organizer") ? statement.wrapper() : element;
             groups.computeIfAbsent(owner, key -> new ArrayList<>()).add(complete(result.resource(), element));
         } else if (outcome instanceof MappingOutcome.LeftOut omitted) {
-            leftOut.add(new LeftOutEntry(statement.kind().wire(), element.location(), omitted.reason()));
+            leftOut.add(new LeftOutEntry(
+                    statement.kind().wire(),
+                    element.location(),
+                    omitted.reason(),
+                    omitted.unreadable() ? CdaTypeMapper.identifiers(element) : List.of(),
+                    omitted.unreadable() ? statement.kind().resourceTypes() : List.of()));
         }
     }
 
@@ -131,6 +147,12 @@ final class BodyMapper {
             case PROCEDURE, PROCEDURE_OBSERVATION, PROCEDURE_ACT -> new CareMapper(types).procedure(statement);
             case ENCOUNTER -> new CareMapper(types).encounter(statement);
         };
+    }
+
+    private static List<ObjectNode> identifiers(CdaElement entry) {
+        return entry.subtree()
+                .flatMap(part -> CdaTypeMapper.identifiers(part).stream())
+                .toList();
     }
 
     private void count() {

@@ -37,7 +37,7 @@ record CareMapper(CdaTypeMapper types) {
         }
         List<ObjectNode> devices = types.codeables(element.all("participant/participantRole/playingDevice/code"));
         if ((code.isEmpty() && devices.isEmpty()) || (!procedure.isNegated() && ConcernMapper.isFiller(code))) {
-            return new MappingOutcome.LeftOut("The entry does not name a procedure.");
+            return MappingOutcome.unreadable("The entry does not name a procedure.");
         }
         ObjectNode resource = object(
                 "resourceType", "Procedure",
@@ -58,11 +58,11 @@ record CareMapper(CdaTypeMapper types) {
 
     MappingOutcome encounter(ClinicalStatement encounter) {
         if (encounter.isNegated()) {
-            return new MappingOutcome.LeftOut("The encounter is negated, so it did not take place.");
+            return MappingOutcome.notAFact("The encounter is negated, so it did not take place.");
         }
         ObjectNode resource = visit(encounter.element());
         if (!resource.has("type") && !resource.has("period")) {
-            return new MappingOutcome.LeftOut("The encounter has neither a type nor a time.");
+            return MappingOutcome.unreadable("The encounter has neither a type nor a time.");
         }
         if (encounter.isIntended() && !resource.path("status").asText().equals("cancelled")) {
             resource.put("status", "planned");

@@ -10,6 +10,7 @@ import health.countersign.gateway.delivery.FhirServer;
 import health.countersign.gateway.delivery.MessageFormatHandler;
 import health.countersign.gateway.delivery.ParseResult;
 import health.countersign.gateway.hl7v2.map.PatientResourceUpdates;
+import health.countersign.gateway.journal.DeliveryMode;
 import health.countersign.gateway.journal.JournalEntry;
 import health.countersign.gateway.journal.ParsedIncomingMessage;
 import health.countersign.gateway.journal.UndeliveredReason;
@@ -54,6 +55,11 @@ public record CdaDocumentHandler(Vertx vertx, CdaSettings settings, Organization
     @Override
     public int maxConcurrency() {
         return 4;
+    }
+
+    @Override
+    public boolean supportsDeliveryModes() {
+        return true;
     }
 
     @Override
@@ -118,10 +124,19 @@ public record CdaDocumentHandler(Vertx vertx, CdaSettings settings, Organization
     @Override
     public Future<DeliveryResult> deliver(JournalEntry message, Buffer content, FhirServer fhir) {
         return vertx.executeBlocking(() -> translate(content), false)
-                .compose(translation -> new DocumentWriter(fhir, translation, organization.value()).run())
+                .compose(translation -> switch (DeliveryMode.of(message)) {
+                    case NORMAL -> writer(fhir, translation).run();
+                    case NEW_REGISTRATION ->
+                        writer(fhir.forNewRegistration(), translation).run();
+                    case DUPLICATE -> writer(fhir, translation).checkDuplicate();
+                })
                 .recover(failure -> failure instanceof InvalidDocumentException invalid
                         ? Future.succeededFuture(DeliveryResult.refused(invalid.getMessage()))
                         : Future.failedFuture(failure));
+    }
+
+    private DocumentWriter writer(FhirServer fhir, CdaTranslation translation) {
+        return new DocumentWriter(fhir, translation, organization.value());
     }
 
     private CdaTranslation translate(Buffer content) {

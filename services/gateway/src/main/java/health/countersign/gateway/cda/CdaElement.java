@@ -70,6 +70,11 @@ final class CdaElement {
         return Stream.iterate(parent(), CdaElement::exists, CdaElement::parent);
     }
 
+    /** Returns this element and all its descendants. */
+    Stream<CdaElement> subtree() {
+        return Stream.concat(Stream.of(this), children.stream().flatMap(CdaElement::subtree));
+    }
+
     List<CdaElement> children() {
         return children;
     }

@@ -67,6 +67,13 @@ record CdaTranslation(
         return new CdaTranslation(patient, document, visit, groups, body.mapped(), body.leftOut(), types.warnings());
     }
 
+    /** Returns the updates of all entries, including the encounter of the header. */
+    List<ResourceUpdate> entries() {
+        return Stream.concat(visit.stream(), groups.stream().flatMap(List::stream))
+                .distinct()
+                .toList();
+    }
+
     /** Returns the encounter of the header. If a section lists the same visit, returns that entry's resource. */
     private static Optional<ObjectNode> visit(CdaElement root, CdaTypeMapper types, BodyMapper body) {
         CdaElement element = root.first("componentOf/encompassingEncounter");

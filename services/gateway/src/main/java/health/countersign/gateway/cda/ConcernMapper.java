@@ -85,7 +85,7 @@ record ConcernMapper(CdaTypeMapper types) {
             substance = types.codeable(element.first("value"));
         }
         if (substance.isEmpty() && reactions.isEmpty()) {
-            return new MappingOutcome.LeftOut("The allergy names neither a substance nor a reaction.");
+            return MappingOutcome.unreadable("The allergy names neither a substance nor a reaction.");
         }
         resource.setAll(object(
                 "code", substance,
@@ -109,7 +109,7 @@ record ConcernMapper(CdaTypeMapper types) {
         String name = CdaTypeMapper.name(substance);
         String wording = name + " " + types.text(allergy.element().first("text"));
         if (code.isEmpty() && NO_INFORMATION.matcher(wording).find()) {
-            return new MappingOutcome.LeftOut("The negated allergy states only that there is no information.");
+            return MappingOutcome.unreadable("The negated allergy states only that there is no information.");
         }
         String type = allergy.element().code("value");
         boolean unspecific = substance.isEmpty()
@@ -191,7 +191,7 @@ record ConcernMapper(CdaTypeMapper types) {
                 code = CodeSystems.snomed("55607006", "Problem");
             }
         } else if (code.isEmpty()) {
-            return new MappingOutcome.LeftOut("The problem has neither a code nor a text.");
+            return MappingOutcome.unreadable("The problem has neither a code nor a text.");
         }
         boolean diagnosis = problem.wrapper().hasTemplate(ENCOUNTER_DIAGNOSIS)
                 || element.ancestors().anyMatch(outer -> outer.name().equals("encounter"));

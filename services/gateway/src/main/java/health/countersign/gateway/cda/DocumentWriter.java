@@ -1,31 +1,44 @@
 package health.countersign.gateway.cda;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import static health.countersign.gateway.cda.EntryUpdates.path;
+
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.gateway.delivery.DeliveryResult;
 import health.countersign.gateway.delivery.FhirServer;
+import health.countersign.gateway.hl7v2.EntryOwnership;
 import health.countersign.gateway.hl7v2.PatientDataWriter;
+import health.countersign.gateway.hl7v2.PatientMatch;
 import health.countersign.gateway.hl7v2.UpdateBundleBuilder;
+import health.countersign.gateway.hl7v2.map.ListedEntryStatus;
 import health.countersign.gateway.hl7v2.map.PatientResourceUpdates;
 import health.countersign.gateway.hl7v2.map.ResourceUpdate;
 import health.countersign.gateway.journal.MessageState;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Writes a translated document to the patient's card in three steps: the original, then the entries, and then the
  * retraction of the versions that it replaces. Each step can be repeated, so a delivery can resume after a failure.
+ * The original contains all entries, so nothing is written if any entry has been erased.
  */
 record DocumentWriter(FhirServer fhir, CdaTranslation translation, String organization) {
     /** The number of entries in one transaction. It leaves room below the limit of 250 entries in a change. */
     private static final int ENTRIES_PER_WRITE = 200;
+
+    private static final int MAX_PATHS_IN_WARNING = 20;
+    private static final String CORRECTED = "someone else has changed them since they were imported";
+    private static final String UNCERTAIN = "this version may have them in a form that could not be mapped";
 
     Future<DeliveryResult> run() {
         return writer(List.of()).find().compose(match -> {
@@ -35,10 +48,47 @@ record DocumentWriter(FhirServer fhir, CdaTranslation translation, String organi
             }
             String patient =
                     match.patient().map(found -> found.path("id").asText()).orElse("");
-            return search("DocumentReference", patient)
-                    .compose(stored -> write(
-                            patient, DocumentVersions.of(translation.document().create(), stored)));
+            return checkErased(match, translation.entries())
+                    .compose(checked -> ifDelivered(
+                            checked, () -> findVersions(patient).compose(versions -> write(patient, versions))));
         });
+    }
+
+    /** Checks that a document that was delivered earlier has not been erased since. Nothing is written. */
+    Future<DeliveryResult> checkDuplicate() {
+        return writer(List.of()).find().compose(match -> checkErased(match, List.of()));
+    }
+
+    /** Checks the original and the given entries. A refusal does not hold back later messages about new care. */
+    private Future<DeliveryResult> checkErased(PatientMatch match, List<ResourceUpdate> entries) {
+        ObjectNode patient = match.patient()
+                .orElseGet(() -> translation
+                        .patient()
+                        .create()
+                        .put("id", writer(List.of()).ownId()));
+        String owner = patient.path("id").asText();
+        List<ResourceUpdate> all = Stream.concat(Stream.of(translation.document()), entries.stream())
+                .toList();
+        return inChunks(all, chunk -> {
+                    UpdateBundleBuilder builder = new UpdateBundleBuilder(owner, List.of());
+                    builder.add(patient);
+                    for (ResourceUpdate update : chunk) {
+                        ObjectNode resource = update.create().put("id", id(owner, update));
+                        // The hash in its identifier is enough to recognize an erased original.
+                        resource.remove("content");
+                        builder.add(resource);
+                    }
+                    return fhir.checkErased(builder.bundle("batch"));
+                })
+                .map(DeliveryResult::nonBlocking);
+    }
+
+    private Future<DocumentVersions> findVersions(String patient) {
+        Future<List<ObjectNode>> stored = patient.isEmpty()
+                ? Future.succeededFuture(List.of())
+                : fhir.search("DocumentReference", Map.of("patient", patient));
+        return stored.map(
+                documents -> DocumentVersions.of(translation.document().create(), documents));
     }
 
     private Future<DeliveryResult> write(String patient, DocumentVersions versions) {
@@ -47,13 +97,22 @@ record DocumentWriter(FhirServer fhir, CdaTranslation translation, String organi
             return writer(List.of(translation.document())).run();
         }
         translation.document().edit(document -> versions.replaced().forEach(older -> relate(document, older)));
+        Set<String> corrected = new LinkedHashSet<>();
+        translation
+                .entries()
+                .forEach(update -> update.edit(entry -> {
+                    if (EntryUpdates.isCorrected(entry)) {
+                        corrected.add(path(entry));
+                    }
+                }));
         Future<DeliveryResult> done = writer(original()).run();
         for (List<ResourceUpdate> chunk : chunks()) {
             done = done.compose(
                     result -> ifDelivered(result, () -> writer(chunk).run()));
         }
         return done.compose(
-                result -> ifDelivered(result, () -> supersede(patient, versions.replaced(), result.entries())));
+                        result -> ifDelivered(result, () -> supersede(patient, versions.replaced(), result.entries())))
+                .map(result -> result.withWarnings(warning("updated", CORRECTED, corrected.stream())));
     }
 
     /** Returns the updates that store the document and the encounter of its header. */
@@ -112,41 +171,85 @@ record DocumentWriter(FhirServer fhir, CdaTranslation translation, String organi
      * as superseded. A new document without entries, such as a scan, retracts nothing.
      */
     private Future<DeliveryResult> supersede(String patient, List<ObjectNode> replaced, List<String> written) {
-        List<ObjectNode> documents = replaced.stream()
-                .filter(older -> older.path("status").asText().equals("current"))
-                .toList();
-        Set<String> sources = documents.stream().map(DocumentWriter::path).collect(Collectors.toSet());
-        Set<String> repeated = written.stream()
-                .map(entry -> entry.replaceFirst("/_history/.*", ""))
+        Set<String> sources = replaced.stream().map(EntryUpdates::path).collect(Collectors.toSet());
+        Set<String> repeated = Stream.concat(
+                        written.stream().map(entry -> entry.replaceFirst("/_history/.*", "")),
+                        translation.entries().stream().map(update -> update.type() + "/" + id(patient, update)))
                 .collect(Collectors.toSet());
-        boolean retracts = !documents.isEmpty()
-                && !(translation.groups().isEmpty() && translation.leftOut().isEmpty());
-        List<Future<List<ObjectNode>>> searches = retracts
-                ? EntryUpdates.TYPES.stream().map(type -> search(type, patient)).toList()
-                : List.of();
-        return Future.all(searches).compose(all -> {
-            List<ObjectNode> changed = new ArrayList<>(searches.stream()
-                    .flatMap(search -> search.result().stream())
-                    .filter(entry -> !repeated.contains(path(entry))
-                            && sources.contains(EntryUpdates.extension(entry, EntryUpdates.SOURCE_DOCUMENT)
-                                    .at("/valueReference/reference")
-                                    .asText()))
-                    .toList());
-            changed.forEach(EntryUpdates::retract);
-            documents.forEach(older -> changed.add(older.put("status", "superseded")));
-            Future<DeliveryResult> done = Future.succeededFuture(DeliveryResult.delivered(List.of()));
-            for (int from = 0; from < changed.size(); from += ENTRIES_PER_WRITE) {
-                UpdateBundleBuilder builder = new UpdateBundleBuilder(patient, List.of());
-                changed.subList(from, Math.min(changed.size(), from + ENTRIES_PER_WRITE))
-                        .forEach(builder::add);
-                done = done.compose(result -> ifDelivered(result, () -> fhir.write(builder.bundle("batch"))));
-            }
-            return done;
+        boolean hasEntries = !translation.groups().isEmpty()
+                || translation.leftOut().stream()
+                        .anyMatch(entry -> !entry.kind().equals("other"));
+        Future<Map<String, ObjectNode>> found =
+                hasEntries && !replaced.isEmpty() ? findEntries(patient) : Future.succeededFuture(Map.of());
+        return found.compose(stored -> {
+            List<ObjectNode> omitted = stored.values().stream()
+                    .filter(entry -> !repeated.contains(path(entry)) && !ListedEntryStatus.isEnteredInError(entry))
+                    .filter(entry -> sources.contains(EntryUpdates.extension(entry, EntryUpdates.SOURCE_DOCUMENT)
+                            .at("/valueReference/reference")
+                            .asText()))
+                    .toList();
+            return retract(
+                    patient,
+                    replaced,
+                    OmittedEntries.of(omitted, translation.leftOut(), new EntryOwnership(stored), organization));
         });
     }
 
-    private Future<List<ObjectNode>> search(String type, String patient) {
-        return patient.isEmpty() ? Future.succeededFuture(List.of()) : fhir.search(type, Map.of("patient", patient));
+    private Future<DeliveryResult> retract(String patient, List<ObjectNode> replaced, OmittedEntries omitted) {
+        List<ObjectNode> changed = new ArrayList<>(omitted.retractable());
+        for (ObjectNode entry : changed) {
+            // A refuted allergy is inactive already, so only the status entered-in-error can retract it.
+            ListedEntryStatus.retract(entry, entry.has("verificationStatus"));
+            EntryOwnership.writeChecksum(entry);
+        }
+        replaced.stream()
+                .filter(older -> older.path("status").asText().equals("current"))
+                .forEach(older -> changed.add(older.put("status", "superseded")));
+        return inChunks(changed, chunk -> {
+                    UpdateBundleBuilder builder = new UpdateBundleBuilder(patient, List.of());
+                    chunk.forEach(builder::add);
+                    return fhir.write(builder.bundle("batch"));
+                })
+                .map(result -> result.withWarnings(warning(
+                                "retracted",
+                                CORRECTED,
+                                omitted.corrected().stream().map(EntryUpdates::path)))
+                        .withWarnings(warning(
+                                "retracted",
+                                UNCERTAIN,
+                                omitted.uncertain().stream().map(EntryUpdates::path))));
+    }
+
+    /** Returns the patient's entries and the Provenance of their current versions, keyed by {@code Type/id}. */
+    private Future<Map<String, ObjectNode>> findEntries(String patient) {
+        List<Future<List<ObjectNode>>> searches = Stream.of(EntryKind.values())
+                .flatMap(kind -> kind.resourceTypes().stream())
+                .distinct()
+                .map(type -> fhir.search(type, Map.of("patient", patient, "_revinclude", "Provenance:target")))
+                .toList();
+        return Future.all(searches).map(all -> {
+            Map<String, ObjectNode> stored = new LinkedHashMap<>();
+            searches.forEach(search -> search.result().forEach(resource -> stored.put(path(resource), resource)));
+            return stored;
+        });
+    }
+
+    private static <T> Future<DeliveryResult> inChunks(List<T> items, Function<List<T>, Future<DeliveryResult>> send) {
+        Future<DeliveryResult> done = Future.succeededFuture(DeliveryResult.delivered(List.of()));
+        for (int from = 0; from < items.size(); from += ENTRIES_PER_WRITE) {
+            List<T> chunk = items.subList(from, Math.min(items.size(), from + ENTRIES_PER_WRITE));
+            done = done.compose(result -> ifDelivered(result, () -> send.apply(chunk)));
+        }
+        return done;
+    }
+
+    private static List<String> warning(String action, String reason, Stream<String> paths) {
+        List<String> all = paths.toList();
+        String listed = all.stream().limit(MAX_PATHS_IN_WARNING).collect(Collectors.joining(", "));
+        return all.isEmpty()
+                ? List.of()
+                : List.of("Stored entries were not %s, because %s (%d in total): %s"
+                        .formatted(action, reason, all.size(), listed));
     }
 
     private PatientDataWriter writer(List<ResourceUpdate> entries) {
@@ -156,8 +259,7 @@ record DocumentWriter(FhirServer fhir, CdaTranslation translation, String organi
                 organization);
     }
 
-    private static String path(JsonNode resource) {
-        return resource.path("resourceType").asText() + "/"
-                + resource.path("id").asText();
+    private static String id(String patient, ResourceUpdate update) {
+        return UpdateBundleBuilder.id(patient, update.type(), update.key());
     }
 }

@@ -3,6 +3,7 @@ package health.countersign.gateway.cda;
 import health.countersign.domain.OrganizationId;
 import health.countersign.gateway.delivery.MessageFormatHandler;
 import health.countersign.gateway.delivery.MessageReceiver;
+import health.countersign.gateway.journal.DeliveryMode;
 import health.countersign.gateway.journal.JournalException;
 import health.countersign.platform.http.ApiResponse;
 import health.countersign.platform.http.BearerAuthHandler;
@@ -14,6 +15,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
+import java.util.List;
 import java.util.Optional;
 
 /** The route through which clinical systems send CDA documents. */
@@ -43,13 +45,22 @@ public record DocumentsApi(OrganizationId self, MessageReceiver receiver) {
         if (document.length() == 0) {
             throw unreadable("The request has no body. Send the XML of the document as the body.");
         }
-        return receiver.accept(format, document, Optional.of(sender)).map(acknowledgment -> {
-            JsonObject report = acknowledgment.toJsonObject();
-            if (report.containsKey("reason")) {
-                throw unreadable(report.getString("reason"));
-            }
-            return ApiResponse.json(200, acknowledgment);
-        });
+        return receiver.accept(format, document, Optional.of(sender), mode(context))
+                .map(acknowledgment -> {
+                    JsonObject report = acknowledgment.toJsonObject();
+                    if (report.containsKey("reason")) {
+                        throw unreadable(report.getString("reason"));
+                    }
+                    return ApiResponse.json(200, acknowledgment);
+                });
+    }
+
+    private static DeliveryMode mode(RoutingContext context) {
+        List<String> registration = context.queryParam("registration");
+        if (!registration.stream().allMatch("new"::equals)) {
+            throw Problems.malformed("The parameter 'registration' must be 'new'.");
+        }
+        return registration.isEmpty() ? DeliveryMode.NORMAL : DeliveryMode.NEW_REGISTRATION;
     }
 
     private static ProblemException unreadable(String reason) {

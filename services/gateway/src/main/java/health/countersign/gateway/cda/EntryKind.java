@@ -1,5 +1,6 @@
 package health.countersign.gateway.cda;
 
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
@@ -34,6 +35,20 @@ enum EntryKind {
                         .filter(kind -> element.hasTemplate(kind.template))
                         .findFirst()
                 : Optional.empty();
+    }
+
+    /** Returns the types of the resources that entries of this kind become. */
+    List<String> resourceTypes() {
+        return switch (this) {
+            case ALLERGY -> List.of("AllergyIntolerance");
+            case PROBLEM -> List.of("Condition");
+            case MEDICATION -> List.of("MedicationRequest", "MedicationStatement");
+            case IMMUNIZATION -> List.of("Immunization");
+            case VITAL -> List.of("Observation");
+            case RESULT -> List.of("Observation", "DiagnosticReport");
+            case PROCEDURE, PROCEDURE_OBSERVATION, PROCEDURE_ACT -> List.of("Procedure");
+            case ENCOUNTER -> List.of("Encounter");
+        };
     }
 
     /** Returns the name of this kind in the API. */

@@ -6,6 +6,7 @@ import static health.countersign.gateway.hl7v2.map.FhirJsonBuilder.object;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.fhir.value.ConfidentialityCodes;
+import health.countersign.gateway.hl7v2.EntryOwnership;
 import health.countersign.gateway.hl7v2.map.ConfidentialityMapper;
 import health.countersign.gateway.hl7v2.map.ResourceUpdate;
 import java.util.HashMap;
@@ -26,19 +27,6 @@ final class EntryUpdates {
     /** The extension that holds the creation time of that document. */
     static final String SOURCE_TIME = SOURCE_DOCUMENT + "-time";
 
-    /** The types of the resources that entries become. */
-    static final List<String> TYPES = List.of(
-            "AllergyIntolerance",
-            "Condition",
-            "MedicationRequest",
-            "MedicationStatement",
-            "Immunization",
-            "Observation",
-            "DiagnosticReport",
-            "Procedure",
-            "Encounter");
-
-    private static final String ENTERED_IN_ERROR = "entered-in-error";
     private static final List<String> CODES = List.of("/code", "/medicationCodeableConcept", "/vaccineCode", "/type/0");
     private static final List<String> DATES = List.of(
             "/onsetDateTime",
@@ -87,21 +75,28 @@ final class EntryUpdates {
         String type = resource.path("resourceType").asText();
         String key = key(resource);
         int occurrence = keyCounts.merge(key, 1, Integer::sum);
-        ObjectNode content = resource.deepCopy().setAll(context);
+        ObjectNode content = resource.deepCopy().setAll(context.deepCopy());
         content.set(
                 Set.of("AllergyIntolerance", "Immunization").contains(type) ? "patient" : "subject",
                 object("reference", patient));
         content.remove("meta");
+        EntryOwnership.writeChecksum(content);
         ResourceUpdate update = new ResourceUpdate(type, key + "|" + occurrence, List.of()).edit(stored -> {
             // An older document that arrives late must not undo what a newer one stated.
-            if (!CdaTypeMapper.isBefore(
-                    documentTime,
-                    extension(stored, SOURCE_TIME).path("valueDateTime").asText())) {
+            if (!isCorrected(stored)
+                    && !CdaTypeMapper.isBefore(
+                            documentTime,
+                            extension(stored, SOURCE_TIME).path("valueDateTime").asText())) {
                 stored.retain("id", "meta").setAll(content.deepCopy());
             }
         });
         ConfidentialityCodes.ofResource(resource).ifPresent(label -> ConfidentialityMapper.label(update, label));
         return update;
+    }
+
+    /** Returns whether a resource is stored, and someone has changed it since a document wrote it. */
+    static boolean isCorrected(JsonNode resource) {
+        return (resource.has("subject") || resource.has("patient")) && !EntryOwnership.hasValidChecksum(resource);
     }
 
     private String key(ObjectNode resource) {
@@ -138,21 +133,16 @@ final class EntryUpdates {
                 .orElseGet(() -> object());
     }
 
-    /** Marks a resource of one of the {@link #TYPES} as entered in error. */
-    static void retract(ObjectNode resource) {
-        if (Set.of("AllergyIntolerance", "Condition")
-                .contains(resource.path("resourceType").asText())) {
-            resource.remove(List.of("clinicalStatus", "abatementDateTime"));
-            resource.set("verificationStatus", verificationStatus(resource, ENTERED_IN_ERROR));
-        } else {
-            resource.put("status", ENTERED_IN_ERROR);
-        }
-    }
-
     /** Returns a verification status in the code system for an AllergyIntolerance or a Condition. */
     static ObjectNode verificationStatus(ObjectNode resource, String code) {
         boolean condition = resource.path("resourceType").asText().equals("Condition");
         return concept(
                 CodeSystems.HL7 + (condition ? "condition-ver-status" : "allergyintolerance-verification"), code);
+    }
+
+    /** Returns a stored resource's {@code Type/id}. */
+    static String path(JsonNode resource) {
+        return resource.path("resourceType").asText() + "/"
+                + resource.path("id").asText();
     }
 }

@@ -7,6 +7,19 @@ sealed interface MappingOutcome {
     /** An entry that became a resource. The resource has no identifiers, patient or source document yet. */
     record Mapped(ObjectNode resource) implements MappingOutcome {}
 
-    /** An entry that remains only in the original document. The reason contains no patient data. */
-    record LeftOut(String reason) implements MappingOutcome {}
+    /**
+     * An entry that remains only in the original document. The reason contains no patient data.
+     *
+     * @param unreadable whether the entry may state a fact about the patient. It is false for an entry that the gateway
+     *     understood as negated, as intended or as being about another person.
+     */
+    record LeftOut(String reason, boolean unreadable) implements MappingOutcome {}
+
+    static MappingOutcome unreadable(String reason) {
+        return new LeftOut(reason, true);
+    }
+
+    static MappingOutcome notAFact(String reason) {
+        return new LeftOut(reason, false);
+    }
 }

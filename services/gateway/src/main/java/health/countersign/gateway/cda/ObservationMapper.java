@@ -30,13 +30,13 @@ record ObservationMapper(CdaTypeMapper types) {
 
     MappingOutcome observation(ClinicalStatement statement) {
         if (statement.isNegated()) {
-            return new MappingOutcome.LeftOut("The observation is negated, which a FHIR Observation cannot express.");
+            return MappingOutcome.notAFact("The observation is negated, which a FHIR Observation cannot express.");
         }
         CdaElement element = statement.element();
         ObjectNode code = types.codeable(element.first("code"), element.first("text"));
         ObjectNode value = value(element.first("value"));
         if (code.isEmpty() && value.isEmpty()) {
-            return new MappingOutcome.LeftOut("The observation has neither a code nor a value.");
+            return MappingOutcome.unreadable("The observation has neither a code nor a value.");
         }
         if (element.all("value").count() > 1) {
             types.warn(element, "Only the first value of the observation was mapped.");

@@ -39,7 +39,7 @@ record SubstanceMapper(CdaTypeMapper types) {
         CdaElement element = medication.element();
         ObjectNode drug = product(medication, CodeSystems.snomed("410942007", "Drug or medicament"));
         if (drug.isEmpty()) {
-            return new MappingOutcome.LeftOut("The entry does not name a drug.");
+            return MappingOutcome.unreadable("The entry does not name a drug.");
         }
         CdaElement interval = element.all("effectiveTime")
                 .filter(time ->
@@ -157,12 +157,12 @@ record SubstanceMapper(CdaTypeMapper types) {
         CdaElement element = immunization.element();
         ObjectNode vaccine = product(immunization, CodeSystems.snomed("787859002", "Vaccine product"));
         if (vaccine.isEmpty()) {
-            return new MappingOutcome.LeftOut("The entry does not name a vaccine.");
+            return MappingOutcome.unreadable("The entry does not name a vaccine.");
         }
         boolean notGiven =
                 immunization.isNegated() || Set.of("cancelled", "aborted").contains(immunization.status());
         if (!notGiven && Set.of("new", "held", "suspended").contains(immunization.status())) {
-            return new MappingOutcome.LeftOut("The immunization's status does not show that it was given.");
+            return MappingOutcome.notAFact("The immunization's status does not show that it was given.");
         }
         String time = types.start(element.first("effectiveTime"));
         return new MappingOutcome.Mapped(object(

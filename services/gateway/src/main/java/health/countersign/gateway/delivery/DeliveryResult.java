@@ -18,16 +18,23 @@ import java.util.stream.Stream;
  * @param codes the error codes from the gateway or from the FHIR server's OperationOutcome, such as {@code
  *     transaction-divided}
  * @param blocking whether subsequent messages about the same patient must wait for this one
+ * @param warnings a description of each part of the message that the attempt deliberately did not apply
  */
 public record DeliveryResult(
-        MessageState state, String reason, List<String> entries, Set<String> codes, boolean blocking) {
+        MessageState state,
+        String reason,
+        List<String> entries,
+        Set<String> codes,
+        boolean blocking,
+        List<String> warnings) {
     public DeliveryResult {
         entries = List.copyOf(entries);
         codes = Set.copyOf(codes);
+        warnings = List.copyOf(warnings);
     }
 
     DeliveryResult(MessageState state, String reason, List<String> entries, Set<String> codes) {
-        this(state, reason, entries, codes, state.isBlocking());
+        this(state, reason, entries, codes, state.isBlocking(), List.of());
     }
 
     public static DeliveryResult delivered(List<String> entries) {
@@ -61,7 +68,20 @@ public record DeliveryResult(
      * message. If the message was not refused, the result is returned unchanged.
      */
     public DeliveryResult nonBlocking() {
-        return state == MessageState.REFUSED ? new DeliveryResult(state, reason, entries, codes, false) : this;
+        return state == MessageState.REFUSED
+                ? new DeliveryResult(state, reason, entries, codes, false, warnings)
+                : this;
+    }
+
+    /** Returns a copy of this result with further warnings. */
+    public DeliveryResult withWarnings(List<String> more) {
+        return new DeliveryResult(
+                state,
+                reason,
+                entries,
+                codes,
+                blocking,
+                Stream.concat(warnings.stream(), more.stream()).toList());
     }
 
     /**
@@ -77,7 +97,9 @@ public record DeliveryResult(
             DeliveryResult decisive = later.state == MessageState.DELIVERED ? this : later;
             List<String> written =
                     Stream.concat(entries.stream(), later.entries.stream()).toList();
-            return new DeliveryResult(decisive.state, decisive.reason, written, decisive.codes, decisive.blocking);
+            return new DeliveryResult(
+                            decisive.state, decisive.reason, written, decisive.codes, decisive.blocking, warnings)
+                    .withWarnings(later.warnings);
         });
     }
 }

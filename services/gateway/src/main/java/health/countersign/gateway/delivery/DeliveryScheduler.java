@@ -230,7 +230,8 @@ public final class DeliveryScheduler {
         UndeliveredReason reason = new UndeliveredReason(outcome.reason(), outcome.codes());
         return journal.recordAttempt(
                 message,
-                new DeliveryAttempt(outcome.state(), reason, outcome.entries(), backoff, outcome.blocking()),
+                new DeliveryAttempt(
+                        outcome.state(), reason, outcome.entries(), backoff, outcome.blocking(), outcome.warnings()),
                 format(message).flatMap(format -> format.notice(message, content, outcome.state(), reason)));
     }
 

@@ -44,6 +44,14 @@ public interface FhirServer {
     Future<DeliveryResult> write(ObjectNode bundle);
 
     /**
+     * Returns the result with which the server would refuse the resources as erased data, or a delivered result
+     * without entries. Nothing is written.
+     *
+     * @param bundle a Patient, followed by fewer than 1,000 of that patient's resources
+     */
+    Future<DeliveryResult> checkErased(ObjectNode bundle);
+
+    /**
      * Returns a client that marks its writes as a new registration of the patient. The mark tells the server to accept
      * the patient even if that patient's data was erased earlier.
      */

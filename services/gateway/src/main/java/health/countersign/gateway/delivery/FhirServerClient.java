@@ -138,6 +138,18 @@ final class FhirServerClient implements FhirServer {
         });
     }
 
+    @Override
+    public Future<DeliveryResult> checkErased(ObjectNode bundle) {
+        if (newRegistration) {
+            return Future.succeededFuture(DeliveryResult.delivered(List.of()));
+        }
+        Buffer bytes = Buffer.buffer(Uncheck.get(() -> JSON.writeValueAsBytes(bundle)));
+        return service.post("/fhir/Patient/$check-erased", "application/fhir+json", bytes, Map.of())
+                .map(reply -> reply.status() == 200
+                        ? DeliveryResult.delivered(List.of())
+                        : failure(reply.status(), reply.body(), ""));
+    }
+
     private static DeliveryResult outcome(ObjectNode bundle, Reply reply) {
         if (reply.status() != 200 && reply.body().has("issue") && reply.status() != 404) {
             return failure(reply.status(), reply.body(), "");

@@ -35,6 +35,11 @@ public interface MessageFormatHandler {
         return Integer.MAX_VALUE;
     }
 
+    /** Returns whether {@link #deliver} follows the message's delivery mode. If not, duplicates are never queued. */
+    default boolean supportsDeliveryModes() {
+        return false;
+    }
+
     /** Returns whether the gateway builds this format's messages from cards and sends them to another system. */
     default boolean isOutbound() {
         return false;

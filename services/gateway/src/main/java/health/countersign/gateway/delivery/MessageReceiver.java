@@ -1,5 +1,6 @@
 package health.countersign.gateway.delivery;
 
+import health.countersign.gateway.journal.DeliveryMode;
 import health.countersign.gateway.journal.Journal;
 import health.countersign.gateway.journal.JournalEntry;
 import health.countersign.gateway.journal.MessageState;
@@ -33,11 +34,34 @@ public record MessageReceiver(
 
     /** Accepts messages like {@link #accept(MessageFormatHandler, Buffer)}, and records the user who sent them. */
     public Future<Buffer> accept(MessageFormatHandler format, Buffer sent, Optional<String> sender) {
+        return accept(format, sent, sender, DeliveryMode.NORMAL);
+    }
+
+    /** Accepts a user's messages, and queues them in the given mode. */
+    public Future<Buffer> accept(MessageFormatHandler format, Buffer sent, Optional<String> sender, DeliveryMode mode) {
         return read(format, sent)
-                .compose(parsed -> journal.store(format.name(), parsed.messages(), sender)
+                .compose(parsed -> journal.store(format.name(), parsed.messages(), sender, mode)
+                        .compose(stored -> format.supportsDeliveryModes() && sender.isPresent() && stored.size() == 1
+                                ? requeueDuplicate(
+                                                stored.get(0), parsed.messages().get(0), sender.get(), mode)
+                                        .map(entry -> List.of(entry))
+                                : Future.succeededFuture(stored))
                         .onSuccess(stored -> scheduler.poll())
                         .compose(stored -> vertx.executeBlocking(
                                 () -> parsed.acknowledgment().apply(stored), false)));
+    }
+
+    /** Queues a message that was already stored if its earlier outcome may not hold for this request. */
+    private Future<JournalEntry> requeueDuplicate(
+            JournalEntry stored, ParsedIncomingMessage incoming, String sender, DeliveryMode requested) {
+        boolean registers = requested == DeliveryMode.NEW_REGISTRATION;
+        boolean outdated = registers
+                ? stored.state() != MessageState.QUEUED || DeliveryMode.of(stored) != requested
+                : stored.state() == MessageState.DELIVERED;
+        DeliveryMode mode = registers ? requested : DeliveryMode.DUPLICATE;
+        return outdated && incoming.rejection().isEmpty()
+                ? scheduler.exclusively(stored.id(), () -> journal.requeue(stored.id(), incoming, sender, mode))
+                : Future.succeededFuture(stored);
     }
 
     /** Parses the bytes without storing them. */

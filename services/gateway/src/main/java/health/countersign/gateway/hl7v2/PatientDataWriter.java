@@ -203,7 +203,8 @@ public record PatientDataWriter(FhirServer fhir, PatientResourceUpdates subject,
         return PatientMatch.token(subject.lookupIdentifiers().get(0));
     }
 
-    private String ownId() {
+    /** Returns the id that the Patient gets if this gateway creates it. */
+    public String ownId() {
         return UpdateBundleBuilder.id(organization, "Patient", firstIdentifier());
     }
 }

@@ -11,7 +11,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -36,6 +35,7 @@ final class RetractionPlanner {
     private final Map<String, ObjectNode> stored;
     private final Map<String, ObjectNode> current;
     private final Consumer<ObjectNode> writer;
+    private final EntryOwnership ownership;
     private final List<Item> items = new ArrayList<>();
     private final Map<String, Item> itemsByPath = new HashMap<>();
 
@@ -67,6 +67,7 @@ final class RetractionPlanner {
         this.stored = stored;
         this.current = current;
         this.writer = writer;
+        this.ownership = new EntryOwnership(stored);
     }
 
     void add(Item item) {
@@ -78,21 +79,12 @@ final class RetractionPlanner {
     ObjectNode withAuthor(ObjectNode resource, SenderListing listing) {
         ObjectNode copy = resource.deepCopy();
         if (Set.of(ALLERGY, "Condition").contains(resource.path(TYPE).asText())) {
-            author(resource)
+            ownership
+                    .author(resource)
                     .filter(author -> !author.equals(listing.organization()))
                     .ifPresent(author -> SenderListing.addAuthor(copy, author));
         }
         return copy;
-    }
-
-    private Optional<String> author(JsonNode resource) {
-        return Optional.ofNullable(stored.get(
-                        "Provenance/" + resource.at("/meta/versionId").asText()))
-                .stream()
-                .flatMap(provenance -> provenance.path("agent").valueStream())
-                .filter(agent -> agent.at("/type/coding/0/code").asText().equals("author"))
-                .map(agent -> agent.at("/who/identifier/value").asText())
-                .findFirst();
     }
 
     /** Writes the retractions. Call it once, after all entries of the message have been added. */
@@ -206,9 +198,7 @@ final class RetractionPlanner {
     /** Returns whether a result is valid, was last written by this organization, and is not newer than the report. */
     private boolean isRetractable(ObjectNode result, Item report) {
         return isValid(result)
-                && author(result)
-                        .filter(report.listing().organization()::equals)
-                        .isPresent()
+                && ownership.belongsTo(result, report.listing().organization())
                 && (report.listing().lists(result) || !SenderListing.isListed(result))
                 && !isOlder(report.update(), report.sent(), result);
     }

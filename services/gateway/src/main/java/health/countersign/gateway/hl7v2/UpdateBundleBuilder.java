@@ -54,7 +54,8 @@ public final class UpdateBundleBuilder {
         references.put("@Patient", reference("Patient/" + patient));
     }
 
-    static String id(String owner, String type, String key) {
+    /** Returns the id that a new resource with the given key gets. */
+    public static String id(String owner, String type, String key) {
         return UUID.nameUUIDFromBytes(
                         String.join("\n", "hl7v2", owner, type, key).getBytes(UTF_8))
                 .toString();

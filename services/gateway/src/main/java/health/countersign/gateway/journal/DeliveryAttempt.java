@@ -9,10 +9,17 @@ import java.util.List;
  * @param entries the FHIR resource versions that the attempt wrote or found already stored
  * @param pause the delay before the next attempt, if the delivery will be retried
  * @param blocking whether later messages about the same patient continue to wait for this one
+ * @param warnings the warnings to add to those of the message
  */
 public record DeliveryAttempt(
-        MessageState state, UndeliveredReason reason, List<String> entries, Duration pause, boolean blocking) {
+        MessageState state,
+        UndeliveredReason reason,
+        List<String> entries,
+        Duration pause,
+        boolean blocking,
+        List<String> warnings) {
     public DeliveryAttempt {
         entries = List.copyOf(entries);
+        warnings = List.copyOf(warnings);
     }
 }

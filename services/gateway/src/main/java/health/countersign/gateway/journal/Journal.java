@@ -70,17 +70,30 @@ public final class Journal {
      * already stored, that message's existing entry is returned.
      */
     public Future<List<JournalEntry>> store(String format, List<ParsedIncomingMessage> incoming) {
-        return store(format, incoming, Optional.empty());
+        return store(format, incoming, Optional.empty(), DeliveryMode.NORMAL);
     }
 
     /** Stores messages like {@link #store(String, List)}, and records the user who sent them in their history. */
     public Future<List<JournalEntry>> store(
-            String format, List<ParsedIncomingMessage> incoming, Optional<String> sender) {
+            String format, List<ParsedIncomingMessage> incoming, Optional<String> sender, DeliveryMode mode) {
         List<SensitiveMessageDetails.Step> history =
-                sender.map(user -> step("sent", user)).stream().toList();
+                sender.map(user -> step(mode.action(), user)).stream().toList();
         return write(() -> incoming.stream()
                 .map(incomingMessage -> messages.store(format, incomingMessage, history))
                 .toList());
+    }
+
+    /** Queues a stored message whose bytes a user has sent again, even if it has been delivered or erased. */
+    public Future<JournalEntry> requeue(String id, ParsedIncomingMessage incoming, String by, DeliveryMode mode) {
+        SensitiveMessageDetails.Step step = step(mode.action(), by);
+        return write(() -> {
+            JournalEntry message = messages.find(id).orElseThrow();
+            return message.details()
+                    .map(details -> details.withResult(UndeliveredReason.NONE, List.of())
+                            .with(step))
+                    .map(details -> messages.save(message, MessageState.QUEUED, details, 0, Duration.ZERO))
+                    .orElseGet(() -> messages.saveContent(message, incoming, List.of(step)));
+        });
     }
 
     public Future<Optional<JournalEntry>> find(String id) {
@@ -165,7 +178,8 @@ public final class Journal {
                         messages.save(
                                 current,
                                 attempt.state(),
-                                details.withResult(attempt.reason(), attempt.entries()),
+                                details.withResult(attempt.reason(), attempt.entries())
+                                        .withWarnings(attempt.warnings()),
                                 current.tries() + 1,
                                 attempt.pause());
                         notice.ifPresent(this::queue);

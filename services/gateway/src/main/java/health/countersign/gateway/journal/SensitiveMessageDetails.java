@@ -55,10 +55,12 @@ public record SensitiveMessageDetails(
 
     /** Returns the user who last sent, corrected or resent the message. Returns empty if no user did. */
     public Optional<String> sender() {
-        return history.stream()
-                .filter(step -> !step.action().equals("read"))
-                .map(Step::by)
-                .reduce((earlier, later) -> later);
+        return lastRequest().map(Step::by);
+    }
+
+    /** Returns the last action that queued the message. */
+    Optional<Step> lastRequest() {
+        return history.stream().filter(step -> !step.action().equals("read")).reduce((earlier, later) -> later);
     }
 
     static SensitiveMessageDetails of(ParsedIncomingMessage incomingMessage, List<Step> history) {
@@ -91,6 +93,12 @@ public record SensitiveMessageDetails(
         List<String> all =
                 Stream.concat(entries.stream(), written.stream()).distinct().toList();
         return new SensitiveMessageDetails(type, numbers, patients, why.text(), why.codes(), all, history, warnings);
+    }
+
+    SensitiveMessageDetails withWarnings(List<String> more) {
+        List<String> all =
+                Stream.concat(warnings.stream(), more.stream()).distinct().toList();
+        return new SensitiveMessageDetails(type, numbers, patients, reason, codes, entries, history, all);
     }
 
     SensitiveMessageDetails with(Step step) {

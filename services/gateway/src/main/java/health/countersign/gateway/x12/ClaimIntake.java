@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.OrganizationId;
 import health.countersign.gateway.delivery.FhirServer;
+import health.countersign.gateway.journal.DeliveryMode;
 import health.countersign.gateway.journal.Journal;
 import health.countersign.gateway.journal.JournalEntry;
 import health.countersign.gateway.journal.MessageState;
@@ -43,7 +44,7 @@ public record ClaimIntake(
     Future<ClaimFileSubmissionReport> submit(Buffer sent, Duration wait, Optional<String> sender) {
         Instant until = clock.instant().plus(wait);
         return vertx.executeBlocking(() -> ClaimFile.read(sent, settings), false)
-                .compose(file -> journal.store(X12ClaimHandler.NAME, file.messages(), sender)
+                .compose(file -> journal.store(X12ClaimHandler.NAME, file.messages(), sender, DeliveryMode.NORMAL)
                         .compose(stored -> SequentialFutures.map(stored, message -> awaitAttempt(message, until)))
                         .map(messages -> new ClaimFileSubmissionReport(file, messages, settings.timeZone())));
     }

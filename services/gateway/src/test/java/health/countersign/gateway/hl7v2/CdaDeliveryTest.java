@@ -1,5 +1,6 @@
 package health.countersign.gateway.hl7v2;
 
+import static health.countersign.gateway.cda.ExampleDocuments.NEGATED;
 import static health.countersign.gateway.cda.ExampleDocuments.allergy;
 import static health.countersign.gateway.cda.ExampleDocuments.document;
 import static health.countersign.gateway.cda.ExampleDocuments.entry;
@@ -10,6 +11,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
@@ -43,7 +45,11 @@ class CdaDeliveryTest {
 
     /** Sends a document, and returns the gateway's report once the document is delivered or refused. */
     private JsonNode send(String xml) {
-        HttpResponse<String> response = fixture.http("POST", "/v1/documents", xml);
+        return send(xml, "");
+    }
+
+    private JsonNode send(String xml, String query) {
+        HttpResponse<String> response = fixture.http("POST", "/v1/documents" + query, xml);
         assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
         String path = "/v1/messages/"
                 + StubService.json(response.body()).path("message").asText();
@@ -185,5 +191,78 @@ class CdaDeliveryTest {
                 .contains("MSA|AA");
         assertThat(fixture.http("POST", "/v1/documents", document("", "")).statusCode())
                 .isEqualTo(409);
+    }
+
+    @Test
+    void writesNothingIfTheLastEntryOfALargeDocumentWasErased() {
+        deliver(document("", CANCER));
+        fixture.service.eraseEntries();
+        int writes = fixture.service.writes.get();
+        String others = IntStream.range(0, 450)
+                .mapToObj(i -> problem("", "C" + i, "Other"))
+                .collect(Collectors.joining());
+
+        assertThat(send(document("", others + CANCER)).path("reason").asText()).contains("entry-erased");
+
+        assertThat(fixture.service.writes).hasValue(writes);
+        deliver(document("", ASTHMA));
+    }
+
+    @Test
+    void identicalBytesAreRefusedAfterEachErasureUntilANewRegistration() {
+        String xml = document("", CANCER);
+        String message = send(xml).path("id").asText();
+        fixture.http("DELETE", "/v1/messages/" + message, "");
+        for (int erasure = 0; erasure < 2; erasure++) {
+            fixture.service.eraseEntries();
+            assertThat(send(xml).path("state").asText()).isEqualTo("refused");
+            assertThat(stored("DocumentReference", "/id")).isEmpty();
+            assertThat(send(xml, "?registration=new").path("state").asText()).isEqualTo("delivered");
+            assertThat(stored("Condition", "/id")).hasSize(1);
+        }
+        assertThat(fixture.service.newRegistrations).hasValue(4);
+        assertThat(fixture.http("POST", "/v1/documents?registration=old", xml).statusCode())
+                .isEqualTo(400);
+    }
+
+    @Test
+    void laterDocumentNeitherOverwritesNorRetractsACorrection() {
+        deliver(document(version(1), ASTHMA + CANCER + problem("", "90560007", "Gout")));
+        List<ObjectNode> conditions = fixture.service.of("P1", "Condition");
+        conditions.get(0).put("onsetDateTime", "2001");
+        conditions.get(1).put("onsetDateTime", "2002");
+        fixture.service.authors.put("Condition/" + conditions.get(2).path("id").asText(), "hospital-b");
+
+        JsonNode report = send(document(version(2), ASTHMA));
+
+        assertThat(stored("Condition", "/onsetDateTime")).containsExactly("2001", "2002", "");
+        assertThat(stored("Condition", "/verificationStatus/coding/0/code")).containsOnly("");
+        assertThat(report.path("warnings").toString()).contains("not updated", "not retracted", "2 in total");
+    }
+
+    @Test
+    void nextVersionKeepsAnEntryThatItCouldNotMap() {
+        String id = "<id root='2.999.8' extension='1'/>";
+        String verification = "/verificationStatus/coding/0/code";
+        deliver(document(version(1), entry("observation", 4, "", id + snomed("value", "90560007", "Gout")) + CANCER));
+        deliver(document(version(2), entry("observation", 4, "", "")));
+        assertThat(stored("Condition", verification)).containsExactly("", "");
+        JsonNode report = send(document(version(3), entry("observation", 4, "", id)));
+        assertThat(stored("Condition", verification)).containsExactly("", "entered-in-error");
+        assertThat(report.path("warnings").toString()).contains("could not be mapped");
+        deliver(document(version(4), CANCER));
+        assertThat(stored("Condition", verification)).containsExactly("entered-in-error", "");
+    }
+
+    @Test
+    void nextVersionRetractsAResultThatItNegatesButNotOneThatItRepeatsAsPreliminary() {
+        String result = measurement(2, "2823-3", "<value value='7.9'/>");
+        deliver(document(version(1), result + allergy("", "<name>Latex</name>")));
+        deliver(document(version(2), result.replace("completed", "active")));
+        assertThat(stored("Observation", "/status")).containsExactly("final");
+        assertThat(stored("AllergyIntolerance", "/clinicalStatus/coding/0/code"))
+                .containsExactly("inactive");
+        deliver(document(version(3), result.replace("<observation", "<observation " + NEGATED)));
+        assertThat(stored("Observation", "/status")).containsExactly("entered-in-error");
     }
 }

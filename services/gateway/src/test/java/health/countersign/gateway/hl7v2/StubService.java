@@ -15,6 +15,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -46,6 +47,8 @@ final class StubService {
     /** The organization that wrote the current version of a resource, by its path. The default is hospital-a. */
     final Map<String, String> authors = new ConcurrentHashMap<>();
 
+    private final Set<String> erased = ConcurrentHashMap.newKeySet();
+
     StubService(Vertx vertx) {
         Router router = HttpServerFactory.router(vertx, Settings.of(HttpSettings.class, Map.of("port", 0)));
         router.route().handler(context -> {
@@ -56,6 +59,7 @@ final class StubService {
             }
         });
         router.post("/fhir/:type/_search").handler(this::search);
+        router.post("/fhir/Patient/$check-erased").handler(this::checkErased);
         router.post("/fhir").handler(this::write);
         router.post("/v1/message-reads").handler(context -> {
             messageReads.add(((ObjectNode) json(context.body().asString()))
@@ -80,6 +84,22 @@ final class StubService {
                                 && resource.toString()
                                         .contains(patient.path("id").asText())))
                 .toList();
+    }
+
+    /** Erases all resources except the Patients. */
+    void eraseEntries() {
+        List.copyOf(resources.keySet()).stream()
+                .filter(path -> !path.startsWith("Patient/"))
+                .forEach(erased::add);
+        erased.forEach(resources::remove);
+    }
+
+    private void checkErased(RoutingContext context) {
+        boolean found = json(context.body().asString()).findValuesAsText("url").stream()
+                .anyMatch(path -> erased.contains(path) && !resources.containsKey(path));
+        context.response()
+                .setStatusCode(found ? 422 : 200)
+                .end(found ? "{\"issue\":[{\"diagnostics\":\"entry-erased\"}]}" : "{}");
     }
 
     private static boolean hasType(JsonNode resource, String type) {

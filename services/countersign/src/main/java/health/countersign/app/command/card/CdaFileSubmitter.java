@@ -20,13 +20,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Sends CDA documents to the organization's gateway, and prints what was mapped and left out.
  *
  * @param timeout the maximum wait for the delivery of each document; zero to wait only for its acceptance
+ * @param newRegistration whether the documents may contain data that was erased earlier
  */
-record CdaFileSubmitter(Console console, CallerOptions caller, Duration timeout) {
+record CdaFileSubmitter(Console console, CallerOptions caller, Duration timeout, boolean newRegistration) {
     private static final Set<String> PENDING_STATES = Set.of("queued", "waiting");
 
     /** Returns whether the file's root element is {@code ClinicalDocument}. */
@@ -47,8 +49,9 @@ record CdaFileSubmitter(Console console, CallerOptions caller, Duration timeout)
 
     private int send(GatewayConnection gateway, Path file) {
         Buffer document = GatewayConnection.read(file, "export a smaller document");
-        Response reply = gateway.send(
-                (vertx, client) -> client.post("/v1/documents", document, Map.of("content-type", "application/xml")));
+        String path = "/v1/documents" + (newRegistration ? "?registration=new" : "");
+        Response reply =
+                gateway.send((vertx, client) -> client.post(path, document, Map.of("content-type", "application/xml")));
         if (reply.status() == 404) {
             throw CommandFailure.usage(
                     gateway.address() + " does not accept CDA documents; --url must be the address of a gateway");
@@ -61,6 +64,10 @@ record CdaFileSubmitter(Console console, CallerOptions caller, Duration timeout)
         JsonObject report = reply.json();
         printMapping(report);
         JsonObject status = timeout.isZero() ? report : awaitDelivery(gateway, report.getString("message"));
+        Stream.of(report, status)
+                .flatMap(source -> source.getJsonArray("warnings", new JsonArray()).stream())
+                .distinct()
+                .forEach(warning -> print("warning", warning.toString()));
         String state = status.getString("state");
         print("state", state);
         Optional.ofNullable(status.getString("reason"))
@@ -84,7 +91,6 @@ record CdaFileSubmitter(Console console, CallerOptions caller, Duration timeout)
                             .formatted(
                                     entry.getString("kind"), entry.getString("location"), entry.getString("reason")));
         }
-        report.getJsonArray("warnings", new JsonArray()).forEach(warning -> print("warning", warning.toString()));
     }
 
     /** Polls the status of a message until it is final or the timeout expires, and returns the last status. */

@@ -145,15 +145,15 @@ public final class SubmitCommand extends ServiceCommand {
 
     /** Sends the CDA documents after any other files, which may register their patients. */
     private int sendWithCdaDocuments(Console console, List<Path> documents) {
-        if (card != null || !bases.isEmpty() || !reason.isEmpty() || newRegistration || answers != null) {
-            throw CommandFailure.usage(
-                    "--card, --base, --reason, --new-registration and --answers cannot be used with CDA documents");
+        if (card != null || !bases.isEmpty() || !reason.isEmpty() || answers != null) {
+            throw CommandFailure.usage("--card, --base, --reason and --answers cannot be used with CDA documents");
         }
         Set<Path> cdaFiles = Set.copyOf(documents);
         files = files.stream().filter(file -> !cdaFiles.contains(file)).toList();
         int others = files.isEmpty() ? ExitCode.OK : sendClaimsOrRecords(console);
         Duration timeout = Duration.ofSeconds(noWait ? 0 : Math.max(0, seconds));
-        return SubmitExitCodes.combine(List.of(others, new CdaFileSubmitter(console, caller, timeout).send(documents)));
+        return SubmitExitCodes.combine(
+                List.of(others, new CdaFileSubmitter(console, caller, timeout, newRegistration).send(documents)));
     }
 
     private int sendClaimsOrRecords(Console console) {

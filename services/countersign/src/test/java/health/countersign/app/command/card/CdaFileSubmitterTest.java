@@ -102,4 +102,13 @@ class CdaFileSubmitterTest {
 
         gateway.submit(letter, claims).is(ExitCode.NOT_YET, "claim C1", "delivered");
     }
+
+    @Test
+    void declaresNewRegistrationAndPrintsWarningsOfTheDelivery() {
+        gateway.reply(200, ACCEPTED).reply(200, "{'state':'delivered','warnings':['An entry was kept.']}");
+
+        gateway.submit(letter, "--new-registration").is(ExitCode.OK, "No time zone.", "An entry was kept.");
+
+        assertThat(gateway.requests().get(0).target()).isEqualTo("POST /v1/documents?registration=new");
+    }
 }

@@ -51,14 +51,28 @@ public final class ListedEntryStatus {
      */
     public static void withdraw(ObjectNode entry, SenderListing listing, boolean erroneous) {
         listing.write(entry, false);
-        if (SenderListing.isListed(entry) || code(entry, VERIFICATION).equals(ERROR)) {
-            return;
+        if (!SenderListing.isListed(entry) && !isEnteredInError(entry)) {
+            retract(entry, erroneous);
         }
-        if (isAllergy(entry) && !erroneous) {
+    }
+
+    /** Returns whether an entry of any type is marked as entered in error. */
+    public static boolean isEnteredInError(JsonNode entry) {
+        return code(entry, VERIFICATION).equals(ERROR)
+                || entry.path("status").asText().equals(ERROR);
+    }
+
+    /** Marks an entry of any type as entered in error. An allergy becomes inactive unless it is {@code erroneous}. */
+    public static void retract(ObjectNode entry, boolean erroneous) {
+        if (!isAllergy(entry) && !entry.path("resourceType").asText().equals("Condition")) {
+            entry.put("status", ERROR);
+        } else if (isAllergy(entry) && !erroneous) {
             entry.set(CLINICAL, concept("allergyintolerance-clinical", "inactive"));
         } else {
             // FHIR forbids a clinical status beside entered-in-error (invariants ait-2 and con-5).
             entry.remove(CLINICAL);
+            // An abatement requires a clinical status (invariant con-4).
+            entry.remove("abatementDateTime");
             entry.set(
                     VERIFICATION,
                     concept(isAllergy(entry) ? "allergyintolerance-verification" : "condition-ver-status", ERROR));

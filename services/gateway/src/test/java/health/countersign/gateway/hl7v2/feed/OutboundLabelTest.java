@@ -93,6 +93,11 @@ class OutboundLabelTest {
         }
 
         @Override
+        public Future<DeliveryResult> checkErased(ObjectNode bundle) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
         public FhirServer forNewRegistration() {
             return this;
         }

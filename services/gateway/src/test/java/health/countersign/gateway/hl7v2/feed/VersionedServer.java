@@ -137,6 +137,11 @@ public final class VersionedServer implements FhirServer {
     }
 
     @Override
+    public Future<DeliveryResult> checkErased(ObjectNode bundle) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
     public FhirServer forNewRegistration() {
         return this;
     }
