@@ -160,7 +160,7 @@ record AllergyAndDiagnosisMapper(MappingContext context, SenderListing listing) 
     }
 
     private static String code(Segment segment, int field) {
-        return segment.text(field).toUpperCase(Locale.ROOT);
+        return IgnoreList.code(segment.first(field)).toUpperCase(Locale.ROOT);
     }
 
     private void warnIfPopulated(Segment segment, int field) {

@@ -1,6 +1,7 @@
 package health.countersign.gateway.hl7v2.map;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.gateway.hl7v2.wire.Value;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -9,6 +10,9 @@ import java.util.stream.Collectors;
 
 /** The code mapping tables in {@code codes.txt}, with lookups in both directions. */
 public final class CodeMappingTables {
+    /** The extension of a Coding that holds the HL7 v2 name of a coding system without a known URI. */
+    public static final String LOCAL_SYSTEM = "https://countersign.health/hl7v2-coding-system";
+
     /** The prefix of the FHIR URIs for HL7's own code systems. */
     static final String HL7 = "http://terminology.hl7.org/CodeSystem/";
 
@@ -19,6 +23,11 @@ public final class CodeMappingTables {
 
     static Optional<String> fhir(String table, String code) {
         return row(table, 1, code).map(row -> row.get(2));
+    }
+
+    /** Translates a coded value. An unknown code stays unread, so that it is reported as unmapped. */
+    static Optional<String> translate(String table, Value value) {
+        return fhir(table, value.peek().text(1)).flatMap(known -> fhir(table, IgnoreList.code(value)));
     }
 
     static Optional<ObjectNode> coding(String table, String code) {

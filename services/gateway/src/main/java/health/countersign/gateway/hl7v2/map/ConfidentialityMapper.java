@@ -11,7 +11,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -145,7 +144,7 @@ public final class ConfidentialityMapper {
 
     /** Falls back to the alternate code and the text, so that a value such as {@code ^Psychiatry} is not overlooked. */
     private static String code(Value value) {
-        return MappingContext.code(Optional.of(value)).toUpperCase(Locale.ROOT);
+        return IgnoreList.apply("CODE", value).firstPart(1, 4, 2, 5).text().toUpperCase(Locale.ROOT);
     }
 
     /** Adds the label {@code R} or {@code V} to a resource, unless the resource is already very restricted. */

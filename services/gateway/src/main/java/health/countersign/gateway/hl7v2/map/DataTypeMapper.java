@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** Converts the values of one message to FHIR data types. A value that cannot be parsed is omitted with a warning. */
 final class DataTypeMapper {
@@ -52,7 +51,7 @@ final class DataTypeMapper {
                     case "text" -> value.text();
                     case "date" -> dateTime(value).map(time -> time.split("T", 2)[0]);
                     case "dateTime" -> dateTime(value);
-                    case "instant" -> dateTime(value).filter(time -> time.contains("T"));
+                    case "instant" -> instant(value);
                     case "boolean" ->
                         warnIfUnknown(
                                 value, matching(value, "[YN]").map(text -> BooleanNode.valueOf(text.equals("Y"))));
@@ -62,9 +61,9 @@ final class DataTypeMapper {
                                 matching(value, "\\d{1,9}")
                                         .map(Integer::valueOf)
                                         .map(IntNode::valueOf));
-                    case "code" -> warnIfUnknown(value, CodeMappingTables.fhir(argument, value.text(1)));
+                    case "code" -> warnIfUnknown(value, CodeMappingTables.fhir(argument, IgnoreList.code(value)));
                     case "coding" ->
-                        CodeMappingTables.coding(argument, value.text(1))
+                        CodeMappingTables.coding(argument, IgnoreList.code(value))
                                 .orElseGet(() -> FhirJsonBuilder.object("code", token(value.text(1))));
                     case "concept" -> concept(value, argument);
                     case "language" -> FhirJsonBuilder.object("language", concept(value, ""));
@@ -77,7 +76,7 @@ final class DataTypeMapper {
                     case "performer" -> performer(value, argument);
                     case "organization" -> organization(value);
                     case "place" -> location(value);
-                    case "label" -> FhirJsonBuilder.object("display", label(value));
+                    case "label" -> labeledReference(value);
                     case "identifier" -> identifiers.fromEi(value, argument);
                     case "participant" -> participant(value, argument);
                     case "location" -> FhirJsonBuilder.object("location", location(value));
@@ -108,7 +107,7 @@ final class DataTypeMapper {
     }
 
     private static Optional<String> matching(Value value, String pattern) {
-        return Optional.of(value.text(1)).filter(text -> text.matches(pattern));
+        return Optional.of(IgnoreList.code(value)).filter(text -> text.matches(pattern));
     }
 
     /** Returns the meaning of a value, and adds a warning if the value has none. */
@@ -127,6 +126,13 @@ final class DataTypeMapper {
         return time;
     }
 
+    /** Converts a timestamp with a time of day. A mere date stays unread, so that it is reported as unmapped. */
+    private Optional<String> instant(Value value) {
+        return dateTime(value.peek()).filter(time -> !time.contains("T")).isPresent()
+                ? Optional.empty()
+                : dateTime(value);
+    }
+
     /** Parses a decimal and preserves its trailing zeros, which convey its precision. */
     static Optional<JsonNode> number(String text) {
         return NUMBER.matcher(text).matches()
@@ -141,29 +147,42 @@ final class DataTypeMapper {
      *     does not name one; may be empty
      */
     ObjectNode concept(Value value, String table) {
-        boolean standard = value.text(3).isEmpty() || value.text(3).startsWith("HL7");
-        ObjectNode first = CodeMappingTables.coding(table, value.text(1))
-                .filter(mapped -> standard)
-                .orElseGet(() -> coding(value, 1, value.text(3).isEmpty() ? table : value.text(3)));
-        String text = Stream.of(
-                        value.text(9),
-                        first.isEmpty() ? value.text(2) : "",
-                        value.text(4).isEmpty() ? value.text(5) : "")
-                .filter(candidate -> !candidate.isEmpty())
-                .findFirst()
-                .orElse("");
-        return FhirJsonBuilder.object(
-                "coding",
-                List.of(first, coding(value, 4, value.text(6)), coding(value, 10, value.text(12))),
-                "text",
-                text);
+        // The text of a component that has a code is the display of that code.
+        String text = value.firstPart(
+                        9, value.part(1).isEmpty() ? 2 : 9, value.part(4).isEmpty() ? 5 : 9)
+                .text();
+        return FhirJsonBuilder.object("coding", codings(value, table), "text", text);
     }
 
-    private ObjectNode coding(Value value, int from, String system) {
-        return value.text(from).isEmpty()
-                ? FhirJsonBuilder.object()
-                : FhirJsonBuilder.object(
-                        "system", system(system), "code", token(value.text(from)), "display", value.text(from + 1));
+    /** Returns the primary and the two alternate codings of a coded value. A missing coding is an empty object. */
+    List<ObjectNode> codings(Value value, String table) {
+        Value view = IgnoreList.apply("CWE", value).peek();
+        boolean standard = view.text(3).isEmpty() || view.text(3).startsWith("HL7");
+        ObjectNode first = CodeMappingTables.coding(table, view.text(1))
+                .filter(mapped -> standard)
+                .flatMap(mapped -> CodeMappingTables.coding(table, IgnoreList.code(value)))
+                .orElseGet(() -> coding(value, 1, table));
+        return List.of(first, coding(value, 4, ""), coding(value, 10, ""));
+    }
+
+    private ObjectNode coding(Value value, int from, String defaultSystem) {
+        if (value.text(from).isEmpty()) {
+            return FhirJsonBuilder.object();
+        }
+        String name = value.text(from + 2);
+        Optional<String> system = system(name.isEmpty() ? defaultSystem : name);
+        List<ObjectNode> local = system.isPresent() || name.isEmpty()
+                ? List.of()
+                : List.of(FhirJsonBuilder.object("url", CodeMappingTables.LOCAL_SYSTEM, "valueString", name));
+        return FhirJsonBuilder.object(
+                "extension", local, "system", system, "code", token(value.text(from)), "display", value.text(from + 1));
+    }
+
+    /** Converts a coded value that names an organization, such as a manufacturer, to a logical reference. */
+    private ObjectNode labeledReference(Value value) {
+        ObjectNode identifier =
+                value.part(2).isEmpty() ? FhirJsonBuilder.object() : identifiers.of(value.part(1), "", value.part(3));
+        return FhirJsonBuilder.object("identifier", identifier, "display", label(value));
     }
 
     Optional<String> system(String name) {
@@ -176,10 +195,15 @@ final class DataTypeMapper {
      */
     ObjectNode practitioner(Value value) {
         String name = FhirJsonBuilder.joined(
-                " ", value.text(6), value.text(3), value.text(4), value.part(2).text(1), value.text(5));
-        JsonNode identifier = value.text(1).isEmpty()
-                ? FhirJsonBuilder.object()
-                : FhirJsonBuilder.object("system", identifiers.system(value.part(9)), "value", value.text(1));
+                " ",
+                value.text(6),
+                value.text(3),
+                value.text(4),
+                NameAddressTelecomMapper.componentText(value.part(2)),
+                value.text(5),
+                value.text(7),
+                value.text(21));
+        JsonNode identifier = identifiers.of(IgnoreList.apply("XCN", value).part(1), value.part(13), "", value.part(9));
         return identifier.isEmpty() && name.isEmpty()
                 ? FhirJsonBuilder.object()
                 : FhirJsonBuilder.object("type", "Practitioner", "identifier", identifier, "display", name);
@@ -201,12 +225,10 @@ final class DataTypeMapper {
     }
 
     /** Converts an organization's name and id (data type XON) to a reference that does not point to a resource. */
-    private ObjectNode organization(Value value) {
-        String id = value.text(10).isEmpty() ? value.text(3) : value.text(10);
-        ObjectNode identifier = id.isEmpty()
-                ? FhirJsonBuilder.object()
-                : FhirJsonBuilder.object("system", identifiers.system(value.part(6)), "value", id);
-        return id.isEmpty() && value.text(1).isEmpty()
+    ObjectNode organization(Value value) {
+        ObjectNode identifier =
+                identifiers.of(IgnoreList.apply("XON", value).firstPart(10, 3), value.part(7), "", value.part(6));
+        return identifier.isEmpty() && value.text(1).isEmpty()
                 ? identifier
                 : FhirJsonBuilder.object("type", "Organization", "identifier", identifier, "display", value.text(1));
     }
@@ -214,7 +236,7 @@ final class DataTypeMapper {
     /** Converts an amount and its coded unit to a Quantity. An invalid amount is omitted with a warning. */
     ObjectNode quantity(Value amount, Value unit) {
         Optional<String> system =
-                system(unit.text(3)).filter(known -> !unit.text(1).isEmpty());
+                system(unit.peek().text(3)).filter(known -> !unit.part(1).isEmpty());
         return Optional.of(amount)
                 .filter(value -> !value.isEmpty())
                 .flatMap(value -> warnIfUnknown(value, number(value.text())))
@@ -222,7 +244,7 @@ final class DataTypeMapper {
                         "value",
                         number,
                         "unit",
-                        label(unit),
+                        unitLabel(unit),
                         "system",
                         system,
                         "code",
@@ -232,11 +254,11 @@ final class DataTypeMapper {
 
     /** Returns the text of a coded value, or its code if it has no text. */
     static String label(Value value) {
-        return Stream.of(2, 9, 5, 1, 4)
-                .map(value::text)
-                .filter(text -> !text.isEmpty())
-                .findFirst()
-                .orElse("");
+        return value.firstPart(2, 9, 5, 1, 4).text();
+    }
+
+    static String unitLabel(Value unit) {
+        return label(IgnoreList.apply("UNIT", unit));
     }
 
     static ObjectNode location(Value value) {

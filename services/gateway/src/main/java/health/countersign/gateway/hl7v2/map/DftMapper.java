@@ -39,17 +39,13 @@ final class DftMapper {
         // because many senders restart it at 1 in each message.
         String key = ft1.text(2).isEmpty()
                 ? context.messageScopedKey(SegmentGroup.of(ft1))
-                : String.join("|", context.sender(), ft1.text(2), ft1.text(4), kind, ft1.text(7));
+                : String.join("|", context.sender(), ft1.text(2), ft1.peek(4).text(1), kind, ft1.text(7));
         List<ObjectNode> procedure = ft1.values(25).stream()
-                .map(code -> context.types().concept(code, ""))
+                .flatMap(code -> context.types().codings(code, "").stream())
                 .toList();
         return context.fill(new ResourceUpdate("ChargeItem", context.uniqueKey(key)), SegmentGroup.of(ft1))
                 .require("code", ft1.location(7), "The charge has no code.")
-                .edit(charge -> procedure.forEach(code -> FhirJsonBuilder.replace(
-                        charge,
-                        "code.coding",
-                        known -> false,
-                        code.path("coding").valueStream().toList())))
+                .edit(charge -> FhirJsonBuilder.replace(charge, "code.coding", known -> false, procedure))
                 .addIdentifiers(List.of(FhirJsonBuilder.object("value", ft1.text(2))))
                 .setIfAbsent("status", "billable")
                 .set("subject", ResourceUpdate.patient())
@@ -67,9 +63,10 @@ final class DftMapper {
         Value price = ft1.first(11).isEmpty() ? ft1.first(12) : ft1.first(11);
         BigDecimal times = ft1.first(11).isEmpty() ? quantity.orElse(BigDecimal.ONE) : BigDecimal.ONE;
         String currency = Stream.of(price, ft1.first(12))
-                .map(money -> money.part(1).text(2).toUpperCase(Locale.ROOT))
-                .filter(code -> code.matches("[A-Z]{3}"))
+                .map(money -> money.part(1).part(2))
+                .filter(code -> code.peek().text().matches("[A-Za-z]{3}"))
                 .findFirst()
+                .map(code -> code.text().toUpperCase(Locale.ROOT))
                 .orElse("");
         return number(price, price.part(1).text(1))
                 .map(amount -> FhirJsonBuilder.object(

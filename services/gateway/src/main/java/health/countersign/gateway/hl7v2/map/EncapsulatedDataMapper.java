@@ -58,7 +58,7 @@ final class EncapsulatedDataMapper {
 
     /** Returns whether an OBX segment holds a document. Some senders declare another type than ED for a PDF file. */
     static boolean isEncapsulated(Segment obx) {
-        Value value = obx.first(5);
+        Value value = obx.peek(5);
         return obx.text(2).equalsIgnoreCase("ED")
                 || (value.text(4).equalsIgnoreCase("Base64") && !value.part(5).isEmpty())
                 || value.part(5).raw().startsWith(BASE64_PDF)
@@ -75,7 +75,7 @@ final class EncapsulatedDataMapper {
                 open = obx.first(5).raw().startsWith(BASE64_PDF) ? obx : null;
             } else if (open != null
                     && open.text(2).equals(obx.text(2))
-                    && open.text(3).equals(obx.text(3))
+                    && open.peekCode(3).equals(obx.peekCode(3))
                     && obx.first(5).raw().matches("[A-Za-z0-9+/=]++")) {
                 documents.add(obx);
             } else {
@@ -141,14 +141,18 @@ final class EncapsulatedDataMapper {
     private static List<DocumentParts> collect(List<Segment> segments, boolean deleted) {
         List<DocumentParts> documents = new ArrayList<>();
         for (Segment obx : documentSegments(segments)) {
-            if (obx.text(11).matches("[DW]") != deleted) {
+            if (obx.peekCode(11).matches("[DW]") != deleted) {
                 continue;
             }
+            if (obx.peekCode(11).matches("[DWFC]")) {
+                obx.first(11).part(1).markRead();
+            }
             for (Value value : deleted && obx.values(5).isEmpty() ? obx.all(5) : obx.values(5)) {
-                String data = data(value);
+                String data = data(IgnoreList.apply("ED", value));
                 DocumentParts last = documents.isEmpty() ? null : documents.get(documents.size() - 1);
-                if (last != null && last.obx().text(3).equals(obx.text(3)) && continues(last, data)) {
+                if (last != null && last.obx().peekCode(3).equals(obx.peekCode(3)) && continues(last, data)) {
                     last.data().append(data);
+                    obx.first(3).markRepeated(last.obx().first(3));
                 } else {
                     documents.add(new DocumentParts(obx, value, new StringBuilder(data)));
                 }

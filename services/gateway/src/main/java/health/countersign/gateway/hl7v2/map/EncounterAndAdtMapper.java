@@ -67,8 +67,14 @@ final class EncounterAndAdtMapper {
                             "PV1^1^19",
                             "The visit was omitted because it has neither a visit number nor an admission time.");
         }
-        Optional<String> eventTime =
-                group.value("EVN", 6).or(() -> group.value("EVN", 2)).flatMap(context.types()::dateTime);
+        boolean needsTime = visit.isPresent()
+                && group.value("PV1", 45).isEmpty()
+                && (event.equals("A03")
+                        || (event.equals("A01") && group.value("PV1", 44).isEmpty()));
+        Optional<String> eventTime = group.value("EVN", 6)
+                .or(() -> group.value("EVN", 2))
+                .map(time -> needsTime ? time : time.peek())
+                .flatMap(context.types()::dateTime);
         Optional<String> status = visit.flatMap(entry -> status(context, group));
         return visit.map(entry -> context.fill(entry.addIdentifiers(entry.identifiers()), group)
                 .set("subject", ResourceUpdate.patient())
@@ -154,7 +160,12 @@ final class EncounterAndAdtMapper {
                         2,
                         nk1 -> nk1.first(2).text(2) + "|" + nk1.text(3))
                 .forEach(relative -> entries.add(relative.set("patient", ResourceUpdate.patient())));
-        mapSegments(context, group.all("PR1"), "Procedure", 3, pr1 -> visitKey + "|" + pr1.text(5))
+        mapSegments(
+                        context,
+                        group.all("PR1"),
+                        "Procedure",
+                        3,
+                        pr1 -> visitKey + "|" + pr1.peek(5).text(1))
                 .forEach(procedure -> entries.add(procedure
                         .set("subject", ResourceUpdate.patient())
                         .set("encounter", encounter)

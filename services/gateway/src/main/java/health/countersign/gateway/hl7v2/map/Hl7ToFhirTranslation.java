@@ -131,6 +131,7 @@ public record Hl7ToFhirTranslation(
                 });
         entries.addAll(NoteMapper.aboutPatient(context, group));
         entries.addAll(AllergyAndDiagnosisMapper.of(context, group, visit));
+        RepeatedEntryMerger.merge(context, entries);
         ConfidentialityMapper.protectPatient(context, group, entries);
         PatientResourceUpdates.Role role =
                 switch (code) {

@@ -48,7 +48,43 @@ record IdentifierMapper(SenderDefaults defaults, Segment header) {
     }
 
     Optional<String> system(Value authority) {
-        return system(authority.text(1), authority.text(2), authority.text(3));
+        return system(authority, "HD", 1);
+    }
+
+    /** Reads the authority that starts at a component. If it has no known system, its components stay unread. */
+    private Optional<String> system(Value value, String dataType, int from) {
+        Value view = value.peek();
+        Optional<String> system = system(view.text(from), view.text(from + 1), view.text(from + 2));
+        if (system.isPresent()) {
+            boolean byUniversalId = system.equals(system("", view.text(from + 1), view.text(from + 2)));
+            IgnoreList.apply(dataType, value)
+                    .part(byUniversalId ? from + 1 : from)
+                    .markRead();
+        }
+        return system;
+    }
+
+    /** Builds an Identifier from its id, type code and assigning authority (data type HD). Empty without an id. */
+    ObjectNode of(Value id, Value type, String defaultType, Value authority) {
+        return of(id, id.isEmpty() || type.isEmpty() ? defaultType : type.text(), authority);
+    }
+
+    ObjectNode of(Value id, String type, Value authority) {
+        return id.isEmpty()
+                ? FhirJsonBuilder.object()
+                : withAssigner(identifier(type, system(authority), id.text()), authority, 1);
+    }
+
+    /** Names the assigning authority of an identifier that has no system. */
+    private static ObjectNode withAssigner(ObjectNode identifier, Value authority, int from) {
+        if (!identifier.has("system")) {
+            FhirJsonBuilder.set(
+                    identifier,
+                    "assigner.display",
+                    FhirJsonBuilder.node(FhirJsonBuilder.joined(
+                            " ", authority.text(from), authority.text(from + 1), authority.text(from + 2))));
+        }
+        return identifier;
     }
 
     /**
@@ -56,8 +92,7 @@ record IdentifierMapper(SenderDefaults defaults, Segment header) {
      * no id.
      */
     ObjectNode fromCx(Value number, String defaultType) {
-        return identifier(
-                number.text(5).isEmpty() ? defaultType : number.text(5), system(number.part(4)), number.text(1));
+        return of(IgnoreList.apply("CX", number).part(1), number.part(5), defaultType, number.part(4));
     }
 
     /**
@@ -65,7 +100,9 @@ record IdentifierMapper(SenderDefaults defaults, Segment header) {
      * id.
      */
     ObjectNode fromEi(Value number, String type) {
-        return identifier(type, system(number.text(2), number.text(3), number.text(4)), number.text(1));
+        return number.part(1).isEmpty()
+                ? FhirJsonBuilder.object()
+                : withAssigner(identifier(type, system(number, "EI", 2), number.text(1)), number, 2);
     }
 
     /**
@@ -82,6 +119,7 @@ record IdentifierMapper(SenderDefaults defaults, Segment header) {
                 .orElseThrow(() -> new InvalidMessageException(
                         Hl7Error.Code.MISSING, segment.location(fields[0]), "The patient identifier is missing."))
                 .stream()
+                .map(number -> IgnoreList.apply("CX", number))
                 .map(number -> identifier(number.text(5), Optional.of(patientSystem(number)), number.text(1)))
                 .distinct()
                 .sorted(Comparator.comparing(IdentifierMapper::isPlaceholder)
@@ -97,13 +135,13 @@ record IdentifierMapper(SenderDefaults defaults, Segment header) {
     private String patientSystem(Value number) {
         boolean own = OWN_TYPES.contains(number.text(5));
         Value authority = number.part(4).isEmpty() && own ? header.first(4) : number.part(4);
-        String name = authority.text(1).isEmpty() ? authority.text(2) : authority.text(1);
+
         return system(authority)
                 .orElseGet(() -> FhirJsonBuilder.joined(
                         "/",
                         "https://countersign.health/hl7v2",
                         defaults.organization(),
-                        URLEncoder.encode(name, UTF_8),
+                        URLEncoder.encode(authority.firstPart(1, 2).text(), UTF_8),
                         own ? "" : URLEncoder.encode(number.text(5), UTF_8)));
     }
 

@@ -62,7 +62,7 @@ record MappingContext(Hl7Message message, DataTypeMapper types, Map<String, Inte
     /** Returns the first non-empty code or text of a coded value, for use in deriving a resource's id. */
     static String code(Optional<Value> value) {
         return value.flatMap(coded -> Stream.of(1, 4, 2, 5)
-                        .map(coded::text)
+                        .map(coded.peek()::text)
                         .filter(text -> !text.isEmpty())
                         .findFirst())
                 .orElse("");

@@ -39,12 +39,10 @@ final class MdmMapper {
         String key = identifier.isEmpty()
                 ? context.messageScopedKey(group)
                 : identifier.path("value").asText();
-        String availability =
-                Map.of("OB", "superseded", "CA", "entered-in-error").getOrDefault(txa.text(19), "");
+
         ResourceUpdate document = context.fill(document(key, identifier), group)
                 .set(STATUS, UPDATE_EVENTS.contains(event) ? "" : "current")
-                .set(STATUS, availability)
-                .set(STATUS, event.equals("T11") ? "entered-in-error" : "")
+                .set(STATUS, availability(txa, event))
                 .setIfAbsent(STATUS, "current")
                 .set("context.encounter", visit.stream().toList())
                 .set(CONTENT, content(group));
@@ -61,6 +59,16 @@ final class MdmMapper {
                 .orElse(List.of(document));
         ConfidentialityMapper.labelDocuments(context, group, documents);
         return documents;
+    }
+
+    /** Returns the status for the availability (TXA-19). A value that is unknown or contradicts a T11 stays unread. */
+    private static String availability(Segment txa, String event) {
+        boolean canceled = event.equals("T11");
+        if (txa.peekCode(19).matches(canceled ? "CA" : "AV|OB|CA")) {
+            txa.first(19).part(1).markRead();
+        }
+        return Map.of("OB", "superseded", "CA", "entered-in-error")
+                .getOrDefault(canceled ? "CA" : txa.peekCode(19), "");
     }
 
     private static ResourceUpdate document(String key, ObjectNode identifier) {

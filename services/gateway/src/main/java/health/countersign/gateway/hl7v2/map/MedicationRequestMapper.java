@@ -27,10 +27,10 @@ final class MedicationRequestMapper {
     static List<ResourceUpdate> of(MappingContext context, SegmentGroup patient, Optional<ObjectNode> visit) {
         patient.required("ORC");
         List<SegmentGroup> orders = patient.orders("RXE");
-        Map<ObjectNode, Set<String>> drugsByNumber = new HashMap<>();
+        Map<String, Set<String>> drugsByNumber = new HashMap<>();
         for (SegmentGroup order : orders) {
             for (ObjectNode number : ServiceRequestMapper.identifiers(context, order)) {
-                Set<String> drugs = drugsByNumber.computeIfAbsent(number, first -> new HashSet<>());
+                Set<String> drugs = drugsByNumber.computeIfAbsent(key(number), first -> new HashSet<>());
                 order.value("RXE", 2).ifPresent(drug -> drugs.add(MappingContext.code(Optional.of(drug))));
             }
         }
@@ -40,7 +40,7 @@ final class MedicationRequestMapper {
         for (SegmentGroup order : orders) {
             // A number that several medications share would make them overwrite each other.
             List<ObjectNode> numbers = ServiceRequestMapper.identifiers(context, order).stream()
-                    .filter(number -> drugsByNumber.get(number).size() <= 1)
+                    .filter(number -> drugsByNumber.get(key(number)).size() <= 1)
                     .toList();
             ResourceUpdate request = request(context, order, numbers).set("encounter", visit);
             List<ResourceUpdate> observations = results.standaloneObservations(order, request.key());
@@ -61,12 +61,7 @@ final class MedicationRequestMapper {
                     order.head().location(2),
                     "Each medication needs its own placer order number (ORC-2) or filler order number (ORC-3).");
         }
-        ObjectNode first = numbers.get(0);
-        String key = String.join(
-                "|",
-                first.path("system").asText(),
-                first.at("/type/coding/0/code").asText(),
-                first.path("value").asText());
+        String key = key(numbers.get(0));
         ResourceUpdate entry = context.fill(new ResourceUpdate("MedicationRequest", key, numbers), order)
                 .addIdentifiers(numbers);
         String control = order.text("ORC", 1).toUpperCase(Locale.ROOT);
@@ -86,19 +81,28 @@ final class MedicationRequestMapper {
                 .edit(NoteMapper.labeled("Comment", order.before("OBX").notes()));
     }
 
+    private static String key(ObjectNode number) {
+        return String.join(
+                "|",
+                number.path("system").asText(),
+                number.at("/type/coding/0/code").asText(),
+                number.path("value").asText());
+    }
+
     /** Returns the new status. An order control (ORC-1) that ends or holds the order overrides ORC-5. */
     private static Optional<String> status(MappingContext context, Segment orc, String control) {
         Optional<String> byControl = STATUS_NEUTRAL_CONTROLS.contains(control)
                 ? Optional.empty()
                 : context.types().warnIfUnknown(orc.first(1), CodeMappingTables.fhir("medication-control", control));
+        if (byControl.filter(status -> !status.equals("active")).isPresent()) {
+            ServiceRequestMapper.markIfSameStatus(orc.first(5), "medication-status", byControl);
+            return byControl;
+        }
         Optional<String> reported = orc.values(5).stream()
                 .findFirst()
                 .flatMap(code ->
                         context.types().warnIfUnknown(code, CodeMappingTables.fhir("medication-status", code.text(1))));
-        return byControl
-                .filter(status -> !status.equals("active"))
-                .or(() -> reported)
-                .or(() -> byControl);
+        return reported.or(() -> byControl);
     }
 
     /**
@@ -116,13 +120,13 @@ final class MedicationRequestMapper {
         }
         List<String> components = encoded.all("RXC").stream()
                 .map(rxc -> FhirJsonBuilder.joined(
-                        " ", DataTypeMapper.label(rxc.first(2)), rxc.text(3), DataTypeMapper.label(rxc.first(4))))
+                        " ", DataTypeMapper.label(rxc.first(2)), rxc.text(3), DataTypeMapper.unitLabel(rxc.first(4))))
                 .toList();
         entry.setIfAbsent(DOSAGE, dosages)
                 .set("dispenseRequest.quantity", context.types().quantity(rxe.first(10), rxe.first(11)))
                 .edit(NoteMapper.labeled("Dosage form", DataTypeMapper.label(rxe.first(6))))
                 .edit(NoteMapper.labeled(
-                        "Strength", FhirJsonBuilder.joined(" ", rxe.text(25), DataTypeMapper.label(rxe.first(26)))))
+                        "Strength", FhirJsonBuilder.joined(" ", rxe.text(25), DataTypeMapper.unitLabel(rxe.first(26)))))
                 .edit(NoteMapper.labeled("Components", String.join("; ", components)));
     }
 }

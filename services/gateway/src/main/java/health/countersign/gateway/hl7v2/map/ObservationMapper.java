@@ -7,6 +7,7 @@ import health.countersign.gateway.hl7v2.wire.Segment;
 import health.countersign.gateway.hl7v2.wire.Value;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -44,6 +45,7 @@ record ObservationMapper(MappingContext context, Optional<ObjectNode> visit) {
                     && documents.contains(first) == documents.contains(each.head())
                     && continues(each.head(), first)) {
                 results.get(results.size() - 1).addAll(segments);
+                markRepeatedFields(each.head(), first);
             } else {
                 results.add(new ArrayList<>(segments));
                 first = each.head();
@@ -58,9 +60,15 @@ record ObservationMapper(MappingContext context, Optional<ObjectNode> visit) {
                 && next.first(4).text().equals(first.first(4).text())
                 && Stream.of(3, 11, 14)
                         .allMatch(field -> next.first(field).isEmpty()
-                                || next.first(field)
+                                || next.peek(field)
                                         .text()
-                                        .equals(first.first(field).text()));
+                                        .equals(first.peek(field).text()));
+    }
+
+    /** Marks the fields in which a further line of a text repeats the first line. */
+    private static void markRepeatedFields(Segment line, Segment first) {
+        Stream.of(3, 6, 7, 8, 11, 14, 16, 17, 20, 23)
+                .forEach(field -> line.first(field).markRepeated(first.first(field)));
     }
 
     /**
@@ -100,10 +108,10 @@ record ObservationMapper(MappingContext context, Optional<ObjectNode> visit) {
         Segment obx = result.head();
         ResourceUpdate entry = identify(result, orderKey, order, parent);
         ObjectNode values = ObxValueMapper.of(context.types(), result);
-        if (!ONLY_STATUS.contains(obx.text(11)) || !obx.values(5).isEmpty()) {
+        if (!ONLY_STATUS.contains(obx.peekCode(11)) || !obx.values(5).isEmpty()) {
             entry.edit(observation -> observation.retain("resourceType", "id", "meta", "derivedFrom"));
         }
-        String reportStatus = order.text("OBR", 25);
+        String reportStatus = order.text("OBR", 25).toUpperCase(Locale.ROOT);
         ObjectNode code = code(obx, order);
         context.fill(entry, result.with(order.segments()))
                 .setIfAbsent("code", code)
@@ -112,12 +120,13 @@ record ObservationMapper(MappingContext context, Optional<ObjectNode> visit) {
                         CodeMappingTables.fhir("result-status", reportStatus)
                                 .filter(status -> reportStatus.matches("[FPCX]"))
                                 .orElse("unknown"))
-                .set(STATUS, reportStatus.equals("X") && !obx.text(11).matches("[DW]") ? "cancelled" : "")
+                .set(STATUS, reportStatus.equals("X") && !obx.peekCode(11).matches("[DW]") ? "cancelled" : "")
                 .set("category", category(obx, code, order).stream().toList())
                 .set("subject", ResourceUpdate.patient())
                 .set("encounter", visit)
                 .edit(observation -> observation.setAll(values.deepCopy()));
-        laboratory(obx.first(23))
+        Optional.of(context.types().organization(obx.first(23)))
+                .filter(laboratory -> !laboratory.isEmpty())
                 .ifPresent(laboratory -> entry.edit(observation ->
                         FhirJsonBuilder.replace(observation, "performer", other -> false, List.of(laboratory))));
         parent.ifPresent(
@@ -134,19 +143,6 @@ record ObservationMapper(MappingContext context, Optional<ObjectNode> visit) {
         return parent.map(found -> new ResourceUpdate("Observation", context.uniqueKey(key + found.keySuffix()))
                         .childOf(found.ofResult(key, unique)))
                 .orElseGet(() -> new ResourceUpdate("Observation", unique));
-    }
-
-    /** Maps the performing organization (OBX-23, data type XON). */
-    private Optional<ObjectNode> laboratory(Value organization) {
-        String number = organization.text(10).isEmpty() ? organization.text(3) : organization.text(10);
-        if (number.isEmpty() && organization.text(1).isEmpty()) {
-            return Optional.empty();
-        }
-        ObjectNode identifier = number.isEmpty()
-                ? FhirJsonBuilder.object()
-                : FhirJsonBuilder.object("system", context.identifiers().system(organization.part(6)), "value", number);
-        return Optional.of(FhirJsonBuilder.object(
-                "type", "Organization", "identifier", identifier, "display", organization.text(1)));
     }
 
     /** Derives the category from the code, the diagnostic service section (OBR-24) or the presence of a specimen. */

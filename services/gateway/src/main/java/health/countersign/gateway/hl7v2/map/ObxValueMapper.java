@@ -27,7 +27,7 @@ final class ObxValueMapper {
     private ObxValueMapper(DataTypeMapper types, Segment obx) {
         this.types = types;
         this.obx = obx;
-        this.unit = unit(types, obx.first(6));
+        this.unit = unit(types, obx.values(5).isEmpty() ? obx.peek(6) : obx.first(6));
     }
 
     static boolean isText(Segment obx) {
@@ -188,7 +188,10 @@ final class ObxValueMapper {
      */
     private static ObjectNode unit(DataTypeMapper types, Value value) {
         List<String> parts = new ArrayList<>();
-        for (Value part : value.parts()) {
+        for (Value part : IgnoreList.apply("UNIT", value).parts()) {
+            if (parts.size() == 3) {
+                break;
+            }
             int last = parts.size() - 1;
             if (last >= 0
                     && EXPONENT.matcher(part.text()).matches()

@@ -128,7 +128,7 @@ final class OruMapper {
         return ObservationMapper.split(group, documents).stream()
                 .filter(result -> !documents.contains(result.head()) && isReadable(result, SegmentGroup.of()))
                 .map(result -> {
-                    String time = result.head().text(14);
+                    String time = result.head().peek(14).text(1);
                     return observations.map(
                             result,
                             owner.isEmpty() && time.isEmpty() ? context.messageScopedKey(result) : owner + "|" + time,
@@ -207,7 +207,7 @@ final class OruMapper {
                 SegmentGroup.of(obr).with(order.first(SPM).stream().toList());
         Optional<String> concluded = context.types()
                 .dateTime(obr.first(7))
-                .filter(time -> obr.text(25).matches("[FCX]"));
+                .filter(time -> obr.peekCode(25).matches("[FCX]"));
         List<ObservationMapper.Result> results = new ArrayList<>();
         for (SegmentGroup part : parts) {
             if (isReadable(part, header)) {
@@ -247,7 +247,7 @@ final class OruMapper {
                 .addIdentifiers(ServiceRequestMapper.identifiers(context, order))
                 .set("subject", ResourceUpdate.patient())
                 .set("encounter", visit)
-                .set(STATUS, obr.text(25).isEmpty() ? status(order) : "")
+                .set(STATUS, obr.peekCode(25).isEmpty() ? status(order) : "")
                 .setIfAbsent(STATUS, "unknown");
     }
 
@@ -276,7 +276,7 @@ final class OruMapper {
      * results are all changes is not, because many senders transmit only the results that they correct.
      */
     private Extent extent(SegmentGroup order, boolean readable) {
-        String status = order.text(OBR, 25);
+        String status = order.required(OBR).peekCode(25);
         if (status.equals("X")) {
             return Extent.CANCELLATION;
         }
@@ -287,7 +287,7 @@ final class OruMapper {
         List<Segment> results =
                 order.all(OBX).stream().filter(obx -> !documents.contains(obx)).toList();
         if (status.matches("[FC]")
-                && results.stream().anyMatch(obx -> !obx.text(11).matches("[ABCDUWX]"))) {
+                && results.stream().anyMatch(obx -> !obx.peekCode(11).matches("[ABCDUWX]"))) {
             return Extent.WHOLE;
         }
         return results.stream().anyMatch(OruMapper::startsText) ? Extent.TEXT : Extent.PART;
@@ -309,8 +309,8 @@ final class OruMapper {
     /** Derives a report's status from its results, for messages without OBR-25. */
     private static String status(SegmentGroup order) {
         List<String> all = order.all(OBX).stream()
-                .map(obx ->
-                        CodeMappingTables.fhir("result-status", obx.text(11)).orElse(""))
+                .map(obx -> CodeMappingTables.fhir("result-status", obx.peekCode(11))
+                        .orElse(""))
                 .toList();
         return Stream.of("preliminary", "corrected", "final")
                 .filter(all::contains)
@@ -325,10 +325,11 @@ final class OruMapper {
     private String key(SegmentGroup order) {
         return Stream.of(order.value(OBR, 3), order.value("ORC", 3), order.value(OBR, 2), order.value("ORC", 2))
                 .flatMap(Optional::stream)
+                .map(Value::peek)
                 .filter(number -> !number.text(1).isEmpty())
                 .map(number -> number.text(1))
                 .findFirst()
-                .or(() -> order.value(OBR, 7).map(time -> "at " + time.text(1)))
+                .or(() -> order.value(OBR, 7).map(time -> "at " + time.peek().text(1)))
                 .map(number -> context.sender() + "|" + number)
                 .orElseGet(() -> context.messageScopedKey(order));
     }

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Translates the PID fields that FHIR represents as extensions: race, ethnicity and time of birth. */
 final class PatientExtensionMapper {
@@ -51,7 +52,7 @@ final class PatientExtensionMapper {
         }
         List<JsonNode> parts = new ArrayList<>();
         List<String> codes = values.stream()
-                .flatMap(value -> List.of(value.text(1), value.text(4)).stream())
+                .flatMap(value -> Stream.of(standardCode(name, value, 1), standardCode(name, value, 4)))
                 .distinct()
                 .toList();
         codes.stream()
@@ -70,5 +71,14 @@ final class PatientExtensionMapper {
                 text.isEmpty() ? List.of() : List.of(FhirJsonBuilder.object(URL, US_CORE + name, "extension", parts));
         patient.edit(resource -> FhirJsonBuilder.replace(
                 resource, "extension", stored -> stored.path(URL).asText().equals(US_CORE + name), extensions));
+    }
+
+    /** Reads the code that starts at a component if it is a CDC code. A local code stays unread. */
+    private static String standardCode(String table, Value value, int from) {
+        String code = value.peek().text(from);
+        if (!code.matches("\\d{4}-\\d") && CodeMappingTables.fhir(table, code).isEmpty()) {
+            return "";
+        }
+        return from == 1 ? IgnoreList.code(value) : value.text(from);
     }
 }

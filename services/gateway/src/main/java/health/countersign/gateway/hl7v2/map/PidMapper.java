@@ -29,6 +29,8 @@ final class PidMapper {
                         .addIdentifiers(context.identifiers().ofPatient(pid, 3, 2, 4)),
                 group);
         PatientExtensionMapper.fill(context, pid, update);
+        warnIfContradicted(context, pid, 24, 25);
+        warnIfContradicted(context, pid, 30, 29);
         if (context.message().code().equals("ADT")) {
             CoverageMapper.fill(context, group, update);
         }
@@ -44,6 +46,17 @@ final class PidMapper {
                 patient.remove("multipleBirthBoolean");
             }
         });
+    }
+
+    /** Warns if an indicator is N although its detail, which takes precedence, is present. */
+    private static void warnIfContradicted(MappingContext context, Segment pid, int indicator, int detail) {
+        if (pid.peekCode(indicator).equals("N") && !pid.first(detail).isEmpty()) {
+            context.types()
+                    .warn(
+                            Hl7Error.Code.TABLE_VALUE,
+                            pid.location(indicator),
+                            "The value contradicts PID-" + detail + " and was omitted.");
+        }
     }
 
     /**

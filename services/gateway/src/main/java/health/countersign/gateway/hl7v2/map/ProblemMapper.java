@@ -115,12 +115,16 @@ final class ProblemMapper {
     /** Looks up a status by its text or its code, because HL7 leaves the codes of these fields to each site. */
     private static Optional<String> status(MappingContext context, Segment prb, int field, String table) {
         return prb.values(field).stream()
+                .map(value -> IgnoreList.apply("CODE", value))
                 .findFirst()
                 .flatMap(value -> context.types()
                         .warnIfUnknown(
                                 value,
-                                Stream.of(value.text(2), value.text(1))
-                                        .flatMap(text -> CodeMappingTables.fhir(table, text.replace(' ', '-')).stream())
+                                Stream.of(value.part(2), value.part(1))
+                                        .flatMap(part ->
+                                                CodeMappingTables.fhir(
+                                                        table, part.text().replace(' ', '-'))
+                                                        .stream())
                                         .findFirst()));
     }
 

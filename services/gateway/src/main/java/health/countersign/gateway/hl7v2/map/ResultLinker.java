@@ -70,7 +70,9 @@ final class ResultLinker {
 
     /** Registers an order of the message. Call it for all orders before the other methods. */
     void register(SegmentGroup order, String key) {
-        Stream.of(order.text("OBR", 3), order.text("ORC", 3), order.text("OBR", 2), order.text("ORC", 2))
+        Stream.of(order.value("OBR", 3), order.value("ORC", 3), order.value("OBR", 2), order.value("ORC", 2))
+                .flatMap(Optional::stream)
+                .map(number -> number.peek().text(1))
                 .filter(number -> !number.isEmpty())
                 .forEach(number -> orderKeysByNumber.putIfAbsent(number, key));
         order.value("OBR", 26)
@@ -83,7 +85,8 @@ final class ResultLinker {
         if (parent.isEmpty()) {
             return Optional.empty();
         }
-        String code = MappingContext.code(Optional.of(parent.part(1)));
+        String code =
+                IgnoreList.apply("CODE", parent.part(1)).firstPart(1, 4, 2, 5).text();
         String subId = parent.text(2);
         String parentOrder = parentOrder(obr, order);
         String name = parent.text(3).isEmpty() ? FhirJsonBuilder.joined(" ", "Result", code, subId) : parent.text(3);

@@ -1,9 +1,11 @@
 package health.countersign.gateway.hl7v2.map;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.gateway.hl7v2.wire.Hl7Error;
 import health.countersign.gateway.hl7v2.wire.InvalidMessageException;
 import health.countersign.gateway.hl7v2.wire.Segment;
+import health.countersign.gateway.hl7v2.wire.Value;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +24,10 @@ final class ServiceRequestMapper {
 
     /** Returns the placer and filler order numbers that are present. */
     static List<ObjectNode> identifiers(MappingContext context, SegmentGroup order) {
+        for (int field : List.of(2, 3)) {
+            order.value("OBR", field)
+                    .ifPresent(number -> order.value("ORC", field).ifPresent(copy -> copy.markRepeated(number)));
+        }
         return Stream.of(2, 3)
                 .flatMap(field -> order
                         .value("OBR", field)
@@ -86,22 +92,40 @@ final class ServiceRequestMapper {
         boolean ends = CodeMappingTables.fhir("order-control", control)
                 .filter(status -> !status.equals("active"))
                 .isPresent();
-        List<ObjectNode> reasons = order.all("DG1").stream()
-                .map(dg1 -> context.types().concept(dg1.first(3), ""))
-                .toList();
+        Optional<Value> reported = order.value("ORC", 5);
+        reported.ifPresent(
+                status -> markIfSameStatus(status, "order-status", CodeMappingTables.fhir("order-control", control)));
         ConfidentialityMapper.labelDiagnoses(context, order, entry);
         return context.fill(entry.addIdentifiers(entry.identifiers()), order)
                 .set(STATUS, CodeMappingTables.fhir("order-control", control))
                 .set(
                         STATUS,
-                        CodeMappingTables.fhir("order-status", order.text("ORC", 5))
-                                .filter(status -> !ends))
+                        reported.filter(status -> !ends)
+                                .flatMap(status -> CodeMappingTables.translate("order-status", status)))
                 .setIfAbsent(STATUS, "active")
                 .setIfAbsent("intent", "order")
                 .set("subject", ResourceUpdate.patient())
-                .set("reasonCode", reasons)
+                .set("reasonCode", reasons(context, order, entry))
                 .edit(comment(order.before("OBX").notes()))
                 .edit(NoteMapper.labeled(CLINICAL_INFORMATION, clinicalInformation(order)));
+    }
+
+    /** Marks an order status (ORC-5) as read if it agrees with the status that the order control implies. */
+    static void markIfSameStatus(Value reported, String table, Optional<String> implied) {
+        if (implied.isPresent()
+                && implied.equals(CodeMappingTables.fhir(table, reported.peek().text(1)))) {
+            reported.part(1).markRead();
+        }
+    }
+
+    /** Returns the order's diagnoses (DG1), followed by the reasons that the entry already has from other fields. */
+    private static List<JsonNode> reasons(MappingContext context, SegmentGroup order, ResourceUpdate entry) {
+        return Stream.concat(
+                        order.all("DG1").stream()
+                                .<JsonNode>map(dg1 -> context.types().concept(dg1.first(3), "")),
+                        entry.create().path("reasonCode").valueStream())
+                .distinct()
+                .toList();
     }
 
     /** Returns an edit that replaces the order's comment, and keeps its clinical information. */
@@ -117,7 +141,7 @@ final class ServiceRequestMapper {
     private static String clinicalInformation(SegmentGroup order) {
         return order.all("OBR").stream()
                 .flatMap(obr -> obr.values(13).stream())
-                .map(value -> value.text(3).isEmpty() ? value.text() : DataTypeMapper.label(value))
+                .map(value -> value.part(3).isEmpty() ? value.text() : DataTypeMapper.label(value))
                 .collect(Collectors.joining("\n"));
     }
 

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.gateway.hl7v2.wire.Hl7Error;
 import health.countersign.gateway.hl7v2.wire.InvalidMessageException;
 import health.countersign.gateway.hl7v2.wire.Segment;
+import health.countersign.gateway.hl7v2.wire.Value;
 import java.time.Duration;
 import java.time.OffsetDateTime;
 import java.util.List;
@@ -32,11 +33,13 @@ final class SiuMapper {
         if (mapped.has(START) && !mapped.has(END)) {
             String start = mapped.get(START).asText();
             Optional<Long> minutes = minutes(context, group);
+            minutes.ifPresent(length -> markIfSameDuration(group.required("SCH"), length));
             entry.edit(appointment -> appointment.put(
                     END,
                     TimestampMapper.plusMinutes(
                             start, minutes.or(() -> minutes(appointment)).orElse(0L))));
         }
+        minutes(mapped).ifPresent(length -> markIfSameDuration(group.required("SCH"), length));
         String event = context.message().event();
         boolean canceled = event.equals("S15") && !mapped.path(STATUS).asText().matches("noshow|entered-in-error");
         List<ObjectNode> others = otherParticipants(context, group);
@@ -59,6 +62,21 @@ final class SiuMapper {
                                 : Stream.concat(Stream.of(participant(ResourceUpdate.patient())), others.stream())
                                         .toList())
                 .setIfAbsent(PARTICIPANT, List.of(participant(ResourceUpdate.patient())));
+    }
+
+    /** Marks the duration (SCH-9, SCH-10) as read if it agrees with the appointment's length in minutes. */
+    private static void markIfSameDuration(Segment sch, long length) {
+        if (minutes(sch.peekCode(9), sch.first(10).isEmpty() ? "min" : sch.peekCode(10))
+                .equals(Optional.of(length))) {
+            sch.first(9).part(1).markRead();
+            IgnoreList.apply("CODE", sch.first(10)).part(1).markRead();
+        }
+    }
+
+    /** Reads a duration in minutes. If its unit is unknown, it stays unread. */
+    private static Optional<Long> read(Value amount, Value unit) {
+        return minutes(amount.peek().text(1), unit.peek().text(1))
+                .flatMap(known -> minutes(amount.text(1), IgnoreList.code(unit)));
     }
 
     /** FHIR allows a cancellation reason only on an appointment that was canceled or missed. */
@@ -103,17 +121,20 @@ final class SiuMapper {
 
     /** Returns the duration in minutes. A duration that states its unit takes precedence over one that does not. */
     private static Optional<Long> minutes(MappingContext context, SegmentGroup group) {
-        String timing = group.value("SCH", 11).map(tq -> tq.text(3)).orElse("");
-        Optional<Long> minutes = minutes(group.text("SCH", 9), group.text("SCH", 10))
-                .or(() -> minutes(group.text("AIS", 7), group.text("AIS", 8)))
-                .or(() -> group.value("TQ1", 6)
-                        .flatMap(
-                                length -> minutes(length.text(1), length.part(2).text(1))))
-                .or(() -> timing.isEmpty() ? Optional.empty() : minutes(timing.substring(1), timing.substring(0, 1)))
-                .or(() -> Stream.of(group.text("SCH", 9), group.text("AIS", 7), timing)
-                        .filter(amount -> amount.matches("\\d{1,5}"))
+        Segment sch = group.required("SCH");
+        Value timing = sch.first(11).part(3);
+        Optional<Long> minutes = read(sch.first(9), sch.first(10))
+                .or(() -> group.first("AIS").flatMap(ais -> read(ais.first(7), ais.first(8))))
+                .or(() -> group.value("TQ1", 6).flatMap(length -> read(length.part(1), length.part(2))))
+                .or(() -> Optional.of(timing)
+                        .filter(value -> value.peek().text().matches("(?i)[SMHD]\\d+"))
+                        .map(Value::text)
+                        .flatMap(text -> minutes(text.substring(1), text.substring(0, 1))))
+                .or(() -> Stream.of(group.value("SCH", 9), group.value("AIS", 7), Optional.of(timing))
+                        .flatMap(Optional::stream)
+                        .filter(amount -> amount.peek().text(1).matches("\\d{1,5}"))
                         .findFirst()
-                        .flatMap(amount -> minutesWithoutUnit(context, group, amount)));
+                        .flatMap(amount -> minutesWithoutUnit(context, group, amount.text(1))));
         if (minutes.isEmpty() && context.message().event().equals("S12")) {
             warn(context, group, "The appointment has neither an end nor a duration, so its end was set to its start.");
         }

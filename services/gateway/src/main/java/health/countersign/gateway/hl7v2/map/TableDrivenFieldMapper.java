@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -38,7 +37,10 @@ final class TableDrivenFieldMapper {
             List<JsonNode> read =
                     readFirst(alternatives, row.get(3).endsWith("[]"), value -> types.read(type[0], type[1], value));
             if (!read.isEmpty() || alternatives.get(0).stream().anyMatch(Value::isNull)) {
-                entry.edit(edit(row.get(3), item -> DataTypeMapper.fills(type[0], type[1], item), read));
+                entry.edit(edit(
+                        row.get(3),
+                        item -> DataTypeMapper.fills(type[0], type[1], item),
+                        row.get(3).equals("code.text") ? withOriginalText(entry, read) : read));
             }
         }
         return entry;
@@ -58,16 +60,26 @@ final class TableDrivenFieldMapper {
             boolean isFallback = !converted.isEmpty();
             for (Value value : repetitions) {
                 if (!value.isEmpty() && !isFallback && (all || converted.isEmpty())) {
-                    used.add(value.raw());
-                    Optional.of(converter.apply(value))
-                            .filter(node -> !FhirJsonBuilder.isEmpty(node))
-                            .ifPresent(converted::add);
-                } else if (used.contains(value.raw())) {
+                    used.add(value.raw().strip());
+                    JsonNode node = converter.apply(value);
+                    (node.isArray() ? node.valueStream() : Stream.of(node))
+                            .filter(item -> !FhirJsonBuilder.isEmpty(item))
+                            .forEach(converted::add);
+                } else if (used.contains(value.raw().strip())) {
                     value.markRead();
                 }
             }
         }
         return converted;
+    }
+
+    /** Joins a description with the original text of the code that it describes, because both share one element. */
+    private static List<JsonNode> withOriginalText(ResourceUpdate entry, List<JsonNode> descriptions) {
+        String original = entry.create().at("/code/text").asText();
+        return descriptions.stream()
+                .map(JsonNode::asText)
+                .map(text -> FhirJsonBuilder.node(text.contains(original) ? text : text + "; " + original))
+                .toList();
     }
 
     private static Consumer<ObjectNode> edit(String element, Predicate<JsonNode> part, List<JsonNode> read) {

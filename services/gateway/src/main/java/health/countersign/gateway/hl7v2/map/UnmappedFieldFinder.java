@@ -2,43 +2,48 @@ package health.countersign.gateway.hl7v2.map;
 
 import health.countersign.gateway.hl7v2.wire.Hl7Error;
 import health.countersign.gateway.hl7v2.wire.Hl7Message;
+import health.countersign.gateway.hl7v2.wire.Position;
 import health.countersign.gateway.hl7v2.wire.Segment;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Finds the populated fields of a translated message that no mapper has read. A field is therefore reported by default,
- * and a mapper cannot drop one by overlooking it. The fields in {@code ignored-fields.txt} are exempt.
+ * Finds the populated fields, repetitions and components of a translated message that no mapper has read. A value is
+ * therefore reported by default, and a mapper cannot drop one by overlooking it. The {@link IgnoreList} is exempt.
  */
 final class UnmappedFieldFinder {
-
-    private static final int MAX_NAMED_FIELDS = 60;
-
-    /** Field names such as {@code PID-1}, and the names of segments that are ignored as a whole. */
-    private static final Set<String> IGNORED = MappingTableReader.read("ignored-fields.txt").stream()
-            .flatMap(row -> row.stream().skip(1))
-            .collect(Collectors.toUnmodifiableSet());
+    private static final int MAX_NAMES = 100;
+    /** Treats the same component of different repetitions as equal, because it has one name. */
+    private static final Comparator<Position> ORDER = Comparator.comparingInt(Position::field)
+            .thenComparingInt(Position::component)
+            .thenComparingInt(Position::subcomponent)
+            .thenComparingInt(position -> position.component() == 0 ? position.repetition() : 0);
 
     private UnmappedFieldFinder() {}
 
-    /** Returns one warning for each kind of segment that has unmapped fields. Call it after all mappers have run. */
+    /** Returns one warning for each kind of segment that has unmapped values. Call it after all mappers have run. */
     static List<Hl7Error> warnings(Hl7Message message) {
         Map<String, String> firstLocations = new LinkedHashMap<>();
-        Map<String, SortedSet<Integer>> unmapped = new HashMap<>();
+        Map<String, NavigableSet<Position>> unmapped = new HashMap<>();
         for (Segment segment : message.segments()) {
             String name = segment.name();
-            for (int field : IGNORED.contains(name) ? List.<Integer>of() : segment.unreadFields()) {
-                if (!IGNORED.contains(name + "-" + field)) {
-                    firstLocations.putIfAbsent(name, segment.location(field));
-                    unmapped.computeIfAbsent(name, key -> new TreeSet<>()).add(field);
-                }
-            }
+            segment.unread()
+                    .filter(position -> !IgnoreList.contains(name, position.field()))
+                    .forEach(position -> {
+                        firstLocations.putIfAbsent(name, segment.location(position.field()));
+                        NavigableSet<Position> positions = unmapped.computeIfAbsent(name, key -> new TreeSet<>(ORDER));
+                        positions.add(position);
+                        if (positions.size() > MAX_NAMES + 1) {
+                            positions.pollLast();
+                        }
+                    });
         }
         return firstLocations.entrySet().stream()
                 .map(first -> new Hl7Error(
@@ -48,12 +53,11 @@ final class UnmappedFieldFinder {
                 .toList();
     }
 
-    private static String describe(String segment, SortedSet<Integer> fields) {
-        String names = fields.stream()
-                .limit(MAX_NAMED_FIELDS)
-                .map(field -> segment + "-" + field)
+    private static String describe(String segment, Set<Position> positions) {
+        String names = positions.stream()
+                .limit(MAX_NAMES)
+                .map(position -> position.name(segment))
                 .collect(Collectors.joining(", "));
-        int more = fields.size() - MAX_NAMED_FIELDS;
-        return "Not written to the record: " + names + (more > 0 ? " and " + more + " more fields." : ".");
+        return "Not written to the record: " + names + (positions.size() > MAX_NAMES ? " and later values." : ".");
     }
 }

@@ -1,10 +1,11 @@
 package health.countersign.gateway.hl7v2.wire;
 
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
+import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * One segment of a message. Fields are numbered from 1, as in the standard, and missing fields are empty. The segment
@@ -14,10 +15,7 @@ public final class Segment {
     private final List<String> fields;
     private final int sequence;
     private final EscapeSequenceDecoder escapes;
-    private final Set<Position> read = new HashSet<>();
-
-    /** The position of one repetition of a field. */
-    private record Position(int field, int repetition) {}
+    private final ReadTracker tracker = new ReadTracker();
 
     /**
      * Parses a segment.
@@ -55,24 +53,23 @@ public final class Segment {
                 .mapToObj(index -> new Value(
                         repetitions.get(index),
                         escapes,
-                        0,
+                        new Position(field, index + 1, 0, 0),
                         location(field),
-                        () -> read.add(new Position(field, index))))
+                        Optional.of(tracker)))
                 .toList();
     }
 
-    /** Returns the numbers of the fields that have a non-empty repetition that nobody has read as text. */
-    public List<Integer> unreadFields() {
+    /** Returns the populated fields, repetitions, components and subcomponents that were neither read nor ignored. */
+    public Stream<Position> unread() {
         return IntStream.range(1, fields.size())
-                .filter(this::hasUnreadValue)
+                .filter(field -> !fields.get(field).isEmpty() && !values(field).isEmpty())
                 .boxed()
-                .toList();
+                .flatMap(field -> tracker.unread(new Position(field, 0, 0, 0), () -> all(field)));
     }
 
-    private boolean hasUnreadValue(int field) {
-        List<Value> repetitions = all(field);
-        return IntStream.range(0, repetitions.size())
-                .anyMatch(index -> !repetitions.get(index).isEmpty() && !read.contains(new Position(field, index)));
+    /** Returns whether the value at a position has been {@linkplain Value#markIgnored marked as ignored}. */
+    public boolean isIgnored(Position position) {
+        return tracker.isIgnored(position);
     }
 
     /** Returns the non-empty repetitions of a field. */
@@ -87,6 +84,16 @@ public final class Segment {
     /** Returns the first component of the field's first repetition. */
     public String text(int field) {
         return first(field).text(1);
+    }
+
+    /** Returns the field's first repetition as a view whose reads are not recorded. */
+    public Value peek(int field) {
+        return first(field).peek();
+    }
+
+    /** Returns the first component of a coded field in upper case, without recording the read. */
+    public String peekCode(int field) {
+        return peek(field).text(1).toUpperCase(Locale.ROOT);
     }
 
     /** Returns the repetitions of a text field, one per line. */

@@ -3,41 +3,27 @@ package health.countersign.gateway.hl7v2.map;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import health.countersign.gateway.hl7v2.wire.Hl7Batch;
 import health.countersign.gateway.hl7v2.wire.Hl7Error;
 import health.countersign.gateway.hl7v2.wire.Hl7Message;
-import health.countersign.gateway.hl7v2.wire.InvalidMessageException;
 import health.countersign.processes.SampleDataLocator;
-import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.ZoneOffset;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.commons.io.IOUtils;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests that no field is dropped silently. The check is independent of how the mappers track their reads: it alters
- * each populated field, and requires that the resulting resources change, unless the field is ignored or named in a
- * warning.
+ * Tests that no field, repetition, component or subcomponent is dropped silently. {@link LostValueDetector} decides
+ * that by altering each value, so the check does not depend on how the mappers track their reads.
  */
 class FieldAccountingTest {
 
     private static final String HEADER =
             "MSH|^~\\&|KIS|WARD|||20261222080000||%s|1|P|2.5.1\rPID|1||7^^^WARD^MR||Weber^Anna||19800101|F";
-    private static final Set<String> IGNORED = MappingTableReader.read("ignored-fields.txt").stream()
-            .flatMap(List::stream)
-            .collect(Collectors.toSet());
-
-    /** The mapped fields that have no effect in some samples, because SCH-11 or the event T11 says the same. */
-    private static final Set<String> REDUNDANT = Set.of("SCH-9", "TXA-19");
 
     @Test
     void namesUnmappedFieldsOfEachKindOfSegmentOnce() {
@@ -65,90 +51,58 @@ class FieldAccountingTest {
     }
 
     @Test
+    void namesUnusedComponentsAndUnknownCodes() {
+        String message = message("ADT^A31", "NK1|1|Weber&&Roth^Max^^^^^Q||1 Main St^^Ulm^^^^^Tract 9|555 0101^EMR");
+
+        assertThat(warnings(message)).endsWith("Not written to the record: NK1-2.1.3, NK1-2.7, NK1-4.8, NK1-5.2.");
+    }
+
+    @Test
+    void mapsCommonComponentsWithoutAWarning() {
+        Hl7ToFhirTranslation translation = translate(message(
+                        "ADT^A01",
+                        "NK1|1|Weber^Max^^^^^L||Box 7^^Ulm^^^^M" + "|(555)010-0101^PRN^PH^max@example.org^^555^0100101",
+                        "PV1|1|I^Inpatient^HL70004|||||7^Roth^Eva^^^^MD^^STAFF^L^^^NPI"
+                                + "|||MED^Medicine^99WARD|||||||||V1"))
+                .orElseThrow();
+
+        assertThat(translation.warnings()).isEmpty();
+        assertThat(translation.subjects().get(0).entries().stream()
+                        .map(ResourceUpdate::create)
+                        .toList()
+                        .toString())
+                .contains("postal", "(555)010-0101", "max@example.org", "Eva Roth MD", "STAFF", "NPI", "99WARD");
+    }
+
+    @Test
+    void everyValueOfEachMessageTypeIsMappedIgnoredOrReported() throws IOException {
+        LostValueDetector detector = new LostValueDetector();
+
+        assertThat(detector.check(IOUtils.toByteArray(getClass().getResource("all-types.hl7"))))
+                .isEqualTo(11);
+        assertThat(detector.lost()).isEmpty();
+    }
+
+    @Test
     void everyFieldOfTheSharedSamplesIsMappedIgnoredOrReported() throws IOException {
         List<Path> folders = List.of(
                 SampleDataLocator.folder("hl7v2"),
                 SampleDataLocator.folder("hl7v2-cases"),
                 SampleDataLocator.sharedPath("cases/hl7v2"));
-        List<String> messages = new ArrayList<>();
+        LostValueDetector detector = new LostValueDetector();
+        int accepted = 0;
         for (Path folder : folders) {
             try (Stream<Path> files = Files.walk(folder)) {
-                for (Path file :
-                        files.filter(path -> path.toString().endsWith(".hl7")).toList()) {
-                    Hl7Batch.of(Buffer.buffer(Files.readAllBytes(file)))
-                            .messages()
-                            .forEach(message -> messages.add(message.toString(ISO_8859_1)));
+                for (Path file : files.filter(path -> path.toString().endsWith(".hl7"))
+                        .sorted()
+                        .toList()) {
+                    accepted += detector.check(Files.readAllBytes(file));
                 }
             }
         }
-        messages.removeIf(
-                message -> !message.startsWith("MSH|") || translate(message).isEmpty());
 
-        assertThat(messages).hasSizeGreaterThan(80);
-        assertThat(messages.stream()
-                        .flatMap(message -> lostFields(message).stream())
-                        .distinct()
-                        .sorted())
-                .isEmpty();
-    }
-
-    /** Returns the fields that have no effect on any resource, although they are neither ignored nor reported. */
-    private static List<String> lostFields(String message) {
-        Hl7ToFhirTranslation original = translate(message).orElseThrow();
-        String warnings = warnings(message);
-        List<String> lines = message.lines().toList();
-        List<String> lost = new ArrayList<>();
-        for (int line = 1; line < lines.size(); line++) {
-            List<String> fields = List.of(lines.get(line).split("\\|", -1));
-            String segment = fields.get(0);
-            for (int field = 1; field < fields.size() && !IGNORED.contains(segment) && !isOmitted(fields); field++) {
-                String name = segment + "-" + field;
-                boolean accounted = fields.get(field).matches("[\\^&~\" ]*")
-                        || IGNORED.contains(name)
-                        || REDUNDANT.contains(name)
-                        || Pattern.compile(Pattern.quote(name) + "\\b|" + Pattern.quote(segment) + "\\^\\d+\\^" + field
-                                        + "\\b")
-                                .matcher(warnings)
-                                .find();
-                if (!accounted && !hasEffect(lines, line, field, resources(original))) {
-                    lost.add(name + " in " + lines.get(0));
-                }
-            }
-        }
-        return lost;
-    }
-
-    /**
-     * Returns whether a segment is a document that the sender deletes, or an empty one that is omitted with a warning.
-     */
-    private static boolean isOmitted(List<String> fields) {
-        return fields.get(0).equals("OBX")
-                && fields.size() > 11
-                && fields.get(2).equals("ED")
-                && (fields.get(11).equals("D") || fields.get(5).endsWith("^"));
-    }
-
-    private static boolean hasEffect(List<String> lines, int line, int field, String original) {
-        return Stream.of("", "Y", "D", "CA", "99", "19990909090909", "Q7^Other^Value")
-                .anyMatch(replacement -> {
-                    String[] fields = lines.get(line).split("\\|", -1);
-                    fields[field] = replacement;
-                    List<String> altered = new ArrayList<>(lines);
-                    altered.set(line, String.join("|", fields));
-                    return !translate(String.join("\r", altered))
-                            .map(FieldAccountingTest::resources)
-                            .equals(Optional.of(original));
-                });
-    }
-
-    /** Returns the content of the resources, without the keys from which their ids are derived. */
-    private static String resources(Hl7ToFhirTranslation translation) {
-        return translation.subjects().stream()
-                .flatMap(subject -> Stream.concat(Stream.of(subject), subject.former().stream()))
-                .flatMap(subject -> Stream.concat(Stream.of(subject.patient()), subject.entries().stream()))
-                .map(update -> update.create().toString() + update.identifiers())
-                .collect(Collectors.joining())
-                .replaceAll("\"@(\\w+) [^\"]*\"", "$1");
+        assertThat(accepted).isGreaterThan(80);
+        assertThat(detector.lost()).isEmpty();
     }
 
     private static String message(String type, String... segments) {
@@ -161,20 +115,7 @@ class FieldAccountingTest {
                 .collect(Collectors.joining("\n"));
     }
 
-    /** Returns the translation, or empty if the gateway rejects the message. */
     private static Optional<Hl7ToFhirTranslation> translate(String text) {
-        Hl7Message message = Hl7Message.read(text.getBytes(ISO_8859_1), ISO_8859_1);
-        try {
-            return Optional.of(Hl7ToFhirTranslation.of(
-                    message,
-                    new SenderDefaults(
-                            ZoneOffset.UTC,
-                            Map.of(),
-                            "hospital-a",
-                            message.code().equals("DFT"),
-                            true)));
-        } catch (InvalidMessageException rejected) {
-            return Optional.empty();
-        }
+        return LostValueDetector.translate(Hl7Message.read(text.getBytes(ISO_8859_1), ISO_8859_1));
     }
 }
