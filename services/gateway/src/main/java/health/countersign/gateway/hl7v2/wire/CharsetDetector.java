@@ -33,8 +33,17 @@ final class CharsetDetector {
             "CNS 11643-1992", "x-EUC-TW");
 
     /** The MSH-18 values for which the character set is detected from the message's bytes. */
-    private static final Set<String> AUTODETECTED =
-            Set.of("", "ASCII", "US-ASCII", "ISO IR6", "UNICODE", "UNICODE UTF-8", "UTF-8", "UTF8", "ISO IR192");
+    private static final Set<String> AUTODETECTED = Set.of(
+            "",
+            "ASCII",
+            "US-ASCII",
+            "ISO IR6",
+            "UNICODE",
+            "UNICODE UTF-8",
+            "UTF-8",
+            "UTF8",
+            "ISO IR192",
+            "UNICODE UTF-16");
 
     private CharsetDetector() {}
 
@@ -44,6 +53,10 @@ final class CharsetDetector {
      */
     static Optional<Charset> of(String declared, byte[] bytes, Charset fallback) {
         String name = declared.toUpperCase(Locale.ROOT);
+        // An editor that saves a file as UTF-8 leaves MSH-18 as it is. Latin text is practically never valid UTF-8.
+        if (name.startsWith("8859/") && !canDecode(StandardCharsets.US_ASCII, bytes) && canDecode(UTF_8, bytes)) {
+            return Optional.of(UTF_8);
+        }
         if (AUTODETECTED.contains(name)) {
             return Stream.of(UTF_8, fallback)
                     .filter(charset -> canDecode(charset, bytes))

@@ -1,13 +1,15 @@
 package health.countersign.gateway.hl7v2.wire;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_16;
+import static java.nio.charset.StandardCharsets.UTF_16LE;
 
 import io.vertx.core.buffer.Buffer;
 import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * The HL7 v2 messages of one MLLP frame or file, each with its original bytes.
+ * The HL7 v2 messages of one MLLP frame or file, each with its original bytes unless they were UTF-16.
  *
  * @param wrapped whether the acknowledgments are sent as an HL7 batch. This is true if the messages arrived as a batch,
  *     or if there are several.
@@ -23,14 +25,15 @@ public record Hl7Batch(List<Buffer> messages, boolean wrapped) {
     /**
      * Splits a frame or file into messages. The counts in BTS and FTS are not checked, because senders get them wrong.
      */
-    public static Hl7Batch of(Buffer sent) {
+    public static Hl7Batch of(Buffer received) {
+        Buffer sent = fromUtf16(received);
         String text = trim(sent.toString(ISO_8859_1));
         if (text.length() < 5 || !text.substring(0, 3).matches(HEADERS)) {
             return new Hl7Batch(List.of(sent), false);
         }
         String field = Pattern.quote(text.substring(3, 4));
-        Pattern start = Pattern.compile("(?<=[\\r\\n])(?=[ \\t\\x0B\\x1C]{0,16}(?:" + HEADERS + field + "|[BF]TS(?:"
-                + field + "|[\\r\\n]|$)))");
+        Pattern start = Pattern.compile("(?<=[\\r\\n])(?=[ \\t\\x0B\\x1C]{0,16}(?:" + BYTE_ORDER_MARK + ")?(?:"
+                + HEADERS + field + "|[BF]TS(?:" + field + "|[ \\t]*+(?:[\\r\\n]|$))))");
         List<String> pieces = List.of(start.split(text, -1));
         List<Buffer> messages = pieces.stream()
                 .filter(piece -> !isEnvelope(piece))
@@ -39,6 +42,18 @@ public record Hl7Batch(List<Buffer> messages, boolean wrapped) {
         return new Hl7Batch(
                 pieces.size() == 1 && messages.size() == 1 ? List.of(sent) : messages,
                 !text.startsWith("MSH") || messages.size() > 1);
+    }
+
+    /** Converts a file that Windows saved as UTF-16 to UTF-8. Other content is returned unchanged. */
+    private static Buffer fromUtf16(Buffer sent) {
+        String start = sent.getBuffer(0, Math.min(sent.length(), 2)).toString(ISO_8859_1);
+        if (sent.length() % 2 != 0) {
+            return sent;
+        }
+        if (start.matches("\\xFF\\xFE|\\xFE\\xFF")) {
+            return Buffer.buffer(sent.toString(UTF_16));
+        }
+        return start.matches("[MFB]\\x00") ? Buffer.buffer(sent.toString(UTF_16LE)) : sent;
     }
 
     /**

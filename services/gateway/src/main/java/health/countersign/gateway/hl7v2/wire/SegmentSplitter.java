@@ -15,7 +15,9 @@ final class SegmentSplitter {
     private static final Pattern NAME = Pattern.compile("[A-Z][A-Z0-9]{2}");
     private static final Pattern WELL_KNOWN =
             Pattern.compile("MS[HA]|SFT|EVN|PID|PD1|NK1|PV[12]|MRG|AL1|DG1|PR1|IN[123]|GT1"
-                    + "|ORC|OB[RX]|NTE|SPM|TQ[12]|SCH|RGS|AI[SGLP]|TXA|FT1|ROL|PRT|ERR|ADD|DSC|[BF]TS|Z..");
+                    + "|ORC|OB[RX]|NTE|SPM|TQ[12]|SCH|RGS|AI[SGLP]|TXA|FT1|ROL|PRT|ERR|ADD|DSC|[BF]TS|Z.."
+                    + "|UAC|ARV|IAM|IAR|RX[ACDEGOR]|PRB|GOL|PTH|VAR|SAC|TCD|SID|INV|OD[ST]|RQD|CT[DI]|BLG"
+                    + "|ACC|DB1|DRG|UB[12]|PDA|CON");
 
     private SegmentSplitter() {}
 
