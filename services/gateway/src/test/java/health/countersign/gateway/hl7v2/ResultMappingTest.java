@@ -264,4 +264,87 @@ class ResultMappingTest {
                 .isEqualTo(
                         card.all("Specimen").stream().map(ResultScenario::path).toList());
     }
+
+    @Test
+    void panelsWithoutAParentAreTiedToTheirOrganismsBySubId() throws Exception {
+        String panel = obr("F").replace("PANEL^Panel", "MIC");
+        fixture.deliver(card.oru(
+                10,
+                CULTURE,
+                panel,
+                obx("ST", "AMP", "1", "R", "F"),
+                panel,
+                obx("ST", "AMP", "2", "S", "F"),
+                obx("ST", "CIP", "2", "I", "F")));
+
+        assertThat(tied()).containsExactly("R ECOLI", "S PROTEUS", "I PROTEUS");
+    }
+
+    @Test
+    void wholeCorrectionRemovesTheConclusionThatItOmits() throws Exception {
+        fixture.deliver(
+                card.oru(10, obr("F"), "NTE|1||Suspicious", obx("ST", "A", "", "a", "F")),
+                card.oru(11, obr("C"), obx("ST", "A", "", "b", "C")));
+        assertThat(card.lines(REPORT, "/conclusion")).containsExactly("Suspicious");
+
+        fixture.deliver(card.oru(12, obr("C"), obx("ST", "A", "", "c", "C"), obx("ST", "B", "", "d", "F")));
+        assertThat(card.lines(REPORT, "/conclusion")).containsExactly("");
+    }
+
+    @Test
+    void repeatedReportsAndAllergiesOfOneMessageAddUp() throws Exception {
+        fixture.deliver(card.oru(
+                10,
+                "AL1|1||PEN|SV|Anaphylaxis\rAL1|2||PEN|MI|Rash",
+                obr("F"),
+                "NTE|1||One",
+                obx("ED", "D", "", PDF, "F"),
+                obr("F"),
+                "NTE|1||Two",
+                obx("ED", "D", "", "JVBERi0y", "F")));
+
+        assertThat(card.lines(REPORT, "/conclusion", "/presentedForm/0/data", "/presentedForm/1/data"))
+                .containsExactly("One\nTwo " + PDF + " JVBERi0y");
+        assertThat(card.lines("AllergyIntolerance", "/criticality", "/reaction/0/severity", "/reaction/1/severity"))
+                .containsExactly("high severe mild");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"^PDF^Base64^" + PDF, "PDF^" + PDF, PDF + "^^", "^AP^PDF^A^" + PDF})
+    void findsAPdfInAnyComponent(String value) throws Exception {
+        fixture.deliver(card.oru(10, obr("F"), obx("CE", "D", "", value, "F")));
+
+        assertThat(card.lines(REPORT, "/presentedForm/0/data")).containsExactly(PDF);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"OBR|2||F2", "OBX|2|ST|||one~two"})
+    void partWithoutACodeDoesNotRejectTheReport(String part) throws Exception {
+        fixture.deliver(card.oru(10, obr("F"), obx("NM", "K", "", "7.9", "F"), part));
+
+        assertThat(card.results()).contains("7.9 final");
+    }
+
+    @Test
+    void documentKeepsItsTextWithoutUnreadableAndDeletedParts() throws Exception {
+        String message = card.message(
+                "MDM^T02",
+                10,
+                "TXA|1|DS",
+                obx("TX", "N", "", "A", "F"),
+                obx("TX", "N", "", "B", "D"),
+                obx("ED", "D", "", "^^^Base64^?", "F"));
+        fixture.deliver(message);
+
+        assertThat(fixture.send(message)).contains("The document was omitted");
+        assertThat(card.lines("DocumentReference", "/content/0/attachment/data"))
+                .containsExactly("QQ==");
+    }
+
+    @Test
+    void statusInLowerCaseCancelsTheResults() throws Exception {
+        fixture.deliver(card.oru(10, obr("F"), obx("NM", "K", "", "7.9", "F")), card.oru(11, obr("x")));
+
+        assertThat(card.results()).containsExactly("7.9 cancelled");
+    }
 }

@@ -10,8 +10,6 @@ import java.util.stream.Collectors;
 
 /** The code mapping tables in {@code codes.txt}, with lookups in both directions. */
 public final class CodeMappingTables {
-    /** The extension of a Coding that holds the HL7 v2 name of a coding system without a known URI. */
-    public static final String LOCAL_SYSTEM = "https://countersign.health/hl7v2-coding-system";
 
     /** The prefix of the FHIR URIs for HL7's own code systems. */
     static final String HL7 = "http://terminology.hl7.org/CodeSystem/";

@@ -173,7 +173,7 @@ final class DataTypeMapper {
         Optional<String> system = system(name.isEmpty() ? defaultSystem : name);
         List<ObjectNode> local = system.isPresent() || name.isEmpty()
                 ? List.of()
-                : List.of(FhirJsonBuilder.object("url", CodeMappingTables.LOCAL_SYSTEM, "valueString", name));
+                : List.of(FhirJsonBuilder.object("url", ExtensionUrls.LOCAL_SYSTEM, "valueString", name));
         return FhirJsonBuilder.object(
                 "extension", local, "system", system, "code", token(value.text(from)), "display", value.text(from + 1));
     }

@@ -57,12 +57,20 @@ final class EncapsulatedDataMapper {
     private EncapsulatedDataMapper() {}
 
     /** Returns whether an OBX segment holds a document. Some senders declare another type than ED for a PDF file. */
-    static boolean isEncapsulated(Segment obx) {
+    private static boolean isEncapsulated(Segment obx) {
         Value value = obx.peek(5);
         return obx.text(2).equalsIgnoreCase("ED")
                 || (value.text(4).equalsIgnoreCase("Base64") && !value.part(5).isEmpty())
-                || value.part(5).raw().startsWith(BASE64_PDF)
-                || value.raw().startsWith(BASE64_PDF);
+                || dataPart(value).raw().startsWith(BASE64_PDF);
+    }
+
+    /** Returns the component that holds the data. Some senders put a PDF file into another one than the fifth. */
+    private static Value dataPart(Value value) {
+        List<Value> parts = value.parts();
+        return parts.stream()
+                .filter(part -> parts.size() == 1 || part.raw().startsWith(BASE64_PDF))
+                .findFirst()
+                .orElseGet(() -> value.part(5));
     }
 
     /** Returns the OBX segments that hold documents, including lines of bare base64 that continue a PDF file. */
@@ -76,7 +84,7 @@ final class EncapsulatedDataMapper {
             } else if (open != null
                     && open.text(2).equals(obx.text(2))
                     && open.peekCode(3).equals(obx.peekCode(3))
-                    && obx.first(5).raw().matches("[A-Za-z0-9+/=]++")) {
+                    && obx.first(5).raw().strip().matches("[A-Za-z0-9+/=]++")) {
                 documents.add(obx);
             } else {
                 open = null;
@@ -85,24 +93,16 @@ final class EncapsulatedDataMapper {
         return documents;
     }
 
-    /**
-     * Returns the documents that the sender does not delete, as attachments.
-     *
-     * @throws InvalidMessageException if a document is unreadable
-     */
-    static List<ObjectNode> of(List<Segment> segments) {
-        return current(segments, unreadable -> {
-            throw unreadable;
-        });
-    }
-
-    /** Returns the readable documents that the sender does not delete, and reports each unreadable one. */
-    static List<ObjectNode> current(List<Segment> segments, Consumer<InvalidMessageException> onUnreadable) {
+    /** Returns the readable documents that the sender does not delete, and warns about the unreadable ones. */
+    static List<ObjectNode> current(
+            DataTypeMapper types, List<Segment> segments, Consumer<InvalidMessageException> onUnreadable) {
         List<ObjectNode> attachments = new ArrayList<>();
         for (DocumentParts document : collect(segments, false)) {
             try {
                 attachments.add(attachment(document));
             } catch (InvalidMessageException unreadable) {
+                Hl7Error error = unreadable.error();
+                types.warn(error.code(), error.location(), error.text() + " The document was omitted.");
                 onUnreadable.accept(unreadable);
             }
         }
@@ -150,7 +150,10 @@ final class EncapsulatedDataMapper {
             for (Value value : deleted && obx.values(5).isEmpty() ? obx.all(5) : obx.values(5)) {
                 String data = data(IgnoreList.apply("ED", value));
                 DocumentParts last = documents.isEmpty() ? null : documents.get(documents.size() - 1);
-                if (last != null && last.obx().peekCode(3).equals(obx.peekCode(3)) && continues(last, data)) {
+                if (last != null
+                        && last.obx().peekCode(3).equals(obx.peekCode(3))
+                        && hasSameType(value, last.first())
+                        && continues(last, data)) {
                     last.data().append(data);
                     obx.first(3).markRepeated(last.obx().first(3));
                 } else {
@@ -169,10 +172,11 @@ final class EncapsulatedDataMapper {
      * when they continue a document in further OBX segments.
      */
     private static String data(Value value) {
-        List<Value> parts = value.parts();
-        String data = parts.size() == 1 ? value.text() : value.text(5);
+        String data = dataPart(value).text();
+        String declared = value.text(4).toUpperCase(Locale.ROOT);
+        String encoding = data.startsWith(BASE64_PDF) ? "BASE64" : declared;
         try {
-            return switch (value.text(4).toUpperCase(Locale.ROOT)) {
+            return switch (encoding) {
                 case "A" -> Base64.getEncoder().encodeToString(data.getBytes(UTF_8));
                 case "HEX" -> Base64.getEncoder().encodeToString(HexFormat.of().parseHex(data.replaceAll("\\s", "")));
                 default -> data.replaceAll("\\s", "");
@@ -195,6 +199,12 @@ final class EncapsulatedDataMapper {
     private static boolean continues(DocumentParts last, String data) {
         return signature(data).isEmpty()
                 && (last.data().length() % 4 != 0 || signature(last.data()).isPresent());
+    }
+
+    /** Returns whether a value declares the same subtype as the first part of a document, or none. */
+    private static boolean hasSameType(Value next, Value first) {
+        return next.part(3).isEmpty()
+                || next.peek().text(3).equalsIgnoreCase(first.peek().text(3));
     }
 
     private static Optional<String> signature(CharSequence data) {

@@ -45,7 +45,7 @@ final class MdmMapper {
                 .set(STATUS, availability(txa, event))
                 .setIfAbsent(STATUS, "current")
                 .set("context.encounter", visit.stream().toList())
-                .set(CONTENT, content(group));
+                .set(CONTENT, content(context, group));
         if (STATUS_EVENTS.contains(event)) {
             document.setIfAbsent(CONTENT, unknownContent());
         }
@@ -98,15 +98,21 @@ final class MdmMapper {
                         .setIfAbsent(CONTENT, unknownContent()));
     }
 
-    private static List<ObjectNode> content(SegmentGroup group) {
+    private static List<ObjectNode> content(MappingContext context, SegmentGroup group) {
+        Set<Segment> documents = EncapsulatedDataMapper.documentSegments(group.all("OBX"));
         String text = group.all("OBX").stream()
-                .filter(obx -> !EncapsulatedDataMapper.isEncapsulated(obx))
+                .filter(obx -> !documents.contains(obx) && !obx.peekCode(11).matches("[DW]"))
                 .map(obx -> obx.lines(5))
                 .collect(Collectors.joining("\n"))
                 .stripTrailing();
-        List<ObjectNode> attachments = new ArrayList<>(EncapsulatedDataMapper.of(group.all("OBX")));
+        List<InvalidMessageException> unreadable = new ArrayList<>();
+        List<ObjectNode> attachments =
+                new ArrayList<>(EncapsulatedDataMapper.current(context.types(), group.all("OBX"), unreadable::add));
         if (!text.isEmpty()) {
             attachments.add(plainText(text, ""));
+        }
+        if (attachments.isEmpty() && !unreadable.isEmpty()) {
+            throw unreadable.get(0);
         }
         // Notes alone must not replace the stored content of a document.
         if (!attachments.isEmpty() && !group.notes().isEmpty()) {

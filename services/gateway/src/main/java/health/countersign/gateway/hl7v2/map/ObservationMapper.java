@@ -107,12 +107,13 @@ record ObservationMapper(MappingContext context, Optional<ObjectNode> visit) {
     ResourceUpdate map(SegmentGroup result, String orderKey, SegmentGroup order, Optional<ResultLinker.Parent> parent) {
         Segment obx = result.head();
         ResourceUpdate entry = identify(result, orderKey, order, parent);
-        ObjectNode values = ObxValueMapper.of(context.types(), result);
+        ObjectNode code = code(obx, order);
+        ObjectNode values = ObxValueMapper.of(context.types(), result, code);
         if (!ONLY_STATUS.contains(obx.peekCode(11)) || !obx.values(5).isEmpty()) {
             entry.edit(observation -> observation.retain("resourceType", "id", "meta", "derivedFrom"));
         }
         String reportStatus = order.text("OBR", 25).toUpperCase(Locale.ROOT);
-        ObjectNode code = code(obx, order);
+
         context.fill(entry, result.with(order.segments()))
                 .setIfAbsent("code", code)
                 .setIfAbsent(

@@ -31,18 +31,18 @@ final class ObxValueMapper {
     }
 
     static boolean isText(Segment obx) {
-        return obx.text(2).equals("TX") || obx.text(2).equals("FT");
+        return obx.peekCode(2).matches("TX|FT");
     }
 
     /**
      * Returns the FHIR elements of an Observation that hold its value (or its components), its reference range and its
      * notes.
      */
-    static ObjectNode of(DataTypeMapper types, SegmentGroup result) {
-        return new ObxValueMapper(types, result.head()).all(result);
+    static ObjectNode of(DataTypeMapper types, SegmentGroup result, ObjectNode code) {
+        return new ObxValueMapper(types, result.head()).all(result, code);
     }
 
-    private ObjectNode all(SegmentGroup result) {
+    private ObjectNode all(SegmentGroup result, ObjectNode code) {
         List<ObjectNode> values = isText(obx)
                 ? List.of(FhirJsonBuilder.object(
                         STRING,
@@ -59,8 +59,8 @@ final class ObxValueMapper {
                 : FhirJsonBuilder.object(
                         "component",
                         values.stream()
-                                .map(value -> FhirJsonBuilder.object("code", types.concept(obx.first(3), ""))
-                                        .<ObjectNode>setAll(value))
+                                .map(value ->
+                                        FhirJsonBuilder.object("code", code).<ObjectNode>setAll(value))
                                 .toList());
         boolean unitLost = unit.has("unit") && !all.isEmpty() && all.findValue("unit") == null;
         return all.setAll(FhirJsonBuilder.object(
@@ -81,7 +81,7 @@ final class ObxValueMapper {
                         : comparedQuantity(value.text()).orElseGet(() -> asText(value));
             case "SN" -> structured(value);
             case "NR" ->
-                between(value.text(1), value.text(2))
+                numericRange(value.text(1), value.text(2))
                         .map(range -> FhirJsonBuilder.object("valueRange", range))
                         .orElseGet(() -> asText(value));
             case "CE", "CWE", "CNE", "CF", "IS", "ID" ->
@@ -152,6 +152,13 @@ final class ObxValueMapper {
         return DataTypeMapper.number(text)
                 .map(number -> FhirJsonBuilder.object("value", number, "comparator", comparator)
                         .setAll(unit));
+    }
+
+    /** Parses an NR value, in which a missing limit means that the range is open at that end. */
+    private Optional<ObjectNode> numericRange(String low, String high) {
+        return low.isEmpty() || high.isEmpty()
+                ? quantity(low + high, "").map(limit -> FhirJsonBuilder.object(low.isEmpty() ? "high" : "low", limit))
+                : between(low, high);
     }
 
     private Optional<ObjectNode> between(String from, String to) {

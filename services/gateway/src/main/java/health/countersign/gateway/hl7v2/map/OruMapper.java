@@ -22,7 +22,6 @@ final class OruMapper {
     private static final String OBX = "OBX";
     private static final String OBR = "OBR";
     private static final String SPM = "SPM";
-    private static final String CLINICAL_INFORMATION = "https://countersign.health/clinical-information";
 
     private final MappingContext context;
     private final Optional<ObjectNode> visit;
@@ -90,7 +89,7 @@ final class OruMapper {
                     : "";
             String label = ConfidentialityMapper.stricter(labels.get(order), inherited);
             labelsByKey.merge(key(order), label, ConfidentialityMapper::stricter);
-            List<ResourceUpdate> report = report(order);
+            List<ResourceUpdate> report = hasCodeOrResults(order) ? report(order) : List.of();
             ConfidentialityMapper.labelAll(report, label);
             entries.addAll(report);
         }
@@ -148,6 +147,17 @@ final class OruMapper {
         return readable;
     }
 
+    private boolean hasCodeOrResults(SegmentGroup order) {
+        String location = order.required(OBR).location(4);
+        if (order.first(OBX).isPresent() || order.value(OBR, 4).isPresent()) {
+            return true;
+        }
+        String text = "The order has neither a code nor results.";
+        omissions.add(new InvalidMessageException(Hl7Error.Code.MISSING, location, text));
+        context.types().warn(Hl7Error.Code.MISSING, location, text + " It was omitted.");
+        return false;
+    }
+
     private List<ResourceUpdate> report(SegmentGroup order) {
         Segment obr = order.required(OBR);
         String key = key(order);
@@ -171,16 +181,12 @@ final class OruMapper {
         describe(report, order)
                 .set("basedOn", references(request.stream().toList()))
                 .set("specimen", references(specimens))
-                .set(
-                        "conclusion",
-                        annotated
-                                .map(SegmentGroup::notes)
-                                .collect(Collectors.joining("\n"))
-                                .strip())
                 .edit(resource -> FhirJsonBuilder.replace(resource, "result", earlier -> false, references(results)));
+
         attachDocuments(report, order);
         report.listedBy(listing, extent(order, omissions.size() == earlierOmissions))
                 .edit(resource -> listing.write(resource, true));
+        conclude(report, obr, annotated.toList());
         List<ResourceUpdate> referenced = Stream.concat(
                         request.stream(), parent.map(ResultLinker.Parent::result).stream())
                 .toList();
@@ -228,19 +234,17 @@ final class OruMapper {
     private ResourceUpdate describe(ResourceUpdate report, SegmentGroup order) {
         Segment obr = order.required(OBR);
         context.fill(report, order);
-        if (order.first(OBX).isEmpty()) {
-            report.require("code", obr.location(4), "The order has neither a code nor results.");
-        }
+
         List<ObjectNode> information = obr.values(13).stream()
                 .map(Value::text)
                 .filter(text -> !text.isEmpty())
-                .map(text -> FhirJsonBuilder.object("url", CLINICAL_INFORMATION, "valueString", text))
+                .map(text -> FhirJsonBuilder.object("url", ExtensionUrls.CLINICAL_INFORMATION, "valueString", text))
                 .toList();
         if (!information.isEmpty() || obr.first(13).isNull()) {
             report.edit(resource -> FhirJsonBuilder.replace(
                     resource,
                     "extension",
-                    item -> item.path("url").asText().equals(CLINICAL_INFORMATION),
+                    item -> item.path("url").asText().equals(ExtensionUrls.CLINICAL_INFORMATION),
                     information));
         }
         return report.setIfAbsent("code", FhirJsonBuilder.concept(CodeMappingTables.HL7 + "v3-NullFlavor", "UNK"))
@@ -251,13 +255,25 @@ final class OruMapper {
                 .setIfAbsent(STATUS, "unknown");
     }
 
+    /** Sets the conclusion from the notes. A null value removes it, and so does a whole correction without notes. */
+    private static void conclude(ResourceUpdate report, Segment obr, List<SegmentGroup> annotated) {
+        boolean deleted = annotated.stream()
+                .flatMap(part -> part.all("NTE").stream())
+                .anyMatch(note -> note.first(3).isNull());
+        if (deleted || (report.extent() == Extent.WHOLE && obr.peekCode(25).equals("C"))) {
+            report.edit(resource -> resource.remove("conclusion"));
+        }
+        report.set(
+                "conclusion",
+                annotated.stream()
+                        .map(SegmentGroup::notes)
+                        .collect(Collectors.joining("\n"))
+                        .strip());
+    }
+
     /** Stores the order's documents in the report, and removes those that the sender deletes (OBX-11 D or W). */
     private void attachDocuments(ResourceUpdate report, SegmentGroup order) {
-        List<ObjectNode> attachments = EncapsulatedDataMapper.current(order.all(OBX), unreadable -> {
-            omissions.add(unreadable);
-            Hl7Error error = unreadable.error();
-            context.types().warn(error.code(), error.location(), error.text() + " The document was omitted.");
-        });
+        List<ObjectNode> attachments = EncapsulatedDataMapper.current(context.types(), order.all(OBX), omissions::add);
         List<ObjectNode> deleted = EncapsulatedDataMapper.deleted(order.all(OBX));
         hasContent |= !attachments.isEmpty() || !deleted.isEmpty();
         report.set("presentedForm", attachments);

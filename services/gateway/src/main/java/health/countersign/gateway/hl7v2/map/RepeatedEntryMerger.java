@@ -36,10 +36,9 @@ final class RepeatedEntryMerger {
         updates.forEach(update -> update.create()
                 .forEachEntry((name, value) -> elements.computeIfAbsent(name, first -> new LinkedHashSet<>())
                         .add(value)));
-        elements.entrySet()
-                .removeIf(element -> element.getValue().size() == 1 || MERGED_BY_UPDATES.contains(element.getKey()));
+        elements.entrySet().removeIf(element -> MERGED_BY_UPDATES.contains(element.getKey()));
         // A description with another status, such as a correction, supersedes the earlier one.
-        boolean additive = !elements.containsKey("status");
+        boolean additive = elements.getOrDefault("status", Set.of()).size() <= 1;
         elements.forEach((name, values) -> {
             List<String> texts = values.stream().map(JsonNode::asText).toList();
             if (additive && LISTS.contains(name) && values.stream().allMatch(JsonNode::isArray)) {
@@ -53,7 +52,7 @@ final class RepeatedEntryMerger {
                 last.set(name, String.join("\n", texts));
             } else if (name.equals("criticality") && texts.contains("high")) {
                 last.set(name, "high");
-            } else {
+            } else if (values.size() > 1) {
                 context.types()
                         .warn(
                                 Hl7Error.Code.SEGMENT,

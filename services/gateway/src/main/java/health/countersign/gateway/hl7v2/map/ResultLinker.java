@@ -113,6 +113,7 @@ final class ResultLinker {
         String parentOrder = parentOrder(obr, order);
         boolean grouped = isChild(SegmentGroup.of(obr))
                 || results.stream().anyMatch(result -> !group(result.obx()).matches("1?"));
+        boolean severalIsolates = leaders.containsKey(List.of(parentOrder, "2"));
         Map<String, Leader> own = new HashMap<>();
         for (ObservationMapper.Result result : results) {
             String group = group(result.obx());
@@ -120,14 +121,25 @@ final class ResultLinker {
                 continue;
             }
             String code = MappingContext.code(result.obx().values(3).stream().findFirst());
-            Leader leader = isChild(SegmentGroup.of(obr)) ? leaders.get(List.of(parentOrder, group)) : own.get(group);
-            if (leader == null && result.obx().text(2).matches("CE|CWE|CNE|ST")) {
+            boolean susceptibility = isSusceptibility(result.obx());
+            Leader inParent = leaders.get(List.of(parentOrder, group));
+            Leader leader = isChild(SegmentGroup.of(obr))
+                    ? inParent
+                    : own.getOrDefault(group, susceptibility ? inParent : null);
+            if (leader == null && !susceptibility && result.obx().text(2).matches("CE|CWE|CNE|ST")) {
                 own.putIfAbsent(group, new Leader(code, result.update().reference()));
-            } else if (leader != null && grouped && !leader.code().equals(code)) {
+            } else if (leader != null
+                    && (grouped || (susceptibility && severalIsolates))
+                    && !leader.code().equals(code)) {
                 result.update().set("derivedFrom", List.of(leader.reference()));
             }
         }
         own.forEach((group, leader) -> leaders.putIfAbsent(List.of(order, group), leader));
+    }
+
+    /** Returns whether a result's value or flag is an interpretation such as S or R. Such a result never leads. */
+    private static boolean isSusceptibility(Segment obx) {
+        return Stream.of(5, 8).anyMatch(field -> obx.peekCode(field).matches("[SIR]|SDD|NS|SUSCEPTIBLE|RESISTANT"));
     }
 
     private static String group(Segment obx) {

@@ -39,8 +39,8 @@ record SpecimenMapper(MappingContext context) {
                                 .toList())
                 .set(
                         "note",
-                        List.of(FhirJsonBuilder.object(
-                                "text", specimen.before("OBX").notes())));
+                        FhirJsonBuilder.annotations(List.of(
+                                spm.lines(14).strip(), specimen.before("OBX").notes())));
     }
 
     private List<ObjectNode> concepts(Segment spm, int field, String table) {
