@@ -850,7 +850,8 @@ public final class Verify {
             List<?> signatures,
             byte[] signed) {
         static final Set<String> KNOWN_FEATURES =
-                Set.of("attachments", "consent", "erasure", "groups", "handover", "numbers", "restrictions");
+                Set.of("attachments", "consent", "directory", "erasure", "groups", "handover", "numbers",
+                        "restrictions");
 
         static Amendment of(Object tree) {
             Map<String, Object> fields = new HashMap<>(object(tree));
@@ -2128,7 +2129,7 @@ public final class Verify {
             if (terms == null || !terms.policy.text().equals(header.get("policy"))) {
                 return "policy";
             }
-            if (!document.writes(author(), section()) || !includes(author(), lane.epoch)) {
+            if (!authorMayWrite(lane.epoch) || !includes(author(), lane.epoch)) {
                 return "author";
             }
             boolean mayHandOver = lane.epoch.features().contains("handover")
@@ -2138,6 +2139,16 @@ public final class Verify {
                 return "parties";
             }
             return usesOnlyEnabledFeatures(lane.epoch.features()) ? null : "form";
+        }
+
+        /** Only its owner writes a provider directory. On any other card, the author's roles decide. */
+        private boolean authorMayWrite(Epoch epoch) {
+            if (!epoch.features().contains("directory") || !card().matches("0{8}-.{4}-8.*")) {
+                return epoch.document.writes(author(), section());
+            }
+            String owned = toHex(sha256(utf8("countersign/directory/" + author())))
+                    .replaceFirst("(.{4})(.{3})(.{3})(.{12}).*", "00000000-$1-8$2-8$3-$4");
+            return card().equals(owned) && section().equals("identity") && epoch.document.reads(author(), section());
         }
 
         private boolean usesOnlyEnabledFeatures(List<?> features) {

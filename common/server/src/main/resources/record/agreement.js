@@ -1,8 +1,8 @@
 // What the members agreed: whose keys count, and who must approve and seal, in one version of the consortium.
 import { counts, fingerprintOf, isDocument } from './amendment.js';
-import { base58, canonical, digest, isAscending, isSigned, statement } from './hashes.js';
+import { base58, canonical, digest, isAscending, isSigned, sha256Hex, statement } from './hashes.js';
 
-const KNOWN_FORMS = ['attachments', 'consent', 'erasure', 'groups', 'handover', 'numbers', 'restrictions'];
+const KNOWN_FORMS = ['attachments', 'consent', 'directory', 'erasure', 'groups', 'handover', 'numbers', 'restrictions'];
 
 /** A policy such as `all(role:insurance, any(role:medical))` over these parties; it fails if they cannot satisfy it. */
 export function resolve(text, parties, author) {
@@ -103,6 +103,17 @@ export class Agreement {
     return this.members.has(organization) && (await Promise.all(this.all.map(over))).includes(true);
   }
 
+  /**
+   * Only its owner writes a provider directory. On any other card, the author's roles decide.
+   *
+   * @param {{author: string, card: string, section: string}} header
+   */
+  #mayWrite({ author, card, section }) {
+    if (!this.forms.includes('directory') || !/^0{8}-.{4}-8/.test(card)) return this.#has(author, this.document.sections[section].writers);
+    const owned = sha256Hex(`countersign/directory/${author}`).replace(/(.{4})(.{3})(.{3})(.{12}).*/, '00000000-$1-8$2-8$3-$4');
+    return card === owned && section === 'identity' && this.reads(author, section);
+  }
+
   #mayHandOver({ card, section, touches }) {
     const key = digest('touch', [card, 'card']).slice(0, 32);
     return this.forms.includes('handover') && section === 'identity' && touches.some(([touched, base]) => touched === key && base !== null);
@@ -138,7 +149,7 @@ export class Agreement {
     const terms = this.document.sections[header.section];
     const parties = [...this.members.values()].filter((each) => this.names(header.parties, each.id));
     const isParty = (organization) => parties.some((each) => each.id === organization);
-    const author = isParty(header.author) && this.#has(header.author, terms.writers) && await this.#signs(header.author, signature, 'proposal', header);
+    const author = isParty(header.author) && this.#mayWrite(header) && await this.#signs(header.author, signature, 'proposal', header);
     const heard = new Set([header.author]);
     const answers = async (organization, by, kind, said) => {
       const holds = this.members.has(organization) && (header.erasure?.others.includes(organization) ?? false);

@@ -7,6 +7,7 @@ import { many } from './said.js';
 /** @typedef {{policy: 'OPTIN' | 'OPTOUT', provision: object}} Terms */
 
 const ORGANIZATIONS = 'https://countersign.health/organizations';
+const ORGANIZATIONS_ALIAS = 'https://countersign.health/organization';
 const GUARDIANS = 'https://countersign.health/guardians';
 /** Marks the copy of a Consent that the service has made for a linked card. Its value is `card/id/version`. */
 const COPY_OF = 'https://countersign.health/copy-of';
@@ -64,7 +65,7 @@ const actors = (consent, system) => many(consent.provision?.actor).map((actor) =
   .filter((identifier) => identifier?.system === system).map((identifier) => identifier.value);
 
 /** @type {(consent: any) => string[]} */
-export const namedMembers = (consent) => actors(consent, ORGANIZATIONS);
+export const namedMembers = (consent) => [...new Set([...actors(consent, ORGANIZATIONS), ...actors(consent, ORGANIZATIONS_ALIAS)])];
 
 /** @type {(consent: any) => string[]} */
 export const namedGuardians = (consent) => actors(consent, GUARDIANS);

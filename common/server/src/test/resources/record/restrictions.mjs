@@ -26,11 +26,18 @@ function serve(lane, organization, ids) {
   return [shown, ask];
 }
 
-for (const lane of Object.values(lanes)) {
+for (const lane of [relabeled, hiding, excluded, lifted, misstated, switchedOff]) {
   assert.deepEqual((await complete(...serve(lane, 'hospital-b', []))).faults.map((fault) => fault.transaction), lane.faults);
 }
 assert.deepEqual([relabeled, hiding, excluded, lifted, misstated, switchedOff].map((lane) => lane.faults.length), [0, 0, 0, 0, 2, 2]);
 await assert.rejects(Agreement.of(consortium, [...switchedOff.amendments, hidingTooEarly]), /did not agree on version 4/);
+
+// The last two changes write the clinic's directory: one by the clinic, and one by a hospital.
+const agreement = await Agreement.of(consortium, lanes.directory.amendments);
+const verdicts = await Promise.all(lanes.directory.transactions.slice(-2)
+  .map(({ metadata: { changes: [change] } }) => agreement.judge(digest('change', change.header), change)));
+assert.deepEqual(verdicts.map(({ author }) => author), [true, false]);
+assert.equal(lanes.directory.faults.length, 1);
 
 /** Returns the entries that the service hides, and the number of changes that it withholds with good reason. */
 async function absent(lane, organization, ids = []) {

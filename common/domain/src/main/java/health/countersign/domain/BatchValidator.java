@@ -163,7 +163,8 @@ public final class BatchValidator {
         if (!policies.matchesPolicy(header)) {
             return Optional.of(BatchValidityCondition.POLICY);
         }
-        if (!document.writes(header.author(), header.section()) || !epoch.isParty(header.parties(), header.author())) {
+        if (!epoch.mayWrite(header.author(), header.card(), header.section())
+                || !epoch.isParty(header.parties(), header.author())) {
             return Optional.of(BatchValidityCondition.AUTHOR);
         }
         if (header.handover().isPresent() && !mayHandOver(header)) {

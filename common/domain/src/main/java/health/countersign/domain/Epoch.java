@@ -196,6 +196,19 @@ public final class Epoch {
                 .toList();
     }
 
+    /**
+     * Returns whether a party may write a section of a card. On a patient's card, this depends on the party's roles. A
+     * provider directory has only the identity section, and only its owner writes it.
+     */
+    public boolean mayWrite(OrganizationId author, CardId card, Section section) {
+        if (card.isDirectory() && allows(ProtocolFeature.DIRECTORY)) {
+            return card.equals(CardId.directoryOf(author))
+                    && section == Section.IDENTITY
+                    && document.reads(author, section);
+        }
+        return document.writes(author, section);
+    }
+
     /** Returns whether the organization is allowed to approve or refuse the change. */
     public boolean mayRespond(Header header, OrganizationId organization) {
         boolean holds = header.erasure()
@@ -290,7 +303,7 @@ public final class Epoch {
         return at(header.consortium())
                 .filter(origin -> origin.version() < version())
                 .filter(origin -> !approvalKey(header.author()).equals(origin.approvalKey(header.author()))
-                        || !document.writes(header.author(), header.section())
+                        || !mayWrite(header.author(), header.card(), header.section())
                         || !policy(header.section()).equals(origin.policy(header.section()))
                         || !canApprove(header)
                         || !restrictedAudience(header).equals(origin.restrictedAudience(header))

@@ -16,6 +16,11 @@ public enum ProtocolFeature {
      * patient's consent. See {@link HeaderExtensions#readers}.
      */
     CONSENT,
+    /**
+     * Gives each member a provider directory; see {@link CardId#directoryOf}. Also allows Endpoint resources, and a
+     * second spelling of the identifier system for members.
+     */
+    DIRECTORY,
     /** Allows changes that erase a section or a whole card. See {@link ErasureScope}. */
     ERASURE,
     /** Allows groups of changes that are committed together or not at all. See {@link HeaderExtensions#group}. */

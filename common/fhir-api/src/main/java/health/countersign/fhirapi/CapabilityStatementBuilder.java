@@ -3,6 +3,7 @@ package health.countersign.fhirapi;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.domain.ProtocolFeature;
 import health.countersign.domain.Section;
 import health.countersign.fhir.search.SearchParamType;
 import health.countersign.fhir.search.SearchParameter;
@@ -10,6 +11,7 @@ import health.countersign.fhir.search.SearchParameterRegistry;
 import health.countersign.fhirapi.audit.AuditEventRenderer;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.platform.auth.SmartConfiguration;
+import health.countersign.rules.resource.DirectoryContentPolicy;
 import health.countersign.rules.resource.ResourceSectionTable;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -31,7 +33,7 @@ record CapabilityStatementBuilder(LocalMember self, ResourceValidationLevel vali
 
     /**
      * The resource types that have no reference to a patient. A resource of such a type can be written only as part of
-     * a Bundle in which another resource references it.
+     * a Bundle in which another resource references it, unless it goes to the provider directory.
      */
     private static final Set<String> BUNDLE_ONLY_TYPES = Set.of(
             "Practitioner",
@@ -39,6 +41,7 @@ record CapabilityStatementBuilder(LocalMember self, ResourceValidationLevel vali
             "Organization",
             "Location",
             "HealthcareService",
+            "Endpoint",
             "Medication",
             "Substance",
             "Questionnaire");
@@ -50,7 +53,7 @@ record CapabilityStatementBuilder(LocalMember self, ResourceValidationLevel vali
     private static final String OAUTH_URIS = "http://fhir-registry.smarthealthit.org/StructureDefinition/oauth-uris";
 
     /** The date on which the supported resource types or search parameters last changed. */
-    private static final String DATE = "2026-12-27";
+    private static final String DATE = "2026-12-28";
 
     private static final String OPERATIONS = "http://hl7.org/fhir/OperationDefinition/";
 
@@ -174,7 +177,10 @@ record CapabilityStatementBuilder(LocalMember self, ResourceValidationLevel vali
         if (self.reads(section)) {
             interactions.addAll(READ_INTERACTIONS);
         }
-        if (self.writes(section) && !BUNDLE_ONLY_TYPES.contains(type)) {
+        boolean goesToDirectory = self.epoch().allows(ProtocolFeature.DIRECTORY)
+                && DirectoryContentPolicy.allowsType(type)
+                && self.reads(section);
+        if (goesToDirectory || (self.writes(section) && !BUNDLE_ONLY_TYPES.contains(type))) {
             interactions.addAll(WRITE_INTERACTIONS);
         }
         return interactions;

@@ -163,7 +163,8 @@ record FhirWriteApi(
     private Future<WriteResult> planAndWrite(BundleRequest bundle, int attempts) {
         return findExisting(bundle)
                 .compose(existing -> store.read(session -> {
-                    BundlePlanner planner = new BundlePlanner(session, bundle, writer::canWrite);
+                    BundlePlanner planner =
+                            new BundlePlanner(session, bundle, writer::canWrite, writer.directory(session));
                     BundlePlan plan = decisions(existing).map(planner::plan).orElseGet(planner::plan);
                     return new WriteResult(
                             bundle,

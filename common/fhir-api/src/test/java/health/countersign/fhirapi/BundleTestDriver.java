@@ -17,6 +17,9 @@ import health.countersign.fhirapi.plan.ChangePartitioner;
 import health.countersign.fhirapi.plan.EntryDecision;
 import health.countersign.fhirapi.plan.RequestedResourceWrite;
 import health.countersign.fhirapi.response.FhirResourceRenderer;
+import health.countersign.fhirapi.search.FhirReader;
+import health.countersign.fhirapi.search.OrganizationDataVisibility;
+import health.countersign.fhirapi.search.SearchQuery;
 import health.countersign.member.InMemoryConsortium;
 import health.countersign.member.submit.ErasedDataCheckMode;
 import health.countersign.member.submit.Submission;
@@ -167,7 +170,12 @@ public final class BundleTestDriver implements AutoCloseable {
         String organization = bundle.sender().caller().organization().value();
         return consortium
                 .member(organization)
-                .read(session -> new BundlePlanner(session, bundle, type -> writes(organization, type)).plan());
+                .read(session -> new BundlePlanner(
+                                session,
+                                bundle,
+                                type -> writes(organization, type),
+                                consortium.member(organization).self().directory(session))
+                        .plan());
     }
 
     private static String describe(JsonNode answer) {
@@ -275,5 +283,16 @@ public final class BundleTestDriver implements AutoCloseable {
 
     public static JsonNode tree(String json) {
         return FhirJsonCodec.read(json.getBytes(UTF_8));
+    }
+
+    /** Runs a FHIR read or search at one member. */
+    static FhirReader.Page get(InMemoryConsortium.MemberNode member, Caller caller, String url) {
+        String[] parts = url.split("\\?", 2);
+        ReadRequest request = ReadRequest.of(
+                SearchQuery.path(parts[0]), SearchQuery.parameters(parts.length > 1 ? parts[1] : ""), false);
+        OrganizationDataVisibility visibility = OrganizationDataVisibility.of(member.self(), false);
+        return member.read(session -> request.action()
+                        .apply(FhirReadAndSearchApi.reader(session, caller, request.permission(), visibility, BASE)))
+                .page();
     }
 }

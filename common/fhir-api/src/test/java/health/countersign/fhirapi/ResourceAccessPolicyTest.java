@@ -23,7 +23,6 @@ import health.countersign.fhirapi.search.FhirReader;
 import health.countersign.fhirapi.search.MatchRequest;
 import health.countersign.fhirapi.search.MatchSearch;
 import health.countersign.fhirapi.search.OrganizationDataVisibility;
-import health.countersign.fhirapi.search.SearchQuery;
 import health.countersign.fhirapi.search.SearchWarning;
 import health.countersign.member.InMemoryConsortium;
 import health.countersign.member.InMemoryConsortium.MemberNode;
@@ -363,7 +362,7 @@ class ResourceAccessPolicyTest extends InMemoryConsortiumTestBase {
                 Optional.empty(),
                 entry.body().array());
         return member(caller)
-                .read(session -> new BundlePlanner(session, request, type -> true).plan())
+                .read(session -> new BundlePlanner(session, request, type -> true, Optional.empty()).plan())
                 .decisions()
                 .get(0)
                 .response()
@@ -399,16 +398,7 @@ class ResourceAccessPolicyTest extends InMemoryConsortiumTestBase {
     }
 
     private FhirReader.Page fhir(Caller caller, String url) {
-        String[] parts = url.split("\\?", 2);
-        ReadRequest request = ReadRequest.of(
-                SearchQuery.path(parts[0]), SearchQuery.parameters(parts.length > 1 ? parts[1] : ""), false);
-        OrganizationDataVisibility visibility =
-                OrganizationDataVisibility.of(member(caller).self(), false);
-        return member(caller)
-                .read(session -> request.action()
-                        .apply(FhirReadAndSearchApi.reader(
-                                session, caller, request.permission(), visibility, BundleTestDriver.BASE)))
-                .page();
+        return BundleTestDriver.get(member(caller), caller, url);
     }
 
     private List<String> ids(Caller caller, String url) {

@@ -113,6 +113,7 @@ responses:
       The change cannot be submitted in its current form. The `detail` field has more information.
 
       - `type-unsupported`: cards cannot contain resources of this type.
+      - `directory-misused`: a provider directory cannot hold patient data, be erased or lose a party.
       - `sections-mixed`: the entries belong to more than one section. Send one change for each section.
       - `patient-erased`, `entry-erased`: this patient or entry was erased earlier. If the data was collected again
         after the erasure, send `registration=new`.

@@ -206,6 +206,22 @@ CardHead:
       description: The linked cards of the same person, including this card. Read them together as one record.
       type: array
       items: {$ref: "#/components/schemas/CardId"}
+    directory:
+      description: The current entries of provider directories to which this response refers. Absent if there are none.
+      type: array
+      items:
+        type: object
+        required: [reference, card, type, id, version, author, resource]
+        properties:
+          reference:
+            description: The reference by which the entries of other cards name this entry.
+            type: string
+          card: {$ref: "#/components/schemas/CardId"}
+          type: {type: string}
+          id: {type: string}
+          version: {$ref: "#/components/schemas/ChangeId"}
+          author: {$ref: "#/components/schemas/OrganizationId"}
+          resource: {type: object}
     flags: {$ref: "#/components/schemas/Flags"}
 Flags:
   description: |

@@ -32,7 +32,8 @@ final class PrerequisiteReviewRules {
                         "section-wrong",
                         "The entry's resource type belongs in a different section of the card.",
                         (entry, change, s) -> when(ResourceSectionTable.r4().supports(entry.type())
-                                && ResourceSectionTable.r4().sectionOf(entry.type()) != change.section())),
+                                && ResourceSectionTable.r4().sectionOf(change.card(), entry.type())
+                                        != change.section())),
                 perEntry(
                         "entry-twice",
                         "The change contains more than one version of the same entry.",

@@ -19,6 +19,7 @@ import health.countersign.member.audit.AccessAuditor;
 import health.countersign.member.audit.RemoteAuditLogClient;
 import health.countersign.member.card.ParsedEntryCache;
 import health.countersign.member.citation.ClaimCitationCollector;
+import health.countersign.member.directory.DirectorySharingTask;
 import health.countersign.member.emergency.PatientQueryClient;
 import health.countersign.member.emergency.RemoteEmergencyAccessClient;
 import health.countersign.member.erasure.ErasureCompletionHandler;
@@ -244,6 +245,8 @@ public final class MemberServiceRuntime {
                     keys.start(group + ".keys", caughtUp);
                     new RestrictionChangeProposer(self, store, submitter, dependencies.clock())
                             .start(periodicTasks, caughtUp);
+                    new DirectorySharingTask(self, store, submitter, dependencies.clock())
+                            .start(periodicTasks, caughtUp);
                     amendments.start();
                     receipts.start(periodicTasks);
                     attachments.start();
@@ -347,7 +350,8 @@ public final class MemberServiceRuntime {
             Epoch epoch = self.epochContext(session, lane).epoch();
             Epoch previous = self.epochs().at(epoch.version() - 1).epoch();
             ConsortiumDocument before = previous.document();
-            if (epoch.allows(ProtocolFeature.RESTRICTIONS) && !previous.allows(ProtocolFeature.RESTRICTIONS)) {
+            if (epoch.allows(ProtocolFeature.RESTRICTIONS)
+                    && !previous.features().equals(epoch.features())) {
                 new RestrictionCheckQueue(session)
                         .scheduleCardsWithConsents(
                                 card -> self.lane(card) == lane,

@@ -7,13 +7,16 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.CardId;
 import health.countersign.fhir.JsonEditor;
 import health.countersign.fhir.value.FhirReference;
+import health.countersign.fhir.value.FieldPath;
 import health.countersign.fhir.value.FoundReference;
+import health.countersign.rules.resource.DirectoryContentPolicy;
 import health.countersign.store.entry.CurrentResourceVersion;
 import health.countersign.store.entry.FhirIdAndSearchIndex;
 import health.countersign.store.entry.LinkedCardFinder;
 import health.countersign.store.entry.ResourceRepository;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * Rewrites the FHIR references in a resource to their canonical form before the resource is signed. The form depends on
@@ -34,6 +37,10 @@ public record CardRelativeReferenceRewriter(
         Function<String, Optional<Target>> bundled) {
     private static final String PATIENT = "Patient";
     private static final String IDENTIFIER = "identifier";
+    private static final String DISPLAY = "display";
+    private static final FieldPath DRUG_NAME =
+            FieldPath.of("code.text|code.coding.display|code.coding.code|ingredient.itemCodeableConcept.text"
+                    + "|ingredient.itemCodeableConcept.coding.display");
 
     /**
      * The entry that a reference points to.
@@ -53,12 +60,27 @@ public record CardRelativeReferenceRewriter(
                 if (!canonical.equals(text)) {
                     edits.replace(found.pointer() + "/reference", canonical);
                 }
+                if (local.isEmpty() && target.card().isDirectory() && !holder.has(DISPLAY)) {
+                    drugName(target).ifPresent(name -> edits.add(found.pointer(), DISPLAY, name));
+                }
                 if (local.isEmpty() && !holder.has(IDENTIFIER)) {
                     firstIdentifier(target.resource())
                             .ifPresent(identifier -> edits.addJson(found.pointer(), IDENTIFIER, identifier.toString()));
                 }
             });
         });
+    }
+
+    /** Returns the name of a Medication, so that a signed prescription names its drug even without the directory. */
+    private static Optional<String> drugName(Target target) {
+        String name = target.type().equals(DirectoryContentPolicy.MEDICATION)
+                ? DRUG_NAME
+                        .all(target.resource())
+                        .map(JsonNode::asText)
+                        .distinct()
+                        .collect(Collectors.joining(", "))
+                : "";
+        return Optional.of(name).filter(text -> !text.isBlank());
     }
 
     private Optional<Target> target(String text) {

@@ -279,7 +279,8 @@ public final class NewResourceCardResolver {
 
     static ProblemException noPatient() {
         return problem(
-                "The resource does not refer to a patient. Add a reference, or send it in a Bundle with its Patient.");
+                "The resource does not refer to a patient. Add a reference, or send it in a Bundle with its Patient."
+                        + " A provider can be sent alone once the protocol feature 'directory' is enabled.");
     }
 
     private static ProblemException problem(String detail) {

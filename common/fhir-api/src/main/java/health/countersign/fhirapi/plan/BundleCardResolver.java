@@ -170,6 +170,11 @@ public final class BundleCardResolver {
         return copies.getOrDefault(index, Set.of(of(index)));
     }
 
+    /** Returns whether the card of an entry could be determined. */
+    boolean isAssigned(int index) {
+        return cards.containsKey(index) && !failures.containsKey(index);
+    }
+
     /** Returns the index of the Bundle entry that creates a card, or empty if the card already exists. */
     Optional<Integer> opening(CardId card) {
         return Optional.ofNullable(opening.get(card));

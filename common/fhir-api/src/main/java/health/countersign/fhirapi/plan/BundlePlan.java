@@ -13,9 +13,12 @@ import java.util.Set;
  * @param conditions the searches of conditional writes, by entry index. The server repeats each search just before the
  *     write, and creates the resource only if there is still no match.
  * @param disclosedCards the cards whose existing data the response reveals to the caller
+ * @param newProviders the indexes of the entries that add a provider to the directory. Just before the write, the
+ *     server checks that no concurrent request has added that provider.
  */
 public record BundlePlan(
         List<EntryDecision> decisions,
         Map<Integer, RequestedResourceWrite> writes,
         Map<Integer, ConditionalWriteQuery> conditions,
-        Set<CardId> disclosedCards) {}
+        Set<CardId> disclosedCards,
+        Set<Integer> newProviders) {}

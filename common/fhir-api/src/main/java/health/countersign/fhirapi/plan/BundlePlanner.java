@@ -1,11 +1,13 @@
 package health.countersign.fhirapi.plan;
 
+import health.countersign.domain.CardId;
 import health.countersign.fhirapi.plan.BundleRequest.Sender;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.ResourceRepository;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * Plans the writes of a Bundle. For each resource, the planner determines the card, whether the resource is new or an
@@ -23,13 +25,15 @@ public final class BundlePlanner {
     /**
      * Creates a planner for one Bundle.
      *
-     * @param writable tests whether this organization may write a resource type
+     * @param writable tests whether this organization may write a resource type to a patient's card
+     * @param directory this organization's provider directory; empty if it cannot write one
      */
-    public BundlePlanner(SqlSession session, BundleRequest bundle, Predicate<String> writable) {
+    public BundlePlanner(
+            SqlSession session, BundleRequest bundle, Predicate<String> writable, Optional<CardId> directory) {
         this.resources = new ResourceRepository(session);
         this.sender = bundle.sender();
         this.matcher = new StoredResourceMatcher(session, sender.caller().organization(), writable);
-        this.plans = new BundlePlanningWorkspace(resources, bundle);
+        this.plans = new BundlePlanningWorkspace(resources, bundle, new DirectoryEntrySelector(bundle, directory));
         ResourceToEntryConverter reader = new ResourceToEntryConverter(session, sender);
         this.identification = new EntryIdentityResolver(session, bundle, plans, reader, matcher);
         this.decisions = new EntryWriteDecider(resources, sender, plans, reader, writable);
@@ -64,8 +68,8 @@ public final class BundlePlanner {
 
     private void restore(EntryPlanState entryPlan, EntryDecision decision) {
         decision.card().ifPresent(card -> {
-            identification.restore(entryPlan);
             entryPlan.card = card;
+            identification.restore(entryPlan);
             entryPlan.entryLocation = matcher.locateById(card, entryPlan.entry.type(), entryPlan.name);
             decisions.registerTarget(entryPlan);
         });
@@ -77,6 +81,10 @@ public final class BundlePlanner {
                 plans.all().stream().map(EntryPlanState::finalDecision).toList(),
                 decisions.writes(),
                 identification.unmatchedConditions(),
-                plans.disclosedCards());
+                plans.disclosedCards(),
+                plans.all().stream()
+                        .filter(entryPlan -> entryPlan.addsProvider)
+                        .map(entryPlan -> entryPlan.index)
+                        .collect(Collectors.toSet()));
     }
 }

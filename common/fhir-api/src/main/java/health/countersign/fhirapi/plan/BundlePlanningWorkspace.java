@@ -8,16 +8,22 @@ import health.countersign.fhirapi.response.FhirResponseBuilder;
 import health.countersign.fhirapi.response.OperationOutcomeIssue;
 import health.countersign.platform.http.Problem;
 import health.countersign.platform.http.ProblemException;
+import health.countersign.rules.resource.DirectoryContentPolicy;
 import health.countersign.store.entry.CurrentResourceVersion;
+import health.countersign.store.entry.DirectoryRepository;
 import health.countersign.store.entry.ResourceRepository;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /** Holds the planning state of all entries of a Bundle. The planning phases share this state. */
 final class BundlePlanningWorkspace {
@@ -25,15 +31,17 @@ final class BundlePlanningWorkspace {
 
     private final ResourceRepository resources;
     private final BundleRequest bundle;
+    private final DirectoryEntrySelector selector;
     private final List<EntryPlanState> drafts = new ArrayList<>();
     /**
      * The cards whose existing data the response reveals. A read of each card must be recorded in the access audit log.
      */
     private final Set<CardId> disclosedCards = new HashSet<>();
 
-    BundlePlanningWorkspace(ResourceRepository resources, BundleRequest bundle) {
+    BundlePlanningWorkspace(ResourceRepository resources, BundleRequest bundle, DirectoryEntrySelector selector) {
         this.resources = resources;
         this.bundle = bundle;
+        this.selector = selector;
         bundle.entries().forEach(entry -> drafts.add(new EntryPlanState(drafts.size(), entry)));
     }
 
@@ -47,6 +55,48 @@ final class BundlePlanningWorkspace {
      */
     List<EntryPlanState> all() {
         return List.copyOf(drafts);
+    }
+
+    DirectoryEntrySelector selector() {
+        return selector;
+    }
+
+    /** Returns the parsed entries that no directory holds yet, by index. */
+    Map<Integer, BundleCardResolver.Item> itemsOutsideDirectories() {
+        return drafts.stream()
+                .filter(entryPlan -> entryPlan.item != null && !entryPlan.isStoredInDirectory())
+                .collect(Collectors.toMap(
+                        entryPlan -> entryPlan.index, entryPlan -> entryPlan.item, (a, b) -> a, TreeMap::new));
+    }
+
+    /** Returns whether a stored resource is in a directory, or is a copy of an entry of our own directory. */
+    boolean isListed(CurrentResourceVersion stored) {
+        return stored.isInDirectory() || findListing(stored).isPresent();
+    }
+
+    /** Finds the entry of our own directory for a provider that is stored on a patient's card. */
+    Optional<CurrentResourceVersion> findListing(CurrentResourceVersion copy) {
+        return selector.directory()
+                .filter(own -> !copy.isInDirectory() && DirectoryContentPolicy.allowsType(copy.type()))
+                .flatMap(own -> new DirectoryRepository(resources).findSame(resources.tree(copy), own::equals));
+    }
+
+    /** Returns whether an id is reserved for the Organization of a member, which no stored resource may replace. */
+    static boolean isMemberOrganization(String type, String id) {
+        return type.equals("Organization")
+                && FhirReference.isUuid(id)
+                && new CardId(id.toLowerCase(Locale.ROOT)).isDirectory();
+    }
+
+    /** Finds a resource by its FHIR id. If several directories use the id, our own entry takes precedence. */
+    Optional<CurrentResourceVersion> findById(String type, String id) {
+        return resources
+                .find(type, id)
+                .filter(found -> !isMemberOrganization(type, id))
+                .map(found -> selector.directory()
+                        .filter(own -> found.isInDirectory())
+                        .flatMap(own -> resources.onCard(own, Optional.of(type), id))
+                        .orElse(found));
     }
 
     /** Adds a copy of an entry, to be written to another card. */
@@ -133,7 +183,7 @@ final class BundlePlanningWorkspace {
                 .type()
                 .filter(type -> reference.isLocal())
                 .flatMap(type -> isGlobal
-                        ? resources.find(type, reference.id())
+                        ? findById(type, reference.id())
                         : sender.card().flatMap(card -> resources.onCard(card, Optional.of(type), reference.id())));
     }
 

@@ -47,6 +47,11 @@ final class BundleReferenceGraph {
         walk(from, sources, (index, source) -> !isInDirectory(index) && step.test(index, source));
     }
 
+    /** Follows references backward, through entries of any type. */
+    void walkToAllSources(Collection<Integer> from, BiPredicate<Integer, Integer> step) {
+        walk(from, sources, step);
+    }
+
     /** Follows references forward: from the given entries to the entries that they reference, and so on. */
     void walkToTargets(Collection<Integer> from, BiPredicate<Integer, Integer> step) {
         walk(from, targets, step);

@@ -12,6 +12,7 @@ import health.countersign.platform.auth.Caller;
 import health.countersign.platform.http.Problem;
 import health.countersign.platform.http.ProblemException;
 import health.countersign.platform.http.Problems;
+import health.countersign.rules.resource.DirectoryContentPolicy;
 import health.countersign.rules.resource.FhirJsonCodec;
 import java.util.List;
 import java.util.Optional;
@@ -134,6 +135,11 @@ public record BundleRequest(
          */
         public boolean isUpdate() {
             return method.equals("PUT");
+        }
+
+        /** Returns whether the entry is a PUT whose URL names the resource's id. */
+        public boolean isUpdateById() {
+            return isUpdate() && condition().isEmpty();
         }
 
         public boolean isPatch() {
@@ -286,6 +292,16 @@ public record BundleRequest(
                 : first.condition()
                         .map(search -> "search " + first.type() + "?" + search)
                         .orElse(first.url());
+    }
+
+    /** Returns whether all written resources have types that a provider directory holds. */
+    public boolean writesOnlyDirectoryTypes() {
+        return entries.stream().allMatch(entry -> entry.isRead() || DirectoryContentPolicy.allowsType(entry.type()));
+    }
+
+    /** Returns the reason to sign on a card. A directory does not get a reason that could name a patient. */
+    public String reasonFor(CardId card) {
+        return card.isDirectory() && !writesOnlyDirectoryTypes() ? "" : sender.reason();
     }
 
     public boolean isTransaction() {

@@ -64,11 +64,13 @@ public final class ChangePartitioner {
 
     /**
      * Groups the entries by card and section. Within a card, the groups are sorted by section: identity first, then
-     * medical, then billing.
+     * medical, then billing. The provider directory precedes the patients' cards, which refer to it.
      */
     private Collection<List<Integer>> parts() {
-        Comparator<PartitionKey> order =
-                Comparator.comparing((PartitionKey part) -> part.card().value()).thenComparing(PartitionKey::section);
+        Comparator<PartitionKey> order = Comparator.comparing(
+                        (PartitionKey part) -> !part.card().isDirectory())
+                .thenComparing(PartitionKey::card)
+                .thenComparing(PartitionKey::section);
         return writes.keySet().stream()
                 .collect(Collectors.groupingBy(this::part, () -> new TreeMap<>(order), Collectors.toList()))
                 .values();
@@ -77,7 +79,8 @@ public final class ChangePartitioner {
     private PartitionKey part(int index) {
         RequestedResourceWrite write = writes.get(index);
         return new PartitionKey(
-                write.card(), ResourceSectionTable.r4().sectionOf(write.entry().type()));
+                write.card(),
+                ResourceSectionTable.r4().sectionOf(write.card(), write.entry().type()));
     }
 
     /**

@@ -1,5 +1,6 @@
 package health.countersign.fhirapi.plan;
 
+import health.countersign.domain.CardId;
 import health.countersign.fhirapi.plan.BundleRequest.Sender;
 import health.countersign.fhirapi.search.OrganizationDataVisibility;
 import health.countersign.fhirapi.search.PageRequest;
@@ -10,6 +11,7 @@ import health.countersign.platform.auth.Caller;
 import health.countersign.platform.auth.SmartScopeOperation;
 import health.countersign.platform.http.ProblemException;
 import health.countersign.platform.http.Problems;
+import health.countersign.rules.resource.DirectoryContentPolicy;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.CurrentResourceVersion;
 import health.countersign.store.entry.ResourceRepository;
@@ -19,6 +21,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /**
@@ -29,6 +32,7 @@ public final class ConditionalWriteQuery {
     private final SearchQuery query;
     private final Caller caller;
     private final String baseUrl;
+    private final Optional<CardId> destination;
 
     /**
      * Parses the search criteria of a conditional write.
@@ -36,11 +40,14 @@ public final class ConditionalWriteQuery {
      * @param header the search string. It may start with this server's URL, and it may lack the question mark, because
      *     clients differ.
      * @param references a function that rewrites any reference that points to another entry of the same Bundle
+     * @param destination the card to which the resource will be written, if that is known
      */
-    ConditionalWriteQuery(String type, String header, Sender sender, UnaryOperator<String> references) {
+    ConditionalWriteQuery(
+            String type, String header, Sender sender, UnaryOperator<String> references, Optional<CardId> destination) {
         this.query = read(type, header, references);
         this.caller = sender.caller();
         this.baseUrl = sender.baseUrl();
+        this.destination = destination;
     }
 
     /**
@@ -106,10 +113,11 @@ public final class ConditionalWriteQuery {
         ResourceRepository resources = new ResourceRepository(session);
         ResourceAccessPolicy access = ResourceAccessPolicy.of(resources, caller, SmartScopeOperation.SEARCH);
         access.require(query.type().orElseThrow());
-        List<ResourceSearch.Match> found = new ResourceSearch(
-                        resources, access, OrganizationDataVisibility.ALL, baseUrl)
-                .find(query)
-                .matches();
+        ResourceSearch search = new ResourceSearch(resources, access, OrganizationDataVisibility.ALL, baseUrl);
+        List<ResourceSearch.Match> found =
+                DirectoryContentPolicy.allowsType(query.type().orElseThrow())
+                        ? findProviders(search)
+                        : search.find(query).matches();
         if (found.size() > 1) {
             throw new ProblemException(
                     412,
@@ -119,5 +127,24 @@ public final class ConditionalWriteQuery {
                             + " search criteria.");
         }
         return found.stream().map(ResourceSearch.Match::resource).findFirst();
+    }
+
+    /**
+     * Searches our own directory first, and never another member's. The copies on patients' cards are searched only for
+     * a provider that does not go to the directory, starting with its own card.
+     */
+    private List<ResourceSearch.Match> findProviders(ResourceSearch search) {
+        List<Predicate<CardId>> places = new ArrayList<>();
+        places.add(CardId.directoryOf(caller.organization())::equals);
+        if (destination.filter(CardId::isDirectory).isEmpty()) {
+            destination.ifPresent(card -> places.add(card::equals));
+            places.add(card -> !card.isDirectory());
+        }
+        return places.stream()
+                .map(place -> search.findAmong(query, resource -> place.test(resource.card()))
+                        .matches())
+                .filter(matches -> !matches.isEmpty())
+                .findFirst()
+                .orElse(List.of());
     }
 }

@@ -1,6 +1,7 @@
 package health.countersign.fhirapi.plan;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.domain.CardId;
 import health.countersign.fhir.identity.PatientIdentityComparator;
 import health.countersign.fhir.identity.PatientUpdatePolicy;
 import health.countersign.fhirapi.plan.BundleRequest.Entry;
@@ -60,11 +61,14 @@ final class ConditionalWriteSearchRunner {
      * Runs the search of an entry's conditional create or update.
      *
      * @param names given the index of a Bundle entry, returns its {@code Type/id} on this server
+     * @param destination the card to which the entry will be written, if that is known
      */
-    Match find(int index, IntFunction<String> names) {
-        ConditionalWriteQuery condition = read(index, names);
-        Optional<Integer> twin = Optional.ofNullable(searches.putIfAbsent(condition.search(), index));
+    Match find(int index, IntFunction<String> names, Optional<CardId> destination) {
+        ConditionalWriteQuery condition = read(index, names, destination);
+        Optional<Integer> twin = Optional.ofNullable(searches.putIfAbsent(condition.search(), index))
+                .filter(first -> first != index);
         Optional<CurrentResourceVersion> resource = twin.isPresent() ? Optional.empty() : condition.find(session);
+        unmatched.remove(index);
         if (twin.isEmpty() && resource.isEmpty()) {
             unmatched.put(index, condition);
         }
@@ -107,18 +111,19 @@ final class ConditionalWriteSearchRunner {
      * Marks a conditional write as having no match, without running its search. Use this method for a retried request
      * if the earlier attempt already decided to create the resource.
      */
-    void markUnmatched(int index, IntFunction<String> names) {
+    void markUnmatched(int index, IntFunction<String> names, Optional<CardId> destination) {
         if (bundle.entries().get(index).condition().isPresent()) {
-            unmatched.put(index, read(index, names));
+            unmatched.put(index, read(index, names, destination));
         }
     }
 
-    private ConditionalWriteQuery read(int index, IntFunction<String> names) {
+    private ConditionalWriteQuery read(int index, IntFunction<String> names, Optional<CardId> destination) {
         Entry entry = bundle.entries().get(index);
         return new ConditionalWriteQuery(
                 entry.type(),
                 entry.condition().orElseThrow(),
                 bundle.sender(),
-                value -> links.indexOf(entry, value).map(names::apply).orElse(value));
+                value -> links.indexOf(entry, value).map(names::apply).orElse(value),
+                destination);
     }
 }

@@ -1,13 +1,16 @@
 package health.countersign.fhirapi.plan;
 
-import health.countersign.fhirapi.plan.BundleCardResolver.Item;
+import health.countersign.domain.CardId;
 import health.countersign.fhirapi.plan.BundleRequest.Sender;
 import health.countersign.fhirapi.plan.StoredResourceMatcher.EntryLocation;
+import health.countersign.store.engine.SqlSession;
+import health.countersign.store.entry.CurrentResourceVersion;
 import health.countersign.store.entry.ResourceRepository;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
+import java.util.Set;
 
 /**
  * Assigns each Bundle entry to a card, and finds the entry's earlier version on that card. This is the second phase of
@@ -17,6 +20,9 @@ final class EntryCardAssigner {
     private final BundlePlanningWorkspace plans;
     private final StoredResourceMatcher matcher;
     private final BundleCardResolver cards;
+    private final SqlSession session;
+    private final Set<Integer> forDirectory;
+    private final Map<CardId, DirectoryEntryMatcher> directories = new HashMap<>();
 
     /**
      * Creates an assigner that chooses the card for each entry of a Bundle.
@@ -27,7 +33,13 @@ final class EntryCardAssigner {
             ResourceRepository resources, Sender sender, BundlePlanningWorkspace plans, StoredResourceMatcher matcher) {
         this.plans = plans;
         this.matcher = matcher;
-        this.cards = BundleCardResolver.of(resources, items(plans), plans::findStored, sender.card());
+        this.cards = BundleCardResolver.of(
+                resources,
+                plans.itemsOutsideDirectories(),
+                reference -> plans.findStored(reference).filter(stored -> !stored.isInDirectory()),
+                sender.card());
+        this.session = resources.session();
+        this.forDirectory = plans.selector().select(plans, this::isStoredOnAllItsCards);
     }
 
     void assignAll() {
@@ -45,26 +57,39 @@ final class EntryCardAssigner {
                         .orElse(first));
     }
 
-    private static Map<Integer, Item> items(BundlePlanningWorkspace plans) {
-        return plans.all().stream()
-                .filter(entryPlan -> entryPlan.item != null)
-                .collect(Collectors.toMap(
-                        entryPlan -> entryPlan.index, entryPlan -> entryPlan.item, (a, b) -> a, TreeMap::new));
+    /** A provider that was imported before directories existed stays in place, so a repeated import changes nothing. */
+    private boolean isStoredOnAllItsCards(EntryPlanState entryPlan) {
+        return !plans.selector().isStandalone()
+                && cards.isAssigned(entryPlan.index)
+                && cards.all(entryPlan.index).stream().allMatch(card -> matcher.hasCopy(card, entryPlan));
     }
 
     private void locate(EntryPlanState entryPlan) {
+        if (entryPlan.isStoredInDirectory() || forDirectory.contains(entryPlan.index)) {
+            entryPlan.card = entryPlan
+                    .known
+                    .map(CurrentResourceVersion::card)
+                    .or(plans.selector()::directory)
+                    .orElseThrow();
+            entryPlan.entryLocation = directories
+                    .computeIfAbsent(entryPlan.card, card -> new DirectoryEntryMatcher(session, card, List.of()))
+                    .locate(entryPlan, plans.selector().isStandalone());
+            return;
+        }
         entryPlan.card = cards.of(entryPlan.index);
         entryPlan.entryLocation = matcher.locate(entryPlan.card, entryPlan);
     }
 
     /**
      * Copies a shared Bundle entry to every card that needs it. A shared entry has no subject, such as a Practitioner.
-     * A card needs it if another entry that is written to that card references it.
+     * A card needs it if another entry that is written to that card references it. An entry that goes to the directory
+     * only updates the copies that already exist.
      */
     private void copyToOtherCards(EntryPlanState entryPlan) {
-        if (entryPlan.entryLocation.twin().isEmpty()) {
+        if (entryPlan.entryLocation.twin().isEmpty() && cards.isAssigned(entryPlan.index)) {
             cards.all(entryPlan.index).stream()
                     .filter(card -> !card.equals(entryPlan.card))
+                    .filter(card -> !entryPlan.card.isDirectory() || matcher.hasCopy(card, entryPlan))
                     .forEach(card -> {
                         EntryPlanState copy = plans.addCopy(entryPlan);
                         copy.card = card;

@@ -9,6 +9,7 @@ import health.countersign.fhirapi.plan.ResourceToEntryConverter.ReceivedResource
 import health.countersign.fhirapi.response.FhirResourceRenderer;
 import health.countersign.fhirapi.response.UnsupportedInteractionCheck;
 import health.countersign.platform.http.ProblemException;
+import health.countersign.platform.http.Problems;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.CurrentResourceVersion;
 import health.countersign.store.entry.ResourceRepository;
@@ -63,11 +64,16 @@ final class EntryIdentityResolver {
 
     /**
      * Runs the search of each conditional write whose criteria reference another Bundle entry. Call this method after
-     * the referenced entries have been assigned to cards.
+     * the referenced entries have been assigned to cards. The search for a provider is repeated if the provider
+     * did not go to the directory after all.
      */
     void matchDependentConditions() {
         plans.forEachUndecided(entryPlan -> {
-            if (conditions.referencesOtherEntries(entryPlan.entry)) {
+            boolean staysOnCard = entryPlan.original.isEmpty()
+                    && conditions.unmatched().containsKey(entryPlan.index)
+                    && plans.selector().isCandidate(entryPlan.entry)
+                    && !entryPlan.card.isDirectory();
+            if (staysOnCard || conditions.referencesOtherEntries(entryPlan.entry)) {
                 match(entryPlan);
             }
         });
@@ -79,7 +85,7 @@ final class EntryIdentityResolver {
      */
     void restore(EntryPlanState entryPlan) {
         read(entryPlan);
-        conditions.markUnmatched(entryPlan.index, plans::path);
+        conditions.markUnmatched(entryPlan.index, plans::path, destination(entryPlan));
     }
 
     /**
@@ -108,6 +114,9 @@ final class EntryIdentityResolver {
         }
         UnsupportedInteractionCheck.requireSupported(entry.type());
         guard.checkTarget(entry);
+        if (entry.isUpdateById() && BundlePlanningWorkspace.isMemberOrganization(entry.type(), entry.urlId())) {
+            throw Problems.forbidden("A member's Organization can be changed only by an amendment.");
+        }
         if (entry.condition().isPresent()) {
             entryPlan.name = SourceResourceIdentity.of(entry).id();
             if (!conditions.referencesOtherEntries(entry)) {
@@ -115,7 +124,7 @@ final class EntryIdentityResolver {
             }
         } else if (entry.isUpdate()) {
             entryPlan.name = entry.urlId();
-            entryPlan.known = resources.find(entry.type(), entryPlan.name);
+            entryPlan.known = plans.findById(entry.type(), entryPlan.name);
         } else {
             entryPlan.name = SourceResourceIdentity.of(entry).id();
         }
@@ -126,7 +135,7 @@ final class EntryIdentityResolver {
      * Bundle.
      */
     private void match(EntryPlanState entryPlan) {
-        Match match = conditions.find(entryPlan.index, plans::path);
+        Match match = conditions.find(entryPlan.index, plans::path, destination(entryPlan));
         match.resource().ifPresent(stored -> {
             plans.disclosedCards().add(stored.card());
             entryPlan.bindTo(stored);
@@ -141,6 +150,14 @@ final class EntryIdentityResolver {
                 entryPlan.decision = Optional.of(EntryDecision.sameAs(twin));
             }
         });
+    }
+
+    /** Returns the card to which an entry will be written, as far as that is known. */
+    private Optional<CardId> destination(EntryPlanState entryPlan) {
+        return Optional.ofNullable(entryPlan.card)
+                .or(() -> plans.selector()
+                        .directory()
+                        .filter(own -> plans.selector().isCandidate(entryPlan.entry)));
     }
 
     private void read(EntryPlanState entryPlan) {

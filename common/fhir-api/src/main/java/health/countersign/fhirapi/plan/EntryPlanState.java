@@ -6,6 +6,7 @@ import health.countersign.domain.CardId;
 import health.countersign.fhirapi.plan.BundleCardResolver.Item;
 import health.countersign.fhirapi.plan.BundleRequest.Entry;
 import health.countersign.fhirapi.plan.StoredResourceMatcher.EntryLocation;
+import health.countersign.rules.resource.DirectoryContentPolicy;
 import health.countersign.store.entry.CurrentResourceVersion;
 import java.time.Instant;
 import java.util.Optional;
@@ -37,6 +38,9 @@ final class EntryPlanState {
 
     /** The confidentiality code of the stored version, if the update must keep it. */
     Optional<String> keptLabel = Optional.empty();
+
+    /** Whether the entry adds a provider to the directory, under an id that the server chose. */
+    boolean addsProvider;
 
     EntryPlanState(int index, Entry entry) {
         this.index = index;
@@ -76,6 +80,11 @@ final class EntryPlanState {
         return item == null ? Instant.MIN : UpdateClassifier.lastUpdated(tree()).orElse(Instant.MIN);
     }
 
+    /** Returns whether this entry has been identified as a resource that a directory already holds. */
+    boolean isStoredInDirectory() {
+        return known.filter(CurrentResourceVersion::isInDirectory).isPresent();
+    }
+
     boolean isWritten() {
         return decision.flatMap(EntryDecision::card).isPresent();
     }
@@ -91,9 +100,12 @@ final class EntryPlanState {
 
     /** Records that this Bundle entry corresponds to the given stored resource. */
     void bindTo(CurrentResourceVersion stored) {
-        name = stored.name();
         known = Optional.of(stored);
         entryLocation = new EntryLocation(stored.id(), known, Optional.empty());
+        name = entryLocation.name();
+        if (DirectoryContentPolicy.allowsType(stored.type())) {
+            card = stored.card();
+        }
     }
 
     /** Records that this Bundle entry describes the same resource as another entry of the Bundle. */

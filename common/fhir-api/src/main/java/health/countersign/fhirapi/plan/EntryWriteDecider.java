@@ -1,5 +1,6 @@
 package health.countersign.fhirapi.plan;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.domain.CardId;
 import health.countersign.domain.OrganizationId;
 import health.countersign.fhirapi.person.CardRelativeReferenceRewriter;
@@ -9,8 +10,10 @@ import health.countersign.fhirapi.plan.StoredResourceMatcher.EntryLocation;
 import health.countersign.fhirapi.response.FhirResourceRenderer;
 import health.countersign.fhirapi.response.RenderedResource;
 import health.countersign.member.access.ResourceAccessPolicy;
+import health.countersign.member.submit.DirectorySubmissionGuard;
 import health.countersign.platform.auth.SmartScopeOperation;
 import health.countersign.platform.http.Problems;
+import health.countersign.rules.resource.DirectoryContentPolicy;
 import health.countersign.store.entry.CurrentResourceVersion;
 import health.countersign.store.entry.ResourceRepository;
 import java.util.ArrayList;
@@ -39,7 +42,7 @@ final class EntryWriteDecider {
      */
     private final Map<String, List<EntryPlanState>> targets = new HashMap<>();
 
-    private final Map<CardId, CardRelativeReferenceRewriter> canonicalizers = new HashMap<>();
+    private final DirectoryReferenceResolver directory;
     private final Map<SmartScopeOperation, ResourceAccessPolicy> policies = new EnumMap<>(SmartScopeOperation.class);
 
     EntryWriteDecider(
@@ -54,6 +57,7 @@ final class EntryWriteDecider {
         this.self = sender.caller().organization();
         this.reader = reader;
         this.writable = writable;
+        this.directory = new DirectoryReferenceResolver(resources, plans);
     }
 
     /**
@@ -83,9 +87,15 @@ final class EntryWriteDecider {
 
     /** Registers a Bundle entry, so that references from other entries can be resolved to it. */
     void registerTarget(EntryPlanState entryPlan) {
+        if (entryPlan.item == null && entryPlan.isStoredInDirectory()) {
+            directory.addConditionalMatch(entryPlan.known.orElseThrow());
+        }
         if (entryPlan.entryLocation != null && entryPlan.item != null) {
             targets.computeIfAbsent(entryPlan.item.path(), path -> new ArrayList<>())
                     .add(entryPlan);
+            if (entryPlan.card != null && entryPlan.card.isDirectory()) {
+                directory.add(toTarget(entryPlan));
+            }
         }
     }
 
@@ -100,11 +110,10 @@ final class EntryWriteDecider {
             UpdateClassifier classifier = new UpdateClassifier(resources, stored, self);
             Optional<String> seen = classifier.seenVersion(entryPlan.item.sent().tree(), entryPlan.entry.ifMatch());
             entryPlan.keptLabel = classifier.labelToKeep(resources.session(), entryPlan.tree(), seen);
-            RequestedResourceWrite write = write(entryPlan, decision);
             boolean copy = !classifier.isOurs() && !entryPlan.entry.isUpdate();
             RenderedResource current = new FhirResourceRenderer(resources).render(stored);
             if (copy
-                    || !classifier.isChange(write.resource(), seen)
+                    || !isChange(entryPlan, decision, classifier, seen)
                     || ServerAssignedFieldRemover.isEchoOf(current, entryPlan.tree())) {
                 plans.disclosedCards().add(entryPlan.card);
                 boolean full =
@@ -112,13 +121,30 @@ final class EntryWriteDecider {
                 entryPlan.respondWith(sender.responses().unchanged(current, full));
                 return;
             }
+            if (stored.isInDirectory() && !classifier.isOurs()) {
+                throw DirectorySubmissionGuard.notOwner();
+            }
             decision = decision.withBase(classifier.base(self, seen));
         }
         entryPlan.decision = Optional.of(decision);
     }
 
+    private boolean isChange(
+            EntryPlanState entryPlan, EntryDecision decision, UpdateClassifier classifier, Optional<String> seen) {
+        JsonNode resource = write(entryPlan, decision).resource();
+        boolean isMention =
+                entryPlan.card.isDirectory() && !plans.selector().isStandalone() && !entryPlan.entry.isUpdate();
+        return classifier.isChange(resource, seen)
+                && !(isMention && classifier.onlyRepeatsKnownElements(resource))
+                // The resource may have been stored before the directory listed its providers.
+                && classifier.isChange(
+                        write(entryPlan, decision, /* redirects= */ false).resource(), seen);
+    }
+
     private void requireWrite(EntryPlanState entryPlan) {
-        if (!writable.test(entryPlan.entry.type())) {
+        boolean isProvider =
+                entryPlan.card.isDirectory() && !entryPlan.entry.type().equals(DirectoryContentPolicy.MEDICATION);
+        if (!isProvider && !writable.test(entryPlan.entry.type())) {
             throw Problems.forbidden(self + " is not allowed to write resources of this type.");
         }
         boolean update =
@@ -133,10 +159,18 @@ final class EntryWriteDecider {
     }
 
     private RequestedResourceWrite write(EntryPlanState entryPlan, EntryDecision decision) {
-        CardRelativeReferenceRewriter references = canonicalizers.computeIfAbsent(
-                entryPlan.card,
-                card -> new CardRelativeReferenceRewriter(
-                        resources, card, plans::findStored, text -> findInBundle(text, card)));
+        return write(entryPlan, decision, DirectoryReferenceResolver.appliesTo(entryPlan.entry.type()));
+    }
+
+    private RequestedResourceWrite write(EntryPlanState entryPlan, EntryDecision decision, boolean redirects) {
+        CardId card = entryPlan.card;
+        CardRelativeReferenceRewriter references = new CardRelativeReferenceRewriter(
+                resources,
+                card,
+                plans::findStored,
+                text -> findInBundle(text, card)
+                        .or(() -> directory.findEarlierCopy(text, card))
+                        .or(() -> redirects ? directory.resolve(text, card) : Optional.empty()));
         return reader.write(
                 entryPlan.item.sent(), decision, entryPlan.entryLocation.id(), references, entryPlan.keptLabel);
     }
@@ -150,7 +184,10 @@ final class EntryWriteDecider {
                 .filter(entryPlan -> card.equals(entryPlan.card))
                 .findFirst()
                 .or(() -> candidates.stream().findFirst())
-                .map(entryPlan -> new Target(
-                        entryPlan.card, entryPlan.entry.type(), entryPlan.entryLocation.id(), entryPlan.tree()));
+                .map(EntryWriteDecider::toTarget);
+    }
+
+    private static Target toTarget(EntryPlanState entryPlan) {
+        return new Target(entryPlan.card, entryPlan.entry.type(), entryPlan.entryLocation.id(), entryPlan.tree());
     }
 }

@@ -130,7 +130,12 @@ public final class PatchToUpdateConverter {
         Optional<CurrentResourceVersion> found = Optional.empty();
         try {
             found = (conditional
-                            ? new ConditionalWriteQuery(type, entry.url(), bundle.sender(), UnaryOperator.identity())
+                            ? new ConditionalWriteQuery(
+                                            type,
+                                            entry.url(),
+                                            bundle.sender(),
+                                            UnaryOperator.identity(),
+                                            Optional.empty())
                                     .find(session)
                             : resources.find(type, known.orElseGet(entry::urlId)))
                     .filter(access::allows);

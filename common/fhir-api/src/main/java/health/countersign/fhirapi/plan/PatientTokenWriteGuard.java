@@ -66,7 +66,7 @@ final class PatientTokenWriteGuard {
         if (!applies(entry)) {
             return;
         }
-        boolean byId = entry.isUpdate() && entry.condition().isEmpty();
+        boolean byId = entry.isUpdateById();
         boolean exists = byId && isOwn(resources.find(entry.type(), entry.urlId()));
         // A patient may choose the id of a new resource only if the id is a UUID. If guessable ids such as 123 were
         // allowed, the response would reveal whether another patient's resource has that id.
@@ -107,6 +107,9 @@ final class PatientTokenWriteGuard {
                 .collect(Collectors.toSet());
         Predicate<String> isOwnTarget = text -> acceptedTargets.contains(text)
                 || isOwn(resolver.apply(FhirReference.of(text)))
+                || resolver.apply(FhirReference.of(text))
+                        .filter(CurrentResourceVersion::isInDirectory)
+                        .isPresent()
                 || ReferencedResourceLookup.identifier(text)
                         .filter(ownIdentifiers::contains)
                         .isPresent();

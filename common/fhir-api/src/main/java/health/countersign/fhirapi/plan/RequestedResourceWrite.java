@@ -38,7 +38,7 @@ public record RequestedResourceWrite(
         return new Submission(
                 first.card(),
                 writes.stream().anyMatch(RequestedResourceWrite::opens) ? Optional.of(Parties.ALL) : Optional.empty(),
-                ResourceSectionTable.r4().sectionOf(first.entry().type()),
+                ResourceSectionTable.r4().sectionOf(first.card(), first.entry().type()),
                 reason,
                 writes.stream().map(RequestedResourceWrite::entry).toList(),
                 writes.stream().map(RequestedResourceWrite::resource).toList(),

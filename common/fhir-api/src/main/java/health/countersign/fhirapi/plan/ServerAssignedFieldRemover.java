@@ -7,6 +7,7 @@ import health.countersign.domain.CardId;
 import health.countersign.fhir.value.FhirReference;
 import health.countersign.fhir.value.FoundReference;
 import health.countersign.fhirapi.response.RenderedResource;
+import health.countersign.rules.resource.DirectoryContentPolicy;
 import health.countersign.rules.resource.FhirJsonCodec;
 import health.countersign.store.content.AttachmentReference;
 import health.countersign.store.entry.FhirIdAndSearchIndex;
@@ -102,7 +103,16 @@ final class ServerAssignedFieldRemover {
         JsonNode content = withoutSource(of(resource).deepCopy());
         FoundReference.in(content)
                 .toList()
-                .forEach(found -> ((ObjectNode) content.at(JsonPointer.compile(found.pointer()))).remove("reference"));
+                .forEach(found -> ((ObjectNode) content.at(JsonPointer.compile(found.pointer())))
+                        .remove(isProvider(found) ? List.of("reference", "identifier") : List.of("reference")));
         return content;
+    }
+
+    /** The server adds an identifier to a reference whose target is in a directory. */
+    private static boolean isProvider(FoundReference found) {
+        return found.reference()
+                .type()
+                .filter(DirectoryContentPolicy::allowsType)
+                .isPresent();
     }
 }

@@ -5,6 +5,7 @@ import health.countersign.domain.CardId;
 import health.countersign.domain.OrganizationId;
 import health.countersign.fhirapi.plan.BundleRequest.Entry;
 import health.countersign.rules.resource.FhirJsonCodec;
+import health.countersign.rules.resource.ProviderIdentityComparator;
 import health.countersign.rules.resource.ResourceIdCollisionDetector;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.CurrentResourceVersion;
@@ -63,7 +64,9 @@ final class StoredResourceMatcher {
     record EntryLocation(String id, Optional<CurrentResourceVersion> known, Optional<Integer> twin) {
         /** Returns the FHIR id of the entry. For a new entry, this is the id that it will have once it is stored. */
         String name() {
-            return known.map(CurrentResourceVersion::name).orElse(id);
+            // An import resolves other ids only within its Bundle, and a directory entry is not on the patient's card.
+            return known.map(stored -> stored.isInDirectory() ? stored.globalId() : stored.name())
+                    .orElse(id);
         }
     }
 
@@ -91,11 +94,23 @@ final class StoredResourceMatcher {
                 : Optional.empty();
     }
 
+    /** Returns whether a patient's card already holds a copy of the provider that a Bundle entry describes. */
+    boolean hasCopy(CardId card, EntryPlanState provider) {
+        if (provider.entry.condition().isPresent()) {
+            return resources.ofCard(card, provider.entry.type()).stream()
+                    .anyMatch(copy -> ProviderIdentityComparator.isSame(provider.tree(), resources.tree(copy)));
+        }
+        // A separate matcher is needed, because locating an entry reserves its id.
+        return new StoredResourceMatcher(resources.session(), self, writable)
+                .locate(card, provider)
+                .known()
+                .isPresent();
+    }
+
     /** Finds where a Bundle entry is stored on its card. If the entry is a new resource, assigns it an unused id. */
     EntryLocation locate(CardId card, EntryPlanState entryPlan) {
         String type = entryPlan.entry.type();
-        if (entryPlan.known.isPresent()
-                || (entryPlan.entry.isUpdate() && entryPlan.entry.condition().isEmpty())) {
+        if (entryPlan.known.isPresent() || entryPlan.entry.isUpdateById()) {
             String id = entryPlan.known.map(CurrentResourceVersion::id).orElse(entryPlan.name);
             return new EntryLocation(id, entryPlan.known, twin(taken.putIfAbsent(key(card, type, id), entryPlan)));
         }

@@ -109,6 +109,30 @@ final class UpdateClassifier {
                                 .isEmpty());
     }
 
+    /**
+     * Returns whether one of our versions already has all elements of a resource, and the resource does not claim to be
+     * newer. A patient's document often names a doctor briefly, or as the doctor was listed years ago.
+     */
+    boolean onlyRepeatsKnownElements(JsonNode entry) {
+        ObjectNode sent = ServerAssignedFieldRemover.onCard(card, entry).without(List.of("meta", "text"));
+        boolean isNewer = lastUpdated(entry)
+                .flatMap(time -> lastUpdated(tree(versions.get(0))).filter(time::isAfter))
+                .isPresent();
+        return own.stream()
+                .limit(isNewer ? 1 : own.size())
+                .map(version -> content(version, false))
+                .anyMatch(known -> isPartOf(sent, known));
+    }
+
+    private static boolean isPartOf(JsonNode sent, JsonNode known) {
+        if (sent.isArray()) {
+            return sent.valueStream().allMatch(item -> known.valueStream().anyMatch(other -> isPartOf(item, other)));
+        }
+        return sent.isObject()
+                ? sent.properties().stream().allMatch(field -> isPartOf(field.getValue(), known.path(field.getKey())))
+                : sent.equals(known);
+    }
+
     private boolean isOlder(JsonNode entry) {
         Optional<Instant> sent = lastUpdated(entry);
         return sent.isPresent()

@@ -162,7 +162,7 @@ final class ChainedSearch {
                         ? reversePredicate(type, reference, targets.get(0))
                         : resource -> targets.stream()
                                 .anyMatch(targetCriteria -> refers(resource, reference, targetCriteria)),
-                () -> cards(chain, targets));
+                () -> cards(type, chain, targets));
     }
 
     private List<TargetCriteria> targetCriteria(ChainedParameter chain) {
@@ -228,7 +228,7 @@ final class ChainedSearch {
                                         .collect(Collectors.toSet()))
                         .contains(target.version())
                 || hasLinkedMatch(
-                        resources.findReferrers(target).stream()
+                        resources.findReferrers(target, targetCriteria.type, MAX_EXAMINED + 1).stream()
                                 .filter(targetCriteria::matches)
                                 .filter(source -> targets(source, reference)
                                         .anyMatch(each -> each.version().equals(target.version()))),
@@ -245,7 +245,7 @@ final class ChainedSearch {
         return card.isPresent();
     }
 
-    private Optional<Set<CardId>> cards(ChainedParameter chain, List<TargetCriteria> targets) {
+    private Optional<Set<CardId>> cards(String type, ChainedParameter chain, List<TargetCriteria> targets) {
         Set<CardId> cards = new HashSet<>();
         for (TargetCriteria targetCriteria : targets) {
             Optional<Set<CardId>> targetCards =
@@ -253,14 +253,19 @@ final class ChainedSearch {
             if (targetCards.isEmpty()) {
                 return Optional.empty();
             }
-            targetCards.get().stream()
+            List<CurrentResourceVersion> matches = targetCards.get().stream()
                     .flatMap(card -> targetCriteria.matchesOn(card).stream())
-                    .forEach(other -> {
-                        cards.addAll(linkedCards(other.card()));
-                        (chain.reverse() ? targets(other, chain.reference()) : resources.findReferrers(other).stream())
-                                .filter(access::allows)
-                                .forEach(linked -> cards.add(linked.card()));
-                    });
+                    .toList();
+            for (CurrentResourceVersion other : matches) {
+                List<CurrentResourceVersion> related = chain.reverse()
+                        ? targets(other, chain.reference()).toList()
+                        : resources.findReferrers(other, type, ResourceSearch.MAX_RESOURCES + 1);
+                if (related.size() > ResourceSearch.MAX_RESOURCES) {
+                    return Optional.empty();
+                }
+                cards.addAll(linkedCards(other.card()));
+                related.stream().filter(access::allows).forEach(linked -> cards.add(linked.card()));
+            }
         }
         return cards.size() <= MAX_TRACKED_CARDS ? Optional.of(cards) : Optional.empty();
     }

@@ -41,6 +41,7 @@ public final class FhirReader {
     private final ResourceAccessPolicy access;
     private final FhirResourceRenderer renderer;
     private final ProvenanceRenderer provenances;
+    private final MemberOrganizationRenderer members;
     private final OrganizationDataVisibility searchVisibility;
     private final SearchWarningFinder warningFinder;
     private final String baseUrl;
@@ -54,6 +55,7 @@ public final class FhirReader {
         this.access = access;
         this.renderer = new FhirResourceRenderer(resources);
         this.provenances = new ProvenanceRenderer(session, access, searchVisibility);
+        this.members = new MemberOrganizationRenderer(searchVisibility);
         this.searchVisibility = searchVisibility;
         this.warningFinder = new SearchWarningFinder(session, access, searchVisibility);
         this.baseUrl = baseUrl;
@@ -72,12 +74,16 @@ public final class FhirReader {
     /** Returns the current version of a resource. */
     public RenderedResource read(String type, String name) {
         require(type);
-        return resources
-                .find(type, name)
+        return members.find(type, name)
+                .or(() -> resources.find(type, name))
                 .filter(access::allows)
-                .map(renderer::render)
+                .map(this::render)
                 .or(() -> provenances.find(type, name))
                 .orElseThrow(() -> notFound(type, name));
+    }
+
+    private RenderedResource render(CurrentResourceVersion resource) {
+        return MemberOrganizationRenderer.isMember(resource) ? members.render(resource) : renderer.render(resource);
     }
 
     /**
@@ -272,7 +278,7 @@ public final class FhirReader {
             }
             page.add(match.resource());
             cards.add(match.resource().card());
-            bundle.addSearchResult(renderer.render(match.resource()).subset(request.subset()), "match");
+            bundle.addSearchResult(render(match.resource()).subset(request.subset()), "match");
         }
         if (page.size() < searchResult.matches().size()) {
             next = Optional.of(searchResult.matches().get(page.size() - 1).place());

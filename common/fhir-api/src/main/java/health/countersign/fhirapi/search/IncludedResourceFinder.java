@@ -42,8 +42,9 @@ record IncludedResourceFinder(
             List<CurrentResourceVersion> page, Set<Version> matches, IncludeParameter include) {
         Set<CardId> cards = page.stream().map(CurrentResourceVersion::card).collect(Collectors.toSet());
         Stream<CurrentResourceVersion> ofOtherCards = page.stream()
-                .flatMap(target -> resources.findReferrers(target).stream())
-                .filter(source -> source.type().equals(include.source()));
+                .flatMap(target -> ResourceSearch.requireWithinLimit(
+                        resources.findReferrers(target, include.source(), ResourceSearch.MAX_RESOURCES + 1))
+                        .stream());
         return Stream.concat(
                         cards.stream().flatMap(card -> resources.ofCard(card, include.source()).stream()), ofOtherCards)
                 .filter(source -> include.targets(source, renderer.links(source.card()))

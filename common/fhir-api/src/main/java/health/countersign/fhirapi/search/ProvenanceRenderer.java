@@ -5,10 +5,12 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.EndorsedChange;
+import health.countersign.domain.OrganizationId;
 import health.countersign.domain.ReviewResponse.Approval;
 import health.countersign.fhirapi.response.RenderedResource;
 import health.countersign.member.access.AuthoredEntry;
 import health.countersign.member.access.ResourceAccessPolicy;
+import health.countersign.rules.resource.MemberReferenceResolver;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.CurrentResourceVersion;
 import health.countersign.store.entry.ResourceRepository;
@@ -41,6 +43,7 @@ record ProvenanceRenderer(SqlSession session, ResourceAccessPolicy access, Organ
     /** Returns one Provenance for each distinct change that created these resource versions. */
     List<RenderedResource> of(List<CurrentResourceVersion> page) {
         return page.stream()
+                .filter(resource -> !MemberOrganizationRenderer.isMember(resource))
                 .map(new ResourceRepository(session)::change)
                 .distinct()
                 .flatMap(change -> find(TYPE, change.hex()).stream())
@@ -115,7 +118,10 @@ record ProvenanceRenderer(SqlSession session, ResourceAccessPolicy access, Organ
                 .put("system", ROLES)
                 .put("code", role);
         ObjectNode who = agent.putObject("who").put("type", "Organization");
-        identifier(who, "organization", organization);
+        new MemberOrganizationRenderer(visibility)
+                .reference(new OrganizationId(organization))
+                .ifPresent(reference -> who.put("reference", reference));
+        who.putObject("identifier").put("system", MemberReferenceResolver.ALIAS).put("value", organization);
         who.put("display", visibility.names().apply(organization));
         return agent;
     }

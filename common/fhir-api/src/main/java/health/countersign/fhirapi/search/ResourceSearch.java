@@ -6,8 +6,10 @@ import health.countersign.fhir.search.GlobalIndexKeyBuilder;
 import health.countersign.member.access.ResourceAccessPolicy;
 import health.countersign.platform.http.ProblemException;
 import health.countersign.platform.http.Problems;
+import health.countersign.rules.resource.DirectoryContentPolicy;
 import health.countersign.store.entry.CurrentResourceVersion;
 import health.countersign.store.entry.CurrentResourceVersion.Version;
+import health.countersign.store.entry.DirectoryRepository;
 import health.countersign.store.entry.ResourceRepository;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -19,6 +21,7 @@ import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Executes FHIR searches. If a search names a patient or resource, only the cards of that patient or resource are read.
@@ -34,7 +37,7 @@ public record ResourceSearch(
      * The maximum number of resources that a search sorts in memory. It also limits how many resources are examined to
      * fill one page.
      */
-    private static final int MAX_RESOURCES = 10_000;
+    static final int MAX_RESOURCES = 10_000;
 
     private static final int SCAN_BATCH_SIZE = 1_000;
 
@@ -90,8 +93,34 @@ public record ResourceSearch(
         }
     }
 
+    /** Runs a search. A search by identifier omits the copies of a provider that a directory lists. */
     public SearchResult find(SearchQuery query) {
-        return find(query, (cards, filters) -> find(query, cards, filters));
+        String type = query.type().orElseThrow();
+        boolean hidesCopies = DirectoryContentPolicy.allowsType(type)
+                && !type.equals(DirectoryContentPolicy.MEDICATION)
+                && query.criteria().stream()
+                        .anyMatch(criterion -> criterion.parameter().name().equals("identifier"));
+        return hidesCopies
+                ? findAmong(query, resource -> !isCopyOfDirectoryEntry(resource))
+                : find(query, (cards, filters) -> find(query, cards, filters));
+    }
+
+    /** Runs a search with an additional condition. */
+    public SearchResult findAmong(SearchQuery query, Predicate<CurrentResourceVersion> condition) {
+        SearchPredicate additional = new SearchPredicate(condition, Optional.empty(), false);
+        return find(
+                query,
+                (cards, filters) -> find(
+                        query,
+                        cards,
+                        Stream.concat(filters.stream(), Stream.of(additional)).toList()));
+    }
+
+    private boolean isCopyOfDirectoryEntry(CurrentResourceVersion resource) {
+        return !resource.isInDirectory()
+                && new DirectoryRepository(resources)
+                        .findSame(resources.tree(resource), any -> true)
+                        .isPresent();
     }
 
     /** Runs {@code $lastn}: returns the latest Observations for each code, for the patients that the search names. */
@@ -139,6 +168,18 @@ public record ResourceSearch(
 
     private SearchResult find(SearchQuery query, Optional<Set<CardId>> cards, List<SearchPredicate> filters) {
         String type = query.type().orElseThrow();
+        List<CurrentResourceVersion> members = new MemberOrganizationRenderer(visibility).search(query);
+        if (!members.isEmpty()) {
+            List<CurrentResourceVersion> stored = cards.map(named -> named.stream()
+                            .flatMap(card -> resources.ofCard(card, type).stream())
+                            .toList())
+                    .or(() -> findByIndex(type, query.criteria()))
+                    .orElseGet(() -> all(type));
+            return sorted(
+                    query,
+                    Stream.concat(members.stream().filter(access::allows), filter(stored, filters).stream())
+                            .toList());
+        }
         if (cards.isPresent()) {
             return findOnCards(query, cards.get(), filters);
         }
@@ -157,13 +198,21 @@ public record ResourceSearch(
         return sorted(query, filter(all(type), filters));
     }
 
-    /** Returns a page of all readable resources on the given cards, Patients first. */
+    /** Returns a page of all readable resources on the cards, Patients first, with the providers they name. */
     SearchResult everything(Set<CardId> cards, Set<String> types, long since, PageRequest page) {
-        List<Match> matches = cards.stream()
+        List<CurrentResourceVersion> own = cards.stream()
                 .flatMap(card -> resources.ofCard(card).stream())
                 .filter(access::allows)
+                .toList();
+        List<CurrentResourceVersion> providers = new DirectoryRepository(resources)
+                .referencedBy(
+                        own.stream().map(resource -> resources.content(resource).body()),
+                        entry -> access.allows(entry) && visibility.reads(entry.type()));
+        // A new entry can name a provider that has not changed, and that the client has never received.
+        boolean hasChanges = own.stream().anyMatch(resource -> resource.changed() >= since);
+        List<Match> matches = Stream.concat(own.stream(), providers.stream())
                 .filter(resource -> types.isEmpty() || types.contains(resource.type()))
-                .filter(resource -> resource.changed() >= since)
+                .filter(resource -> resource.changed() >= since || (hasChanges && resource.isInDirectory()))
                 .map(resource -> new Match(
                         resource,
                         new Cursor(List.of(
@@ -202,14 +251,16 @@ public record ResourceSearch(
         return criteria.stream()
                 .flatMap(criterion -> GlobalIndexKeyBuilder.of(type, criterion).stream())
                 .findFirst()
-                .map(ranges -> requireWithinLimit(resources.findInRanges(ranges, MAX_RESOURCES + 1)));
+                .map(ranges -> requireWithinLimit(resources.findInRanges(ranges, MAX_RESOURCES + 1)))
+                .or(() -> new SearchPredicateFactory(resources, baseUrl, Optional.empty())
+                        .directoryReferrers(type, criteria));
     }
 
     private List<CurrentResourceVersion> all(String type) {
         return requireWithinLimit(resources.changedAfter(type, Long.MIN_VALUE, new Version(0, 0), MAX_RESOURCES + 1));
     }
 
-    private static List<CurrentResourceVersion> requireWithinLimit(List<CurrentResourceVersion> found) {
+    static List<CurrentResourceVersion> requireWithinLimit(List<CurrentResourceVersion> found) {
         if (found.size() > MAX_RESOURCES) {
             throw tooWide(MAX_RESOURCES + " resources");
         }

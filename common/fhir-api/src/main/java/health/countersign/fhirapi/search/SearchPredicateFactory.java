@@ -7,7 +7,6 @@ import health.countersign.fhir.search.SearchParameter;
 import health.countersign.fhir.search.SearchValueSyntax;
 import health.countersign.fhir.value.FhirReference;
 import health.countersign.store.entry.CurrentResourceVersion;
-import health.countersign.store.entry.FhirIdAndSearchIndex;
 import health.countersign.store.entry.LinkedCardFinder;
 import health.countersign.store.entry.ResourceRepository;
 import java.util.ArrayList;
@@ -18,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Converts FHIR search criteria to predicates on stored resources. A reference in a resource is resolved within that
@@ -40,7 +40,7 @@ record SearchPredicateFactory(ResourceRepository resources, String baseUrl, Opti
         }
         return criterion.isMissing() || criterion.parameter().kind() != SearchParamType.REFERENCE
                 ? new SearchPredicate(resource -> resource.matches(criterion), Optional.empty(), false)
-                : reference(criterion);
+                : reference(type, criterion);
     }
 
     /**
@@ -71,22 +71,19 @@ record SearchPredicateFactory(ResourceRepository resources, String baseUrl, Opti
      * Returns the predicate for a reference parameter. If the referenced resource is not on this server, the search
      * value is compared with the literal text of each reference.
      */
-    private SearchPredicate reference(Criterion criterion) {
+    private SearchPredicate reference(String type, Criterion criterion) {
         boolean patientParameter = isPatientParameter(criterion.parameter());
         Set<CardId> patientCards = new HashSet<>();
         Map<CardId, Set<String>> texts = new HashMap<>();
         List<String> external = new ArrayList<>();
         for (String value : criterion.values()) {
             String text = SearchValueSyntax.unescape(value);
-            List<CurrentResourceVersion> targets = targets(criterion, text).stream()
-                    .filter(target ->
-                            visible.map(cards -> cards.contains(target.card())).orElse(true))
-                    .toList();
+            List<CurrentResourceVersion> targets = visibleTargets(criterion, text);
             for (CurrentResourceVersion target : targets) {
                 if (patientParameter && target.type().equals(PATIENT)) {
                     patientCards.addAll(new LinkedCardFinder(resources).of(target.card()));
                 } else {
-                    addReferenceTexts(target, texts);
+                    addReferenceTexts(type, target, texts, external);
                 }
             }
             if (targets.isEmpty() && !patientParameter) {
@@ -117,16 +114,54 @@ record SearchPredicateFactory(ResourceRepository resources, String baseUrl, Opti
      * references within its card, and a global id for references from other cards.
      *
      * @param texts receives the strings to search for, grouped by card
+     * @param anywhere receives the strings to search for on all cards. Too many cards refer to a directory entry to
+     *     list them, and the audit log would record a read of each.
      */
-    private void addReferenceTexts(CurrentResourceVersion target, Map<CardId, Set<String>> texts) {
+    private void addReferenceTexts(
+            String type, CurrentResourceVersion target, Map<CardId, Set<String>> texts, List<String> anywhere) {
         texts.computeIfAbsent(target.card(), card -> new HashSet<>())
                 .addAll(List.of(target.type() + "/" + target.id(), "urn:uuid:" + target.id()));
-        String globalReference =
-                target.type() + "/" + FhirIdAndSearchIndex.globalId(target.card(), target.type(), target.id());
+        String globalReference = target.globalReference();
+        if (target.isInDirectory()) {
+            anywhere.add(globalReference);
+            return;
+        }
         resources
-                .findReferrers(target)
+                .findReferrers(target, type, Integer.MAX_VALUE)
                 .forEach(source -> texts.computeIfAbsent(source.card(), card -> new HashSet<>())
                         .add(globalReference));
+    }
+
+    /**
+     * Returns the candidates of a search that names a directory entry, such as {@code Encounter?practitioner=1}.
+     * Returns empty for any other search, and if there are too many candidates to sort.
+     */
+    Optional<List<CurrentResourceVersion>> directoryReferrers(String type, List<Criterion> criteria) {
+        return criteria.stream()
+                .filter(criterion -> criterion.parameter().kind() == SearchParamType.REFERENCE
+                        && !criterion.isMissing()
+                        && criterion.values().size() == 1)
+                .map(criterion -> targets(
+                        criterion, SearchValueSyntax.unescape(criterion.values().get(0))))
+                .filter(targets -> targets.size() == 1 && targets.get(0).isInDirectory())
+                .map(targets -> referrers(type, targets.get(0)))
+                .filter(found -> found.size() <= ResourceSearch.MAX_RESOURCES)
+                .findFirst();
+    }
+
+    private List<CurrentResourceVersion> referrers(String type, CurrentResourceVersion target) {
+        return Stream.concat(
+                        resources.ofCard(target.card(), type).stream(),
+                        resources.findReferrers(target, type, ResourceSearch.MAX_RESOURCES + 1).stream())
+                .distinct()
+                .toList();
+    }
+
+    private List<CurrentResourceVersion> visibleTargets(Criterion criterion, String text) {
+        return targets(criterion, text).stream()
+                .filter(target -> target.isInDirectory()
+                        || visible.map(cards -> cards.contains(target.card())).orElse(true))
+                .toList();
     }
 
     /**

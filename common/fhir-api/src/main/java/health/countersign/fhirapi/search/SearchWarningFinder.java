@@ -136,7 +136,7 @@ record SearchWarningFinder(SqlSession session, ResourceAccessPolicy access, Orga
 
     /** Returns the warnings for a read of one resource or its history. */
     List<SearchWarning> of(CurrentResourceVersion resource) {
-        Section section = ResourceSectionTable.r4().sectionOf(resource.type());
+        Section section = ResourceSectionTable.r4().sectionOf(resource.card(), resource.type());
         SearchWarningCollector collector = new SearchWarningCollector(access);
         collector.addUnreadable(new MissingContentTable(session)
                 .of(resource.card()).stream().filter(each -> each.section() == section));

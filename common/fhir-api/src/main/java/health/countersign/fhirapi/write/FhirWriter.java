@@ -1,6 +1,7 @@
 package health.countersign.fhirapi.write;
 
 import health.countersign.domain.Bytes;
+import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.ProtocolFeature;
 import health.countersign.fhirapi.plan.BundleRequest.Sender;
@@ -28,7 +29,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
-import java.util.function.Consumer;
 
 /** Submits the writes of FHIR clients idempotently, and waits for each change's outcome. Confined to one event loop. */
 public final class FhirWriter {
@@ -75,6 +75,11 @@ public final class FhirWriter {
         return self.writes(ResourceSectionTable.r4().sectionOf(type));
     }
 
+    /** Returns this organization's provider directory, or empty if it cannot write one. */
+    public Optional<CardId> directory(SqlSession session) {
+        return self.directory(session);
+    }
+
     /** Returns whether the consortium has enabled a protocol feature. */
     boolean supports(ProtocolFeature feature) {
         return self.epoch().allows(feature);
@@ -102,12 +107,12 @@ public final class FhirWriter {
             List<Submission> group,
             Map<DerivedIdempotencyKey, Bytes> requestKeys,
             Sender sender,
-            Consumer<SqlSession> precondition,
+            BiConsumer<SqlSession, ChangeId> precondition,
             Deadlines deadlines) {
         Set<ChangeId> done = Set.copyOf(answered);
         BiConsumer<SqlSession, OutboxRecord> inSameTransaction = (session, outboxRecord) -> {
             ChangeId change = outboxRecord.change();
-            precondition.accept(session);
+            precondition.accept(session, change);
             requestKeys.forEach((requestKey, note) ->
                     requestKey.acquire(session, new StoredResult("", change, note), done, clock.millis()));
             new AutoResubmissionTable(session).add(change, group.get(0).deadline());

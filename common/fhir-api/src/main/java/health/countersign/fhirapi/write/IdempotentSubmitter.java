@@ -5,14 +5,18 @@ import health.countersign.domain.ChangeId;
 import health.countersign.fhirapi.plan.BundleRequest;
 import health.countersign.fhirapi.plan.BundleRequest.Kind;
 import health.countersign.fhirapi.plan.ConditionalWriteQuery;
+import health.countersign.fhirapi.plan.DirectoryEntryMatcher;
 import health.countersign.fhirapi.plan.EntryDecision;
 import health.countersign.fhirapi.plan.PatientCardFinder;
 import health.countersign.fhirapi.plan.RequestedResourceWrite;
 import health.countersign.fhirapi.write.FhirWriter.Deadlines;
 import health.countersign.member.submit.Submission;
 import health.countersign.member.submit.Submitter;
+import health.countersign.store.ProposalGroupFinder;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.proposal.IdempotencyKeyTable.DuplicateRequestException;
+import health.countersign.store.proposal.ProposalTable;
+import health.countersign.store.proposal.StoredProposal;
 import io.vertx.core.Future;
 import java.time.InstantSource;
 import java.util.HashMap;
@@ -21,7 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 
 /**
  * Submits the entries of one Bundle idempotently, so that a repeated request does not create a second change. A
@@ -88,16 +92,23 @@ final class IdempotentSubmitter {
      */
     Future<SubmitResult> submit(List<List<Integer>> groups, int round) {
         List<Integer> indexes = groups.stream().flatMap(List::stream).toList();
-        DerivedIdempotencyKey key =
-                DerivedIdempotencyKey.request(bundle.sender().caller(), requestText(indexes, round));
+        // The providers of a patient's Bundle do not store the plan, so that the patient's part can still be planned
+        // again. A new plan finds those providers by their identifiers.
+        boolean preliminary = !planStored
+                && bundle.writesDirectory(indexes)
+                && !bundle.request().writesOnlyDirectoryTypes();
+        DerivedIdempotencyKey key = new DerivedIdempotencyKey(
+                DerivedIdempotencyKey.request(bundle.sender().caller(), requestText(indexes, round))
+                        .key(),
+                preliminary);
         return writer.findExisting(key)
                 .compose(existing -> existing.isPresent()
-                        ? Future.succeededFuture(join(existing.get().change()))
+                        ? Future.succeededFuture(join(existing.get().change(), key))
                         : create(groups, indexes, key))
                 .recover(failure -> toResult(failure, key))
                 .onSuccess(result -> {
                     if (result instanceof SubmitResult.Submitted submitted) {
-                        planStored = true;
+                        planStored |= !preliminary;
                         heldKeys.put(submitted.change(), Set.copyOf(List.of(key, bundleKey)));
                     }
                 });
@@ -110,17 +121,19 @@ final class IdempotentSubmitter {
 
     private Future<SubmitResult> create(List<List<Integer>> groups, List<Integer> indexes, DerivedIdempotencyKey key) {
         Map<DerivedIdempotencyKey, Bytes> keys = new LinkedHashMap<>(Map.of(key, EMPTY));
-        if (!planStored) {
+        if (!planStored && !key.undecidedOnly()) {
             keys.put(bundleKey, EntryDecision.bytes(bundle.plan().decisions()));
         }
         List<ConditionalWriteQuery> conditions = indexes.stream()
                 .flatMap(index -> Optional.ofNullable(bundle.plan().conditions().get(index)).stream())
                 .toList();
         conditions.forEach(condition -> keys.put(DerivedIdempotencyKey.condition(condition), EMPTY));
-        Consumer<SqlSession> precondition =
-                session -> findConflict(session, conditions, indexes).ifPresent(conflict -> {
-                    throw new Rollback(conflict);
-                });
+        BiConsumer<SqlSession, ChangeId> precondition =
+                (session, change) -> findProviderConflict(session, change, indexes)
+                        .or(() -> findConflict(session, conditions, indexes))
+                        .ifPresent(conflict -> {
+                            throw new Rollback(conflict);
+                        });
         return writer.submit(
                         groups.stream().map(this::submission).toList(), keys, bundle.sender(), precondition, deadlines)
                 .map(SubmitResult.Submitted::new);
@@ -160,6 +173,28 @@ final class IdempotentSubmitter {
                         .isPresent());
     }
 
+    /** Checks whether a concurrent request has listed a provider that the just signed change adds to the directory. */
+    private Optional<SubmitResult> findProviderConflict(SqlSession session, ChangeId change, List<Integer> indexes) {
+        List<RequestedResourceWrite> added = indexes.stream()
+                .filter(bundle.plan().newProviders()::contains)
+                .map(bundle::write)
+                .toList();
+        if (planStored || added.isEmpty()) {
+            return Optional.empty();
+        }
+        List<ChangeId> signed = new ProposalGroupFinder(session)
+                .of(new ProposalTable(session).find(change).orElseThrow()).stream()
+                        .map(StoredProposal::change)
+                        .toList();
+        DirectoryEntryMatcher directory =
+                new DirectoryEntryMatcher(session, added.get(0).card(), signed);
+        return added.stream()
+                        .anyMatch(write -> directory.conflictsWithNew(
+                                write.entry().type(), write.entry().id(), write.resource()))
+                ? Optional.of(new SubmitResult.PlanObsolete())
+                : Optional.empty();
+    }
+
     private Future<SubmitResult> toResult(Throwable failure, DerivedIdempotencyKey key) {
         if (failure instanceof Rollback rollback) {
             return Future.succeededFuture(rollback.result);
@@ -170,7 +205,7 @@ final class IdempotentSubmitter {
             boolean sameRequest =
                     duplicate.key().equals(key.key()) || duplicate.key().equals(bundleKey.key());
             ChangeId change = duplicate.result().change();
-            return Future.succeededFuture(sameRequest ? join(change) : new SubmitResult.ResourcePending(change));
+            return Future.succeededFuture(sameRequest ? join(change, key) : new SubmitResult.ResourcePending(change));
         }
         SubmitResult.Refused refused = new SubmitResult.Refused(failure);
         return refused.problem().status() == 500 ? Future.failedFuture(failure) : Future.succeededFuture(refused);
@@ -181,8 +216,8 @@ final class IdempotentSubmitter {
      * entries the change contains. If the plan has not been loaded, returns {@code PlanObsolete} so that the caller
      * starts over.
      */
-    private SubmitResult join(ChangeId change) {
-        return planStored ? new SubmitResult.Submitted(change) : new SubmitResult.PlanObsolete();
+    private SubmitResult join(ChangeId change, DerivedIdempotencyKey key) {
+        return planStored || key.undecidedOnly() ? new SubmitResult.Submitted(change) : new SubmitResult.PlanObsolete();
     }
 
     private String requestText(List<Integer> indexes, int round) {
@@ -193,7 +228,8 @@ final class IdempotentSubmitter {
     }
 
     private Submission submission(List<Integer> group) {
+        String reason = bundle.request().reasonFor(bundle.write(group.get(0)).card());
         return RequestedResourceWrite.submission(
-                group.stream().map(bundle::write).toList(), bundle.sender().reason());
+                group.stream().map(bundle::write).toList(), reason);
     }
 }

@@ -15,6 +15,11 @@ public record PlannedBundle(BundleRequest request, BundlePlan plan) {
         return request.sender();
     }
 
+    /** Returns whether a change, given as the indexes of its entries, writes the provider directory. */
+    boolean writesDirectory(List<Integer> group) {
+        return write(group.get(0)).card().isDirectory();
+    }
+
     RequestedResourceWrite write(int index) {
         return plan.writes().get(index);
     }

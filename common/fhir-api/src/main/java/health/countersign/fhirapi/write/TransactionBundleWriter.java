@@ -7,9 +7,14 @@ import health.countersign.fhirapi.write.BundleExecutor.Completion;
 import health.countersign.platform.http.Problem;
 import io.vertx.core.Future;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
-/** Writes the entries of a transaction Bundle atomically: either all are committed or none. */
+/**
+ * Writes the entries of a transaction Bundle atomically: either all are committed or none. Cards commit independently,
+ * so the entries for the provider directory are an atomic step of their own, which comes first.
+ */
 record TransactionBundleWriter(
         PlannedBundle bundle, IdempotentSubmitter submitter, FhirWriter writer, EntryResponseCollector results) {
     /**
@@ -17,17 +22,38 @@ record TransactionBundleWriter(
      * is refused.
      */
     Future<Completion> write(List<List<Integer>> groups) {
-        if (groups.isEmpty()) {
-            return Future.succeededFuture(Completion.DONE);
-        }
-        Optional<Problem> splitProblem =
-                TransactionAtomicityCheck.of(groups, bundle.plan().writes(), writer.supports(ProtocolFeature.GROUPS));
+        Map<Boolean, List<List<Integer>>> steps =
+                groups.stream().collect(Collectors.partitioningBy(bundle::writesDirectory));
+        Optional<Problem> splitProblem = steps.values().stream()
+                .filter(step -> !step.isEmpty())
+                .flatMap(step ->
+                        TransactionAtomicityCheck.of(
+                                step, bundle.plan().writes(), writer.supports(ProtocolFeature.GROUPS))
+                                .stream())
+                .findFirst();
         if (splitProblem.isPresent()) {
             return Future.failedFuture(splitProblem.get().exception());
         }
+        List<List<Integer>> patient = steps.get(false);
+        return writeAtomically(steps.get(true), patient)
+                .compose(completion -> completion == Completion.DONE
+                        ? writeAtomically(patient, List.of())
+                        : Future.succeededFuture(completion));
+    }
+
+    /**
+     * Writes one step.
+     *
+     * @param next the next step. It is submitted if this step times out, because a timeout tells the client that the
+     *     transaction is stored.
+     */
+    private Future<Completion> writeAtomically(List<List<Integer>> groups, List<List<Integer>> next) {
+        if (groups.isEmpty()) {
+            return Future.succeededFuture(Completion.DONE);
+        }
         return submitter.submit(groups, 0).compose(result -> {
             if (result instanceof SubmitResult.Submitted submitted) {
-                return follow(groups, submitted.change()).map(Completion.DONE);
+                return follow(groups, submitted.change(), next);
             }
             if (result instanceof SubmitResult.Refused refused) {
                 return Future.failedFuture(refused.cause());
@@ -51,17 +77,21 @@ record TransactionBundleWriter(
                         : Future.succeededFuture(Completion.PLAN_OBSOLETE));
     }
 
-    private Future<Void> follow(List<List<Integer>> groups, ChangeId change) {
+    private Future<Completion> follow(List<List<Integer>> groups, ChangeId change, List<List<Integer>> next) {
         return writer.follow(change, bundle.sender().deadline()).compose(outcome -> {
             if (outcome instanceof ChangeOutcome.Committed committed) {
                 return results.recordWritten(
-                        groups.stream().flatMap(List::stream).toList(), committed.change());
+                                groups.stream().flatMap(List::stream).toList(), committed.change())
+                        .map(Completion.DONE);
             }
             if (outcome instanceof ChangeOutcome.Failed failed) {
                 return Future.failedFuture(OperationOutcomeIssue.inBundle(failed.problem(), groups.get(failed.part()))
                         .exception());
             }
-            return failWithTimeout(((ChangeOutcome.Undecided) outcome).change());
+            return writeAtomically(next, List.of())
+                    .compose(completion -> completion == Completion.DONE
+                            ? failWithTimeout(((ChangeOutcome.Undecided) outcome).change())
+                            : Future.succeededFuture(completion));
         });
     }
 

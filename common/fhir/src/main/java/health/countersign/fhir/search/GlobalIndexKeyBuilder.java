@@ -78,11 +78,11 @@ public final class GlobalIndexKeyBuilder {
     }
 
     /**
-     * Returns the index key range for finding the resources that refer to a target from other cards. The target is
+     * Returns the index key for finding the resources that refer to a target from other cards. The target is
      * given as {@code Type/id}.
      */
-    public static Range crossCard(String reference) {
-        return Range.withPrefix(CROSS_CARD_PREFIX + reference);
+    public static String crossCard(String reference) {
+        return CROSS_CARD_PREFIX + reference;
     }
 
     /**
@@ -103,6 +103,11 @@ public final class GlobalIndexKeyBuilder {
                                 Range.withPrefix(SearchValueSyntax.fold(SearchValueSyntax.unescape(value))));
                 };
         return Range.all(criterion, range, keyPrefix(type, parameter));
+    }
+
+    /** Returns the index key of one business identifier. */
+    public static String ofIdentifier(String type, String system, String value) {
+        return type + " identifier=" + IndexedSearchValues.token(system, value);
     }
 
     private static boolean isIndexed(String type, SearchParameter parameter) {

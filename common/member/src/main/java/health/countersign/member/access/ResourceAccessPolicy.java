@@ -13,8 +13,10 @@ import health.countersign.platform.auth.SmartScope;
 import health.countersign.platform.auth.SmartScopeOperation;
 import health.countersign.platform.http.Problems;
 import health.countersign.platform.operations.WallClock;
+import health.countersign.rules.resource.DirectoryContentPolicy;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.CurrentResourceVersion;
+import health.countersign.store.entry.DirectoryRepository;
 import health.countersign.store.entry.LinkedCardFinder;
 import health.countersign.store.entry.ResourceRepository;
 import health.countersign.store.ledger.CommittedChangeTable;
@@ -22,6 +24,7 @@ import health.countersign.store.ledger.LockedCardFinder;
 import health.countersign.store.ledger.MissingContentTable;
 import health.countersign.store.ledger.RestrictedChangeTable;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -50,7 +53,7 @@ public final class ResourceAccessPolicy {
         this.caller = caller;
         this.permission = permission;
         this.ownCards = new LinkedCardFinder(resources).ofPatients(caller.patients());
-        this.scopes = new ScopeMatcher(caller.resourceScopes(permission), ownCards);
+        this.scopes = new ScopeMatcher(caller.resourceScopes(permission), this::isInPatientScope);
         this.locks = new CardLockFilter(
                 new LockedCardFinder(resources.session(), caller.organization(), now),
                 caller.isPatient() || caller.isGuardian() ? ownCards : Set.of());
@@ -62,6 +65,15 @@ public final class ResourceAccessPolicy {
     public static ResourceAccessPolicy of(ResourceRepository resources, Caller caller, SmartScopeOperation permission) {
         return new ResourceAccessPolicy(
                 resources, caller, permission, WallClock.system().instant());
+    }
+
+    private boolean isInPatientScope(String type, CardId card) {
+        return ownCards.contains(card) || (card.isDirectory() && patientReadsDirectories(type));
+    }
+
+    private boolean patientReadsDirectories(String type) {
+        return (permission == SmartScopeOperation.READ || permission == SmartScopeOperation.SEARCH)
+                && DirectoryContentPolicy.allowsType(type);
     }
 
     public Caller caller() {
@@ -144,7 +156,8 @@ public final class ResourceAccessPolicy {
 
     /** Returns whether the locks and a guardian's limits allow a resource, regardless of the scopes. */
     public boolean isVisible(CurrentResourceVersion resource) {
-        return (guardian.isEmpty() && locks.servesAll(resource.type(), resource.card()))
+        return resource.isInDirectory()
+                || (guardian.isEmpty() && locks.servesAll(resource.type(), resource.card()))
                 || isVisible(AuthoredEntry.of(resource, resources.content(resource)));
     }
 
@@ -175,9 +188,19 @@ public final class ResourceAccessPolicy {
         return OptionalLong.of(resources.count(type) - hidden);
     }
 
-    /** Returns the patients' cards if the caller has only patient-level access to this type, and otherwise empty. */
+    /**
+     * Returns the cards on which a caller with patient-level access can find a type: the patients' own cards and, for
+     * providers, the directories. Returns empty for any other caller.
+     */
     public Optional<Set<CardId>> allowedCards(String type) {
-        return scopes.level(type) == FhirPermissionExtent.PATIENT ? Optional.of(ownCards) : Optional.empty();
+        if (scopes.level(type) != FhirPermissionExtent.PATIENT) {
+            return Optional.empty();
+        }
+        Set<CardId> cards = new HashSet<>(ownCards);
+        if (patientReadsDirectories(type)) {
+            cards.addAll(new DirectoryRepository(resources).cards());
+        }
+        return Optional.of(cards);
     }
 
     /** Returns whether the scopes cover only some types or resources of a card. */

@@ -13,14 +13,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Evaluates the SMART scopes that grant one permission, including their search parameters (SMART App Launch 2.2). */
 final class ScopeMatcher {
     private final List<SmartScope> scopes;
-    private final Set<CardId> ownCards;
+    private final BiPredicate<String, CardId> isInPatientScope;
     private final Map<String, List<Grant>> grantsByType = new HashMap<>();
 
     /** A scope, compiled for one resource type. A resource must match all of its criteria. */
@@ -29,11 +29,11 @@ final class ScopeMatcher {
     /**
      * Creates a matcher.
      *
-     * @param ownCards the cards to which {@code patient/} scopes apply
+     * @param isInPatientScope tests whether {@code patient/} scopes apply to a resource type on a card
      */
-    ScopeMatcher(List<SmartScope> scopes, Set<CardId> ownCards) {
+    ScopeMatcher(List<SmartScope> scopes, BiPredicate<String, CardId> isInPatientScope) {
         this.scopes = scopes;
-        this.ownCards = ownCards;
+        this.isInPatientScope = isInPatientScope;
     }
 
     /** Returns the widest access to any resources of a type. */
@@ -67,7 +67,7 @@ final class ScopeMatcher {
 
     private Stream<Grant> grants(String type, CardId card) {
         return grants(type).stream()
-                .filter(grant -> grant.level() == FhirPermissionExtent.ALL || ownCards.contains(card));
+                .filter(grant -> grant.level() == FhirPermissionExtent.ALL || isInPatientScope.test(type, card));
     }
 
     private List<Grant> grants(String type) {

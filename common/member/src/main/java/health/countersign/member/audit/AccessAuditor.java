@@ -59,13 +59,15 @@ public final class AccessAuditor {
     }
 
     /**
-     * Records that a caller reads data of several cards. If there are no cards, one entry without a card is recorded.
+     * Records that a caller reads data of several cards. If none is a patient's, one entry without a card is recorded.
      * The read is audited even then, because the caller also learns something from an empty result.
      */
     public Future<Void> record(Caller caller, Collection<CardId> cards, String what, Optional<String> reason) {
         long now = clock.millis();
         String truncated = what.length() > MAX_WHAT_LENGTH ? what.substring(0, MAX_WHAT_LENGTH) : what;
-        List<AccessEvent> events = (cards.isEmpty() ? List.of(AuditLogTable.NO_PATIENT) : cards)
+        List<CardId> patients =
+                cards.stream().filter(card -> !card.isDirectory()).toList();
+        List<AccessEvent> events = (patients.isEmpty() ? List.of(AuditLogTable.NO_PATIENT) : patients)
                 .stream()
                         .map(card -> entry(now, caller, card, truncated, reason))
                         .toList();

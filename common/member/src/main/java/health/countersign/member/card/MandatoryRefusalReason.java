@@ -18,6 +18,8 @@ public enum MandatoryRefusalReason {
     HANDOVER_UNFIT("The card's parties cannot be changed as requested. Either a new party is not a consortium"
             + " member, or the new parties could not approve further changes to the card."),
     FORM_NOT_AGREED("The change uses a protocol feature that the consortium has not enabled."),
+    DIRECTORY_MISUSED(
+            "The change puts patient data into a provider directory, erases a directory, or hides it from a member."),
     CONSENT_MISSING(
             "An organization that is not a party to the card could read the change, but no Consent permits this."),
     RESTRICTION_VIOLATED("The change contradicts a restriction that the patient has placed on sharing the card."),

@@ -23,6 +23,7 @@ import health.countersign.domain.Touch;
 import health.countersign.domain.TouchKey;
 import health.countersign.member.card.MandatoryRefusalReason;
 import health.countersign.member.identity.LocalMember;
+import health.countersign.member.submit.DirectorySubmissionGuard;
 import health.countersign.member.submit.ProposalEligibilityCheck;
 import health.countersign.member.submit.ProposalSigner;
 import health.countersign.platform.http.ProblemException;
@@ -70,6 +71,11 @@ public record ErasureProposalAndResponseSigner(LocalMember self, SqlSession sess
         OnlinePrivateKeys own = ProposalSigner.keys(self, epoch);
         ProposalEligibilityCheck.require(epoch, ProtocolFeature.ERASURE);
         Parties parties = self.visibleParties(session, card).orElseThrow(Problems::notFound);
+        if (card.isDirectory()) {
+            throw DirectorySubmissionGuard.misused(
+                    "A provider directory cannot be erased, because patients' records refer to it. Mark"
+                            + " its entries as inactive instead.");
+        }
         ProposalEligibilityCheck.requireWriter(self, epoch, section, parties);
         ProposalEligibilityCheck.requireNotErased(session, card);
         Header header = header(epoch, card, section, parties, now);

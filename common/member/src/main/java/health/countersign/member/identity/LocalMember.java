@@ -231,6 +231,21 @@ public final class LocalMember {
         return document().writes(id, section);
     }
 
+    /** Returns this organization's provider directory, or empty if it cannot write one. It may not exist yet. */
+    public Optional<CardId> directory(SqlSession session) {
+        if (!epoch().allows(ProtocolFeature.DIRECTORY)) {
+            return Optional.empty();
+        }
+        CardId card = CardId.directoryOf(id);
+        Epoch epoch = epochContext(session, lane(card)).epoch();
+        // Before the feature was enabled, the ledger accepted a card with this id from any member.
+        boolean usable = epoch.allows(ProtocolFeature.DIRECTORY)
+                && epoch.mayWrite(id, card, Section.IDENTITY)
+                && epoch.canApprove(Section.IDENTITY, epoch.allMemberParties(), id)
+                && new CardTable(session).opener(card).orElse(id).equals(id);
+        return usable ? Optional.of(card) : Optional.empty();
+    }
+
     public boolean isAmong(Parties parties) {
         return epoch().isParty(parties, id);
     }

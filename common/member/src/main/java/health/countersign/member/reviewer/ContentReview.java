@@ -19,6 +19,7 @@ import health.countersign.rules.CardEntry;
 import health.countersign.rules.ProposedChange;
 import health.countersign.rules.ReviewVerdict;
 import health.countersign.rules.RuleSet;
+import health.countersign.rules.resource.DirectoryContentPolicy;
 import health.countersign.rules.resource.ResourceSectionTable;
 import health.countersign.rules.resource.SecurityLabels;
 import health.countersign.store.engine.SqlSession;
@@ -46,6 +47,7 @@ record ContentReview(LocalMember self, RuleSet rules, SqlSession session, Parsed
         CitationVerifier.VerificationResult citations =
                 new CitationVerifier(session).check(header, opened.content().citations());
         findings.addAll(citations.findings());
+        checkDirectory(header, opened).ifPresent(reason -> findings.add(reason.finding()));
         checkRestrictions(header, opened, now).ifPresent(reason -> findings.add(reason.finding()));
         if (!findings.isEmpty()) {
             return new ReviewVerdict(findings, List.of());
@@ -62,6 +64,16 @@ record ContentReview(LocalMember self, RuleSet rules, SqlSession session, Parsed
                 citations.entries());
         return rules.review(
                 change, StoredCardView.underReview(self, session, resources, header.card(), header.dependencies()));
+    }
+
+    private Optional<MandatoryRefusalReason> checkDirectory(Header header, Opened opened) {
+        Epoch epoch = self.epoch().at(header.consortium()).orElseGet(self::epoch);
+        if (opened.content().version() > 1 && !epoch.allows(ProtocolFeature.DIRECTORY)) {
+            return Optional.of(MandatoryRefusalReason.FORM_NOT_AGREED);
+        }
+        return header.card().isDirectory() && !opened.resources().stream().allMatch(DirectoryContentPolicy::allows)
+                ? Optional.of(MandatoryRefusalReason.DIRECTORY_MISUSED)
+                : Optional.empty();
     }
 
     /** Checks the content against the restrictions and the confidentiality level in the header, and on the card. */
@@ -86,7 +98,9 @@ record ContentReview(LocalMember self, RuleSet rules, SqlSession session, Parsed
     private static List<ReviewFinding> checkSections(Header header, Opened opened) {
         ResourceSectionTable table = ResourceSectionTable.r4();
         return IntStream.range(0, opened.content().entries().size())
-                .filter(i -> table.sectionOf(opened.content().entries().get(i).type()) != header.section())
+                .filter(i -> table.sectionOf(
+                                header.card(), opened.content().entries().get(i).type())
+                        != header.section())
                 .mapToObj(i -> MandatoryRefusalReason.SECTION_OTHER.at("/entries/" + i))
                 .toList();
     }

@@ -68,13 +68,14 @@ record HeaderReview(EpochTransactionRules context, SqlSession session) {
         if (!context.validator().policies().matchesPolicy(header)) {
             return Optional.of(MandatoryRefusalReason.POLICY_OTHER);
         }
-        if (!context.validator().usesEnabledFeatures(header)) {
+        if (!context.validator().usesEnabledFeatures(header)
+                || (header.card().isDirectory() && !context.epoch().allows(ProtocolFeature.DIRECTORY))) {
             return Optional.of(MandatoryRefusalReason.FORM_NOT_AGREED);
         }
         if (context.epoch().allows(ProtocolFeature.ERASURE) && new ErasureTable(session).cover(header)) {
             return Optional.of(MandatoryRefusalReason.SECTION_ERASED);
         }
-        boolean entitled = context.document().writes(header.author(), header.section())
+        boolean entitled = context.epoch().mayWrite(header.author(), header.card(), header.section())
                 && context.epoch().isParty(header.parties(), header.author());
         if (!entitled) {
             return Optional.of(MandatoryRefusalReason.AUTHOR_NOT_ENTITLED);
@@ -111,6 +112,9 @@ record HeaderReview(EpochTransactionRules context, SqlSession session) {
     }
 
     private Optional<MandatoryRefusalReason> checkCard(Header header) {
+        if (header.card().isDirectory() && !keepsDirectoryAvailable(header)) {
+            return Optional.of(MandatoryRefusalReason.DIRECTORY_MISUSED);
+        }
         if (header.handover().isPresent()
                 && !mayHandOver(header, header.handover().get())) {
             return Optional.of(MandatoryRefusalReason.HANDOVER_UNFIT);
@@ -167,6 +171,13 @@ record HeaderReview(EpochTransactionRules context, SqlSession session) {
                 || (context.epoch().allows(ProtocolFeature.HANDOVER)
                         && CardHandoverApplier.hasOutdatedParties(session, header)
                         && !followsHandover(header));
+    }
+
+    /** Patients' records refer to a directory, so it is never erased, and all members must be its parties. */
+    private boolean keepsDirectoryAvailable(Header header) {
+        Epoch epoch = context.epoch().at(header.consortium()).orElseGet(context::epoch);
+        return header.erasure().isEmpty()
+                && header.newParties().map(epoch::members).stream().allMatch(epoch.members()::equals);
     }
 
     private boolean sectionHasKeys(Header header) {

@@ -49,7 +49,7 @@ final class DefaultPartySelector {
                 .flatMap(patient -> Stream.concat(
                         Stream.of(patient.path("managingOrganization")),
                         patient.path("generalPractitioner").valueStream()))
-                .flatMap(reference -> MemberReferenceResolver.of(reference, document).stream())
+                .flatMap(reference -> MemberReferenceResolver.of(reference, document, epoch.features()).stream())
                 .toList();
         Set<Set<Role>> coveredRoles = named.stream().map(Organization::roles).collect(Collectors.toSet());
         Set<OrganizationId> parties = new HashSet<>(Set.of(author));

@@ -10,7 +10,9 @@ import health.countersign.domain.UnsatisfiablePolicyException;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.platform.http.ProblemException;
 import health.countersign.platform.http.Problems;
+import health.countersign.rules.resource.CitableFieldPaths;
 import health.countersign.store.ErasureTable;
+import health.countersign.store.content.Content;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.ledger.CardTable;
 import java.util.List;
@@ -25,6 +27,10 @@ public record ProposalEligibilityCheck(LocalMember self, Epoch epoch) {
      * @throws health.countersign.platform.http.ProblemException if the submission is not allowed
      */
     Parties require(SqlSession session, Submission submission) {
+        requireSupportedTypes(submission);
+        if (submission.card().isDirectory()) {
+            return new DirectorySubmissionGuard(self, epoch).require(session, submission);
+        }
         Parties parties = submission.opens().isPresent()
                 ? opening(submission, submission.opens().get())
                 : new CardTable(session)
@@ -44,6 +50,19 @@ public record ProposalEligibilityCheck(LocalMember self, Epoch epoch) {
         }
         submission.handover().ifPresent(handover -> require(session, submission.card(), handover));
         return parties;
+    }
+
+    private void requireSupportedTypes(Submission submission) {
+        for (Content.Entry entry : submission.entries()) {
+            if (CitableFieldPaths.needsContentVersion2(entry.type()) && !epoch.allows(ProtocolFeature.DIRECTORY)) {
+                throw new ProblemException(
+                        422,
+                        "type-unsupported",
+                        "Resource type not supported",
+                        "The resource type %s requires the protocol feature 'directory'. Enable it with an amendment."
+                                .formatted(entry.type()));
+            }
+        }
     }
 
     /** Rejects the request unless the consortium has enabled the protocol feature. */

@@ -303,7 +303,9 @@ public record ProposalSigner(
         }
         if (submission.handover().isPresent()) {
             touches.add(new Touch(TouchKey.structural(card, TouchKey.CARD), opening));
-        } else if (submission.opens().isPresent() && resolved.latest().isEmpty()) {
+        } else if ((submission.opens().isPresent() || card.isDirectory())
+                && resolved.latest().isEmpty()) {
+            // A directory is created by its first change, because concurrent requests cannot know which one is first.
             touches.add(new Touch(TouchKey.structural(card, TouchKey.CARD), Optional.empty()));
         }
         return touches;

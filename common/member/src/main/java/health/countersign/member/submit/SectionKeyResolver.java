@@ -100,7 +100,7 @@ record SectionKeyResolver(SqlSession session, Epoch epoch, KeyWrapper wrapper, C
                 .map(StoredProposal::header)
                 .filter(header -> header.parties().equals(parties)
                         && epoch.isParty(parties, header.author())
-                        && epoch.document().writes(header.author(), section)
+                        && epoch.mayWrite(header.author(), card, section)
                         && epoch.at(header.consortium()).isPresent()
                         && !epoch.invalidates(header))
                 .isPresent();

@@ -95,7 +95,7 @@ public final class SubmissionRequestParser {
         return new Submission(
                 card,
                 opens,
-                section(entries),
+                section(card, entries),
                 tree("reason").map(reason -> text(reason, "reason")).orElse(""),
                 entries,
                 resources,
@@ -147,11 +147,12 @@ public final class SubmissionRequestParser {
         return new Content.Entry(type, id, Bytes.of(body));
     }
 
-    private static Section section(List<Content.Entry> entries) {
+    private static Section section(CardId card, List<Content.Entry> entries) {
         Set<Section> sections = new HashSet<>();
         for (int i = 0; i < entries.size(); i++) {
             try {
-                sections.add(ResourceSectionTable.r4().sectionOf(entries.get(i).type()));
+                sections.add(
+                        ResourceSectionTable.r4().sectionOf(card, entries.get(i).type()));
             } catch (UnsupportedTypeException e) {
                 String type = ID.matcher(e.type()).matches() ? e.type() : "?";
                 throw new ProblemException(

@@ -83,6 +83,7 @@ public record CardJsonRenderer(LocalMember self, ProposalStatusRenderer proposal
             // A remark can describe another entry, such as an allergy to a prescribed drug.
             sections.findParents("remarks").forEach(entry -> ((ObjectNode) entry).putArray("remarks"));
         }
+        new DirectoryEntryRenderer(access).addTo(body);
         return Optional.of(body);
     }
 
@@ -201,6 +202,7 @@ public record CardJsonRenderer(LocalMember self, ProposalStatusRenderer proposal
                 ProposalStatusRenderer.putTime(node, summary.appended());
             }
         }
+        new DirectoryEntryRenderer(access).addTo(body);
         return Optional.of(body);
     }
 
@@ -321,12 +323,14 @@ public record CardJsonRenderer(LocalMember self, ProposalStatusRenderer proposal
                 .toList();
     }
 
-    /** Returns a page of the committed cards that this organization may see. */
+    /** Returns a page of the patients' committed cards that this organization may see. */
     public List<CardId> page(ResourceAccessPolicy access, Optional<CardId> after, int limit) {
         SqlSession session = access.session();
         return fillPage(
                 last -> new CardTable(session).page(last, limit),
-                card -> self.visibleParties(session, card).isPresent() && access.lists(card),
+                card -> !card.isDirectory()
+                        && self.visibleParties(session, card).isPresent()
+                        && access.lists(card),
                 after,
                 limit);
     }

@@ -30,13 +30,13 @@ public record CitableEntryFields(String type, String id, String code, String per
     }
 
     /**
-     * Extracts the values that go into a change's content hash under version 1 of the content format. Never change how
+     * Extracts the values that go into a change's content hash. Never change how
      * these values are extracted: existing changes would no longer match their signed hashes.
      *
-     * @throws ResourceSectionTable.UnsupportedTypeException if version 1 does not support the type
+     * @throws ResourceSectionTable.UnsupportedTypeException if the content format does not support the type
      */
     public static CitableEntryFields forCommitment(JsonNode resource) {
-        return of(resource, CitableFieldPaths.ofContentVersion1(type(resource)));
+        return of(resource, CitableFieldPaths.forCommitment(type(resource)));
     }
 
     private static CitableEntryFields of(JsonNode resource, CitableFieldPaths paths) {

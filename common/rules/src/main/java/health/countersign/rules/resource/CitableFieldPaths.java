@@ -6,9 +6,18 @@ import java.util.stream.Collectors;
 
 /** The field paths at which resources of one FHIR type store their patient, encounter, code and time. */
 public record CitableFieldPaths(FieldPath patient, FieldPath encounter, FieldPath code, FieldPath when) {
-    private static final Map<String, CitableFieldPaths> CONTENT_VERSION_1 =
-            TableFileReader.rows("content-v1.txt").stream()
-                    .collect(Collectors.toUnmodifiableMap(cells -> cells[0], cells -> of(cells, 1)));
+    private static final Map<String, CitableFieldPaths> CONTENT_VERSION_1 = load("content-v1.txt");
+    private static final Map<String, CitableFieldPaths> ADDED_IN_VERSION_2 = load("content-v2.txt");
+
+    private static Map<String, CitableFieldPaths> load(String table) {
+        return TableFileReader.rows(table).stream()
+                .collect(Collectors.toUnmodifiableMap(cells -> cells[0], cells -> of(cells, 1)));
+    }
+
+    /** Returns whether a resource type needs version 2 of the content format. */
+    public static boolean needsContentVersion2(String type) {
+        return ADDED_IN_VERSION_2.containsKey(type);
+    }
 
     /**
      * Parses four consecutive table cells, starting at index {@code first}. The cells hold the paths to a resource
@@ -23,14 +32,14 @@ public record CitableFieldPaths(FieldPath patient, FieldPath encounter, FieldPat
     }
 
     /**
-     * Returns the paths to a resource type's patient, encounter, code and time fields. Version 1 of the content format
+     * Returns the paths to a resource type's patient, encounter, code and time fields. The content format
      * defines these paths. Each of the four fields is hashed separately, so that it can be disclosed and verified
      * without the rest of the resource.
      *
-     * @throws ResourceSectionTable.UnsupportedTypeException if version 1 does not support the type
+     * @throws ResourceSectionTable.UnsupportedTypeException if no version supports the type
      */
-    static CitableFieldPaths ofContentVersion1(String type) {
-        CitableFieldPaths paths = CONTENT_VERSION_1.get(type);
+    static CitableFieldPaths forCommitment(String type) {
+        CitableFieldPaths paths = CONTENT_VERSION_1.getOrDefault(type, ADDED_IN_VERSION_2.get(type));
         if (paths == null) {
             throw new ResourceSectionTable.UnsupportedTypeException(type);
         }

@@ -152,7 +152,8 @@ final class ConsentEnforceabilityCheck {
      */
     private static boolean isRecipient(JsonNode actor) {
         JsonNode reference = actor.path("reference");
-        boolean namesMember = reference.at("/identifier/system").asText().equals(MemberReferenceResolver.SYSTEM);
+        boolean namesMember = MemberReferenceResolver.isMemberSystem(
+                reference.at("/identifier/system").asText());
         String type = FhirReference.of(reference.path("reference").asText())
                 .type()
                 .orElse(reference.path("type").asText("Organization"));

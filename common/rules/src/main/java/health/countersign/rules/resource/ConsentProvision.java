@@ -1,7 +1,7 @@
 package health.countersign.rules.resource;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import health.countersign.domain.ConsortiumDocument;
+import health.countersign.domain.Amendment;
 import health.countersign.domain.Organization;
 import health.countersign.domain.OrganizationId;
 import java.time.DateTimeException;
@@ -28,11 +28,13 @@ record ConsentProvision(List<OrganizationId> members, Instant from, Instant unti
     private static final int DAY = 10;
 
     /** Reads {@code Consent.provision}. Returns empty if its period is malformed. */
-    static Optional<ConsentProvision> of(JsonNode provision, ConsortiumDocument document) {
+    static Optional<ConsentProvision> of(JsonNode provision, Amendment latest) {
         List<OrganizationId> members = provision
                 .path("actor")
                 .valueStream()
-                .flatMap(actor -> MemberReferenceResolver.of(actor.path("reference"), document).stream())
+                .flatMap(actor ->
+                        MemberReferenceResolver.of(actor.path("reference"), latest.document(), latest.features())
+                                .stream())
                 .map(Organization::id)
                 .distinct()
                 .sorted()

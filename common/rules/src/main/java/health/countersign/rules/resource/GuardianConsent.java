@@ -36,7 +36,7 @@ public record GuardianConsent(Set<String> guardians, Confidentiality level, Inst
                 .collect(Collectors.toSet());
         return amendment
                 .filter(latest -> !guardians.isEmpty() && ConsentEnforceabilityCheck.isEnforceable(consent))
-                .flatMap(latest -> ConsentProvision.of(provision, latest.document()))
+                .flatMap(latest -> ConsentProvision.of(provision, latest))
                 .flatMap(terms -> SecurityLabels.highest(
                                 provision.path("securityLabel").valueStream())
                         .map(level -> new GuardianConsent(guardians, level, terms.from(), terms.until())));

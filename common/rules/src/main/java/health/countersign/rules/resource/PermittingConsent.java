@@ -3,7 +3,6 @@ package health.countersign.rules.resource;
 import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.domain.Amendment;
 import health.countersign.domain.Confidentiality;
-import health.countersign.domain.ConsortiumDocument;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.ProtocolFeature;
 import health.countersign.domain.Role;
@@ -47,7 +46,7 @@ public record PermittingConsent(
     public static Optional<PermittingConsent> of(JsonNode consent, Optional<Amendment> amendment) {
         return amendment
                 .filter(latest -> ConsentEnforceabilityCheck.isEnforceable(consent) && areEnforced(latest))
-                .flatMap(latest -> read(consent.path("provision"), latest.document())
+                .flatMap(latest -> read(consent.path("provision"), latest)
                         .filter(grant -> grant.level.isEmpty()
                                 || latest.features().contains(ProtocolFeature.RESTRICTIONS.wire())))
                 .filter(enforceableConsent -> !ConsentEnforceabilityCheck.isEmergencyOnly(consent)
@@ -81,10 +80,10 @@ public record PermittingConsent(
                         .noneMatch(member -> Collections.disjoint(member.roles(), readerRoles));
     }
 
-    private static Optional<PermittingConsent> read(JsonNode provision, ConsortiumDocument document) {
+    private static Optional<PermittingConsent> read(JsonNode provision, Amendment latest) {
         Optional<Confidentiality> level =
                 SecurityLabels.highest(provision.path("securityLabel").valueStream());
-        return ConsentProvision.of(provision, document)
+        return ConsentProvision.of(provision, latest)
                 .filter(terms -> !terms.members().isEmpty())
                 .map(terms -> new PermittingConsent(terms.members(), terms.from(), terms.until(), level));
     }

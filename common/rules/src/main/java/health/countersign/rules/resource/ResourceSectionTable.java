@@ -1,5 +1,6 @@
 package health.countersign.rules.resource;
 
+import health.countersign.domain.CardId;
 import health.countersign.domain.Section;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -42,6 +43,11 @@ public final class ResourceSectionTable {
      */
     public Section sectionOf(String type) {
         return row(type).section();
+    }
+
+    /** Returns the section of a FHIR type on the given card. A provider directory has only the identity section. */
+    public Section sectionOf(CardId card, String type) {
+        return card.isDirectory() ? Section.IDENTITY : sectionOf(type);
     }
 
     public Row row(String type) {

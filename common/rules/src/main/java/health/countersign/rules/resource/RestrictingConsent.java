@@ -34,7 +34,7 @@ public record RestrictingConsent(List<OrganizationId> excluded, Instant from, In
                 .filter(latest -> resource.path("resourceType").asText().equals(PermittingConsent.TYPE)
                         && latest.features().contains(ProtocolFeature.RESTRICTIONS.wire())
                         && ConsentEnforceabilityCheck.isEnforceableDenial(resource))
-                .flatMap(latest -> ConsentProvision.of(provision, latest.document()))
+                .flatMap(latest -> ConsentProvision.of(provision, latest))
                 .filter(terms -> !provision.has("actor") || !terms.members().isEmpty())
                 .map(terms -> new RestrictingConsent(terms.members(), clamp(terms.from()), clamp(terms.until())))
                 .filter(restriction -> restriction.from.isBefore(restriction.until));

@@ -108,7 +108,8 @@ record ConsortiumDriver(InMemoryConsortium consortium) {
                 ErasedDataCheckMode.EXISTING,
                 Optional.empty());
         BundleRequest request = BundleRequest.read(sender, batch(resources));
-        BundlePlan plan = node.read(session -> new BundlePlanner(session, request, type -> true).plan());
+        BundlePlan plan = node.read(session ->
+                new BundlePlanner(session, request, type -> true, node.self().directory(session)).plan());
         Set<CardId> notOpened = new HashSet<>();
         int committed = 0;
         for (int index : ChangePartitioner.of(plan.writes(), true).stream()

@@ -59,14 +59,21 @@ class RestrictedRecordVerificationTest {
                 CHANGES.approvedOnlyBy(HOSPITAL_B, ReviewScope.CONTENT),
                 CHANGES.approvedOnlyBy(CLINIC, ReviewScope.HEADER));
         Map<String, Object> lanes = Map.of(
-                "relabeled", withVerdicts(relabeled()),
+                "relabeled",
+                withVerdicts(relabeled()),
                 "hiding",
-                        withVerdicts(relabeled()
-                                .enter(WITH_FEATURE.amend().hidingWithheld().agreed())),
-                "excluded", withVerdicts(start(WITH_FEATURE).add(exclusion)),
-                "lifted", withVerdicts(start(WITH_FEATURE).add(exclusion).add(lifting)),
-                "misstated", withVerdicts(misstated),
-                "switchedOff", withVerdicts(addUnchecked(start(WITHOUT_FEATURE), CHANGES.restricted(), exclusion)));
+                withVerdicts(
+                        relabeled().enter(WITH_FEATURE.amend().hidingWithheld().agreed())),
+                "excluded",
+                withVerdicts(start(WITH_FEATURE).add(exclusion)),
+                "lifted",
+                withVerdicts(start(WITH_FEATURE).add(exclusion).add(lifting)),
+                "misstated",
+                withVerdicts(misstated),
+                "directory",
+                withVerdicts(directoryWithForeignChange()),
+                "switchedOff",
+                withVerdicts(addUnchecked(start(WITHOUT_FEATURE), CHANGES.restricted(), exclusion)));
         Map<String, Object> input = Map.of(
                 "consortium", FIRST.consortium().tree(),
                 "card", CARD.value(),
@@ -78,6 +85,13 @@ class RestrictedRecordVerificationTest {
 
         assertThat(NodeJsModuleRunner.withVerifier(directory, SCRIPT).run(SCRIPT, List.of()))
                 .isEmpty();
+    }
+
+    private static TestLaneBuilder directoryWithForeignChange() {
+        CardId ofClinic = CardId.directoryOf(CLINIC);
+        return addUnchecked(
+                start(WITH_FEATURE).add(WITH_FEATURE.endorsed(WITH_FEATURE.opening(ofClinic, Parties.ALL, CLINIC))),
+                WITH_FEATURE.endorsed(WITH_FEATURE.addition(ofClinic, Parties.ALL, HOSPITAL_A)));
     }
 
     /** Builds a lane with a change that has two entries, followed by a restricted version of one of them. */

@@ -10,6 +10,7 @@ import health.countersign.domain.StrictObjectReader;
 import health.countersign.json.JsonLimits;
 import health.countersign.json.MalformedJsonException;
 import health.countersign.json.StrictJson;
+import health.countersign.rules.resource.CitableFieldPaths;
 import health.countersign.rules.resource.FhirJsonCodec;
 import java.util.HashSet;
 import java.util.List;
@@ -130,11 +131,16 @@ public record Content(Bytes seed, String reason, List<Entry> entries, List<Strin
                         !AttachmentReference.findAll(entry.body().array()).isEmpty());
     }
 
+    /** Returns the lowest version of the content format that supports all entries. */
+    public long version() {
+        return entries.stream().map(Entry::type).anyMatch(CitableFieldPaths::needsContentVersion2) ? 2 : 1;
+    }
+
     /** Returns the serialized plaintext to encrypt. */
     public byte[] bytes() {
         return CanonicalJson.bytes(Map.of(
                 "v",
-                1L,
+                version(),
                 "seed",
                 seed.base64(),
                 "reason",
@@ -155,13 +161,13 @@ public record Content(Bytes seed, String reason, List<Entry> entries, List<Strin
     public static Content of(byte[] plain) {
         try {
             StrictObjectReader fields = StrictObjectReader.of(StrictJson.read(plain, LIMITS));
-            fields.constant("v", 1L);
             Content content = new Content(
                     fields.value("seed", Bytes::ofBase64),
                     fields.string("reason"),
                     fields.list("entries", Entry::of),
                     fields.list("facts", String.class::cast),
                     fields.list("citations", Citation::of));
+            fields.constant("v", content.version());
             fields.end();
             return content;
         } catch (MalformedJsonException | IllegalArgumentException e) {

@@ -4,6 +4,7 @@ import health.countersign.domain.CardId;
 import health.countersign.fhir.search.Criterion;
 import health.countersign.fhir.search.IndexedSearchValues;
 import health.countersign.fhir.search.SearchParameter;
+import health.countersign.rules.resource.DirectoryContentPolicy;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 
@@ -36,6 +37,21 @@ public record CurrentResourceVersion(
             int order = Long.compare(ord, other.ord);
             return order == 0 ? Integer.compare(place, other.place) : order;
         }
+    }
+
+    /** Returns the id that identifies this resource at every organization. */
+    public String globalId() {
+        return FhirIdAndSearchIndex.globalId(card, type, id);
+    }
+
+    /** Returns the reference by which entries of other cards refer to this resource. */
+    public String globalReference() {
+        return type + "/" + globalId();
+    }
+
+    /** Returns whether this resource is an entry of a provider directory. */
+    public boolean isInDirectory() {
+        return card.isDirectory() && DirectoryContentPolicy.allowsType(type);
     }
 
     /** Returns whether the resource matches a search criterion. */

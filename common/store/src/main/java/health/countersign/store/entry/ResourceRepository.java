@@ -27,6 +27,10 @@ public record ResourceRepository(SqlSession session) {
     private static final int MAX_PER_IDENTIFIER = 100;
     private static final String SELECT = "SELECT " + CurrentResourceVersion.COLUMNS + " FROM resources r ";
 
+    /** Selects by one index key. CROSS JOIN makes SQLite start with the key, whatever other conditions follow. */
+    static final String BY_KEY = "SELECT " + CurrentResourceVersion.COLUMNS
+            + " FROM resource_keys k CROSS JOIN resources r WHERE r.ord = k.ord AND r.place = k.place AND k.key = ?";
+
     /** One version of an entry, exactly as it was signed. */
     public record Content(ChangeId change, long changed, OrganizationId author, Bytes body) {}
 
@@ -77,10 +81,14 @@ public record ResourceRepository(SqlSession session) {
         return epochs.amendmentsAfter(epochs.version(0) - 1).stream().findFirst();
     }
 
-    /** Returns the entries of other cards that refer to the given entry. */
-    public List<CurrentResourceVersion> findReferrers(CurrentResourceVersion target) {
-        String name = FhirIdAndSearchIndex.globalId(target.card(), target.type(), target.id());
-        return findInRanges(List.of(GlobalIndexKeyBuilder.crossCard(target.type() + "/" + name)), Integer.MAX_VALUE);
+    /** Returns up to {@code limit} entries of a type that are on other cards and refer to the given entry. */
+    public List<CurrentResourceVersion> findReferrers(CurrentResourceVersion target, String type, int limit) {
+        return session.list(
+                BY_KEY + " AND r.type = ? LIMIT ?",
+                CurrentResourceVersion::row,
+                GlobalIndexKeyBuilder.crossCard(target.globalReference()),
+                type,
+                limit);
     }
 
     /**

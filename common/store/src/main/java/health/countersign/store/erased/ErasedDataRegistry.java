@@ -27,6 +27,7 @@ public final class ErasedDataRegistry {
             "Organization",
             "Location",
             "HealthcareService",
+            "Endpoint",
             "Medication",
             "Substance",
             "Questionnaire");

@@ -2,11 +2,13 @@ package health.countersign.store.content;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import health.countersign.domain.Bytes;
 import health.countersign.domain.Digest;
+import health.countersign.domain.MalformedException;
 import health.countersign.rules.resource.CitableEntryFields;
 import health.countersign.rules.resource.ResourceSectionTable;
 import java.io.IOException;
@@ -21,7 +23,7 @@ import org.junit.jupiter.api.Test;
 /**
  * Checks that version 1 of the content format always produces the same hashes. If a test fails, fix the production code
  * and leave the expected values unchanged, because an independent program generated them. To change the format,
- * introduce version 2 as described in docs/reference/protocol.md.
+ * introduce a new version as described in docs/reference/protocol.md.
  */
 class ContentVersionTest {
     private static final JsonMapper JSON = new JsonMapper();
@@ -63,17 +65,37 @@ class ContentVersionTest {
     }
 
     /**
-     * Checks that the resource types allowed on a card are exactly the types that version 1 of the content format
+     * Checks that the resource types allowed on a card are exactly the types that the content format
      * defines. Otherwise the server could store a resource in a form that it cannot read back.
      */
     @Test
-    void version1HasEveryTypeThatACardHolds() throws IOException {
-        Set<String> types = new TreeSet<>();
+    void contentFormatHasEveryTypeThatACardHolds() throws IOException {
+        Set<String> types = new TreeSet<>(Set.of("Endpoint"));
         vectors()
                 .forEach(vector ->
                         types.add(vector.resource().path("resourceType").asText()));
 
         assertThat(ResourceSectionTable.r4().types()).containsExactlyInAnyOrderElementsOf(types);
+    }
+
+    @Test
+    void onlyContentWithAnEndpointHasVersion2() throws IOException {
+        JsonNode endpoint = JSON.readTree("""
+                {"resourceType":"Endpoint","id":"e","connectionType":{"code":"x"},"period":{"start":"2026"}}
+                """);
+        Content content = Content.of("", List.of(entry(endpoint)), Set.of(), List.of());
+        String text = new String(content.bytes(), UTF_8);
+
+        assertThat(text).endsWith("\"v\":2}");
+        assertThat(Content.of(content.bytes())).isEqualTo(content);
+        assertThat(CitableEntryFields.forCommitment(endpoint))
+                .isEqualTo(new CitableEntryFields("Endpoint", "e", "", "", "", ""));
+        assertThatThrownBy(() -> Content.of(text.replace("\"v\":2", "\"v\":1").getBytes(UTF_8)))
+                .isInstanceOf(MalformedException.class);
+        assertThat(vectors())
+                .allMatch(vector -> Content.of("", List.of(entry(vector.resource())), Set.of(), List.of())
+                                .version()
+                        == 1);
     }
 
     private static Content.Entry entry(JsonNode resource) {

@@ -7,11 +7,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import health.countersign.app.command.CommandResult;
 import health.countersign.app.console.LogConfigurator;
 import health.countersign.app.proof.IndependentVerifier;
+import health.countersign.client.Change;
+import health.countersign.domain.CardId;
+import health.countersign.domain.OrganizationId;
 import health.countersign.lab.attack.FhirSamples;
 import health.countersign.lab.run.LabProgramKind;
 import health.countersign.lab.years.MemberApiDriver.Card;
 import health.countersign.processes.LongRunning;
 import health.countersign.store.proposal.ProposalOutbox.OutboxRecord;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -91,8 +95,15 @@ class TenYearsIT {
         String sharedEntry = ward.addObservation(withHistory);
         hiddenEntry = ward.addObservation(withoutHistory);
         consortium.amend("ward", "", "clinic", "lab");
+        Card directory = new Card(CardId.directoryOf(new OrganizationId("ward")).value(), "");
+        ward.commit(
+                directory,
+                Change.of("")
+                        .entry(JsonObject.of("resourceType", "Practitioner", "id", "early-doctor")
+                                .toBuffer()));
         consortium.join("hospice", "lab");
         consortium.join("practice", "clinic", "hospice");
+        consortium.driver("practice").awaitEntries(directory, "early-doctor");
         cardsAreHandedOver(sharedEntry);
         scenario = new ConsentAndErasureScenario(consortium);
         scenario.grantAndRevokeConsent();

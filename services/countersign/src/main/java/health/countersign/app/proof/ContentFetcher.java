@@ -20,7 +20,9 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -43,13 +45,20 @@ public record ContentFetcher(RestClient api, boolean includesRestricted) {
      * @param restricted the number of readable changes that were left out because they are restricted
      * @param linked the same patient's other cards
      * @param warnings the service's messages about unavailable linked cards, unconfirmed links and possible duplicates
+     * @param directoryChanges the changes that wrote the providers that the contents name, each with its directory
      */
     public record FetchedContents(
-            List<DisclosedContent> contents, long closed, long restricted, List<CardId> linked, List<String> warnings) {
+            List<DisclosedContent> contents,
+            long closed,
+            long restricted,
+            List<CardId> linked,
+            List<String> warnings,
+            Map<ChangeId, CardId> directoryChanges) {
         public FetchedContents {
             contents = List.copyOf(contents);
             linked = List.copyOf(linked);
             warnings = List.copyOf(warnings);
+            directoryChanges = Map.copyOf(directoryChanges);
         }
     }
 
@@ -57,10 +66,11 @@ public record ContentFetcher(RestClient api, boolean includesRestricted) {
      * Fetches the full content of a card's committed changes. Changes that the organization is not allowed to read are
      * left out.
      *
+     * @param wanted selects the changes to fetch
      * @throws ProblemException if the service refuses to disclose the content
      * @throws MalformedException if a response does not match the request
      */
-    public FetchedContents fetch(CardId card) {
+    public FetchedContents fetch(CardId card, Predicate<ChangeId> wanted) {
         JsonObject history =
                 get("/v1/cards/%s/history?attachments=signed".formatted(card)).json();
         JsonArray changes = history.getJsonArray("changes", new JsonArray());
@@ -71,6 +81,9 @@ public record ContentFetcher(RestClient api, boolean includesRestricted) {
             JsonObject change = (JsonObject) each;
             ChangeId id = new ChangeId(change.getString("change"));
             JsonArray entries = change.getJsonArray("entries", new JsonArray());
+            if (!wanted.test(id)) {
+                continue;
+            }
             if (entries.isEmpty()) {
                 closed++;
             } else if (!includesRestricted && hasLabel(entries) && isRestricted(card, id)) {
@@ -79,7 +92,13 @@ public record ContentFetcher(RestClient api, boolean includesRestricted) {
                 contents.add(fetch(card, id, entries.size()));
             }
         }
-        return new FetchedContents(contents, closed, restricted, linked(card, history), warnings(history));
+        return new FetchedContents(
+                contents,
+                closed,
+                restricted,
+                linked(card, history),
+                warnings(history),
+                DirectoryChangeSelector.select(history.getJsonArray("directory", new JsonArray()), contents));
     }
 
     private static boolean hasLabel(JsonArray entries) {

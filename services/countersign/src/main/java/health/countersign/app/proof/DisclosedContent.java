@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The complete content of a change, in the form of the leaves of a Merkle tree. Each leaf is a field value with a
@@ -63,12 +64,17 @@ public record DisclosedContent(ChangeId change, List<Leaf> leaves) {
 
     /** Returns the attachments that the FHIR resources in this change refer to. */
     public List<AttachmentReference> attachments() {
-        return IntStream.range(0, leaves.size() / Citation.LEAVES_PER_ENTRY)
-                .mapToObj(entry ->
-                        leaves.get(entry * Citation.LEAVES_PER_ENTRY).value().array())
+        return resources()
                 .flatMap(body ->
                         AttachmentReference.findAll(body).stream().map(AttachmentReference.AttachmentField::attachment))
                 .toList();
+    }
+
+    /** Returns the signed bytes of each FHIR resource. */
+    Stream<byte[]> resources() {
+        return IntStream.range(0, leaves.size() / Citation.LEAVES_PER_ENTRY)
+                .mapToObj(entry ->
+                        leaves.get(entry * Citation.LEAVES_PER_ENTRY).value().array());
     }
 
     /** Returns the content as the JSON tree that is stored in a pack. */

@@ -119,6 +119,11 @@ public final class FhirBulkImporter {
                 : new RelatedPatientsSubmitter(this, group).run().compose(v -> sendNextGroup(groups));
     }
 
+    /** Returns whether all entries go to a card that the user has named. */
+    boolean namesCard() {
+        return settings.query().matches(".*[?&]card=.*");
+    }
+
     OrganizationId author(Section section) {
         return settings.authors().apply(section);
     }

@@ -5,6 +5,7 @@ import health.countersign.app.submit.EntryResult.State;
 import health.countersign.client.Response;
 import health.countersign.domain.CardId;
 import health.countersign.domain.OrganizationId;
+import health.countersign.rules.resource.DirectoryContentPolicy;
 import health.countersign.rules.resource.ResourceSectionTable;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
@@ -17,6 +18,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Sends the FHIR resources of one group of related patients as a sequence of Bundles. A resource is sent before the
@@ -30,10 +32,12 @@ final class RelatedPatientsSubmitter {
     private final Map<SourceResourceHistory, EntryResult> failed = new HashMap<>();
     private final Map<String, OrganizationId> changes = new HashMap<>();
     private final Set<String> awaited = new HashSet<>();
+    private final boolean hasPatientData;
     private int maxEntries = Integer.MAX_VALUE;
 
     RelatedPatientsSubmitter(FhirBulkImporter importRun, List<SourceResourceHistory> items) {
         this.importRun = importRun;
+        this.hasPatientData = items.stream().anyMatch(item -> item.personal);
         Map<SourceResourceHistory, Iterator<SourceEntry>> versions = new LinkedHashMap<>();
         items.forEach(item -> versions.put(item, item.versionsToSend().iterator()));
         while (!versions.isEmpty()) {
@@ -59,6 +63,9 @@ final class RelatedPatientsSubmitter {
             return Future.succeededFuture();
         }
         BatchBundle bundle = nextBundle();
+        if (holdBackSeparatedMedications(bundle)) {
+            return run();
+        }
         OrganizationId author = bundle.entries().get(0).author();
         return awaitOthersChanges(author)
                 .compose(v -> importRun.send(author, bundle.json(locations)))
@@ -67,6 +74,33 @@ final class RelatedPatientsSubmitter {
                     return Future.succeededFuture();
                 })
                 .compose(v -> run());
+    }
+
+    /**
+     * Keeps a patient's Medication from being sent without patient data, which would publish it in the provider
+     * directory. Returns whether the Bundle has such an entry; its other entries are then queued again.
+     */
+    private boolean holdBackSeparatedMedications(BatchBundle bundle) {
+        Map<Boolean, List<ResourceWithAuthor>> byMedication = bundle.entries().stream()
+                .collect(Collectors.partitioningBy(
+                        each -> each.entry().type().equals(DirectoryContentPolicy.MEDICATION)));
+        if (!hasPatientData
+                || importRun.namesCard()
+                || byMedication.get(true).isEmpty()
+                || !bundle.entries().stream()
+                        .map(each -> each.entry().type())
+                        .allMatch(DirectoryContentPolicy::allowsType)) {
+            return false;
+        }
+        byMedication
+                .get(true)
+                .forEach(each -> recordResult(
+                        each,
+                        State.LEFT_OUT,
+                        "",
+                        "it cannot be sent in one Bundle with its patient's entries; import these files with --card"));
+        queueFirst(byMedication.get(false));
+        return true;
     }
 
     /** Drops every unsent entry whose Patient could not be stored. The server would refuse such an entry anyway. */
@@ -136,10 +170,7 @@ final class RelatedPatientsSubmitter {
                 // Retry with Bundles of half the size. A single bad entry may have made the whole Bundle fail, and
                 // smaller Bundles help to isolate that entry.
                 maxEntries = (entries.size() + 1) / 2;
-                List<ResourceWithAuthor> rest = new ArrayList<>(waiting);
-                waiting.clear();
-                waiting.addAll(entries);
-                waiting.addAll(rest);
+                queueFirst(entries);
             } else {
                 State state = response.pause().isPresent() ? State.UNDECIDED : State.REFUSED;
                 entries.forEach(
@@ -164,6 +195,13 @@ final class RelatedPatientsSubmitter {
             });
         }
         return Future.join(List.copyOf(cards.values())).<Void>mapEmpty().otherwiseEmpty();
+    }
+
+    private void queueFirst(List<ResourceWithAuthor> entries) {
+        List<ResourceWithAuthor> rest = new ArrayList<>(waiting);
+        waiting.clear();
+        waiting.addAll(entries);
+        waiting.addAll(rest);
     }
 
     private void recordLocation(ResourceWithAuthor each, String card, String name) {

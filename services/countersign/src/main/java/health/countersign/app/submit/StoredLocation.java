@@ -31,6 +31,10 @@ record StoredLocation(CardId card, String type, String id) {
      * @param other the card that holds the referencing resource
      */
     String referenceFrom(Optional<CardId> other) {
+        if (card.isDirectory() && !FhirReference.isGlobalId(id)) {
+            // A UUID could also be the id of a copy on a patient's card, or in another member's directory.
+            return type + "/" + FhirIdAndSearchIndex.globalId(card, type, id);
+        }
         boolean local =
                 (other.equals(Optional.of(card)) && !type.equals("Patient")) || FhirReference.isGloballyUnique(id);
         return type + "/" + (local ? id : FhirIdAndSearchIndex.globalId(card, type, id));

@@ -14,11 +14,13 @@ import health.countersign.app.console.ExitCode;
 import health.countersign.domain.Amendment;
 import health.countersign.domain.Batch;
 import health.countersign.domain.CanonicalJson;
+import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.EndorsedChange;
 import health.countersign.domain.ErasureScope;
 import health.countersign.domain.Header;
 import health.countersign.domain.HeaderExtensions;
+import health.countersign.domain.Parties;
 import health.countersign.domain.ReviewResponse.Approval;
 import health.countersign.domain.ReviewScope;
 import health.countersign.json.JsonLimits;
@@ -159,6 +161,19 @@ class AmendedPackTest {
         corrupt(fixture.first, epoch, "\"hidden\"", "\"shown\"", "\"v\":2,\"withheld", "\"v\":1,\"withheld");
 
         assertThat(flawCodes(fixture)).hasSize(10).containsOnly("metadata");
+    }
+
+    @Test
+    void bothVerifiersAcceptOnlyTheOwnerAsAuthorOfADirectory() throws Exception {
+        AmendedConsortiumFixture fixture = new AmendedConsortiumFixture().enterSecond();
+        CardId ofClinic = CardId.directoryOf(CLINIC);
+        fixture.lane.add(SECOND.endorsed(SECOND.opening(ofClinic, Parties.ALL, CLINIC)));
+        RestrictedLaneFixture.addUnchecked(
+                fixture.lane,
+                SECOND.endorsed(SECOND.addition(ofClinic, Parties.ALL, LedgerConsortiumFixture.HOSPITAL_A)));
+
+        assertThat(ofClinic.value()).isEqualTo("00000000-f7e3-86c6-8d97-166889e8567a");
+        assertThat(flawCodes(fixture)).containsExactly("author");
     }
 
     /** Keeps only the approvals of the parties outside the audience, which are enough to satisfy the policy. */

@@ -151,7 +151,7 @@ public final class ExportPackCommand extends ServiceCommand {
         try (ProgressReporter progress = console.progress("cards read", 0)) {
             new LinkedCardExport(
                             console,
-                            card -> CallerOptions.callOrFail(service, () -> fetcher.fetch(card)),
+                            (card, wanted) -> CallerOptions.callOrFail(service, () -> fetcher.fetch(card, wanted)),
                             (card, fetchedContents) -> {
                                 export.addCard(card, fetchedContents.contents(), attachments::fetch);
                                 progress.step();

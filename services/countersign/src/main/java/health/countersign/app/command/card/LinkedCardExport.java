@@ -4,25 +4,32 @@ import health.countersign.app.console.Console;
 import health.countersign.app.proof.ContentFetcher.FetchedContents;
 import health.countersign.client.ProblemException;
 import health.countersign.domain.CardId;
+import health.countersign.domain.ChangeId;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
-import java.util.function.Function;
+import java.util.TreeSet;
+import java.util.function.BiFunction;
+import java.util.function.Predicate;
 import org.apache.commons.io.function.IOBiConsumer;
 
 /**
- * Exports the requested cards to a pack, together with any linked cards of the same patients. Prints a warning for each
- * card that has to be omitted.
+ * Exports the requested cards to a pack, together with any linked cards of the same patients and the directory
+ * entries that they name. Prints a warning for each card that has to be omitted.
  *
- * @param fetch reads the contents of a card, or throws {@link ProblemException}
+ * @param fetch reads the selected contents of a card, or throws {@link ProblemException}
  * @param write adds the contents of a card to the pack
  */
 record LinkedCardExport(
-        Console console, Function<CardId, FetchedContents> fetch, IOBiConsumer<CardId, FetchedContents> write) {
+        Console console,
+        BiFunction<CardId, Predicate<ChangeId>, FetchedContents> fetch,
+        IOBiConsumer<CardId, FetchedContents> write) {
     private static final Set<Integer> NOT_AVAILABLE = Set.of(403, 404);
 
     /**
@@ -33,21 +40,31 @@ record LinkedCardExport(
     void export(SortedSet<CardId> requested) throws IOException {
         Deque<CardId> pending = new ArrayDeque<>(requested);
         Set<CardId> seen = new HashSet<>(requested);
+        Map<ChangeId, CardId> directoryChanges = new HashMap<>();
         while (!pending.isEmpty()) {
             CardId card = pending.remove();
             Optional<FetchedContents> contents =
-                    requested.contains(card) ? Optional.of(fetch.apply(card)) : fetchLinked(card);
+                    requested.contains(card) ? Optional.of(fetch.apply(card, any -> true)) : fetchLinked(card);
             if (contents.isPresent()) {
                 write.accept(card, contents.get());
                 report(card, contents.get());
                 contents.get().linked().stream().filter(seen::add).forEach(pending::add);
+                directoryChanges.putAll(contents.get().directoryChanges());
+            }
+        }
+        for (CardId directory : new TreeSet<>(directoryChanges.values())) {
+            if (seen.add(directory)) {
+                FetchedContents contents = fetch.apply(directory, directoryChanges::containsKey);
+                write.accept(directory, contents);
+                console.line("provider directory %s: %,d changes exported with content"
+                        .formatted(directory, contents.contents().size()));
             }
         }
     }
 
     private Optional<FetchedContents> fetchLinked(CardId card) {
         try {
-            return Optional.of(fetch.apply(card));
+            return Optional.of(fetch.apply(card, any -> true));
         } catch (ProblemException refused) {
             if (!NOT_AVAILABLE.contains(refused.problem().status())) {
                 throw refused;
