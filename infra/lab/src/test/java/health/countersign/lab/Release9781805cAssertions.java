@@ -21,11 +21,13 @@ import health.countersign.domain.Digest;
 import health.countersign.domain.OrganizationId;
 import health.countersign.lab.attack.ConsortiumClients;
 import health.countersign.lab.local.LocalGatewayRunner;
+import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -117,7 +119,7 @@ record Release9781805cAssertions(ConsortiumDirectoryLayout files, ConsortiumClie
                 .anyMatch(line -> line.startsWith("card " + LINKED_CARD_WITH_WEIGHT + ": valid"));
     }
 
-    void gatewayJournalsAreReadable() {
+    void gatewaysContinueWithTheirJournals() {
         assertThat(text(HOSPITAL, "/v1/cards/" + LABORATORY_CARD)).contains("5.40");
         try (LocalGatewayRunner gateways = new LocalGatewayRunner(files, false, Optional.empty())) {
             gateways.start(List.of(HOSPITAL.value(), BILLING_OFFICE.value()));
@@ -130,7 +132,62 @@ record Release9781805cAssertions(ConsortiumDirectoryLayout files, ConsortiumClie
                     .contains("REL-M2", "rel-9");
             eventually(
                     () -> assertThat(body(office, "/v1/messages?state=waiting")).contains(WAITING_MESSAGE));
+            waitingChargeIsDeliveredOnceItsPatientIsRegistered(hospital, office);
+            deliveredResultIsCorrectedByALaterMessage(hospital);
         }
+    }
+
+    private void waitingChargeIsDeliveredOnceItsPatientIsRegistered(RestClient hospital, RestClient office) {
+        String pid = body(office, "/v1/messages/" + WAITING_MESSAGE + "/content")
+                .lines()
+                .filter(segment -> segment.startsWith("PID"))
+                .findFirst()
+                .orElseThrow();
+
+        sendHl7(hospital, "MSH|^~\\&|ADT|A|||20261228083000||ADT^A28|REL-M3|P|2.5.1\r" + pid);
+
+        eventually(
+                () -> assertThat(body(office, "/v1/messages?state=delivered")).contains(WAITING_MESSAGE));
+        assertThat(matches(BILLING_OFFICE, "/fhir/ChargeItem?patient.identifier=rel-9"))
+                .hasSize(1);
+    }
+
+    private void deliveredResultIsCorrectedByALaterMessage(RestClient hospital) {
+        String id = textAt(new JsonObject(body(hospital, "/v1/messages?number=REL-M1")), "/messages/0/id");
+        String correction = body(hospital, "/v1/messages/" + id + "/content")
+                .replace("REL-M1", "REL-M4")
+                .replaceFirst("5\\.40(.*)\\|F", "6.10$1|C");
+        String entry = clinicalEntries().stream()
+                .filter(name -> name.startsWith("Observation/"))
+                .findFirst()
+                .orElseThrow();
+        List<String> before = clinicalEntries();
+
+        sendHl7(hospital, correction);
+
+        eventually(() -> assertThat(text(CLINIC, "/fhir/" + entry)).contains("6.10", "corrected", "Media/"));
+        assertThat(text(CLINIC, "/fhir/" + entry + "/_history")).contains("5.40");
+        assertThat(clinicalEntries()).containsExactlyInAnyOrderElementsOf(before);
+    }
+
+    /** Returns the names of the laboratory card's medical entries, except for original messages. */
+    private List<String> clinicalEntries() {
+        return objects(get(CLINIC, "/v1/cards/" + LABORATORY_CARD).json(), "/sections/medical/entries").stream()
+                .map(entry -> entry.getString("type") + "/" + entry.getString("id"))
+                .filter(name -> !name.startsWith("Media/"))
+                .toList();
+    }
+
+    private List<JsonObject> matches(OrganizationId organization, String search) {
+        return objects(get(organization, search).json(), "/entry").stream()
+                .filter(entry -> textAt(entry, "/search/mode").equals("match"))
+                .toList();
+    }
+
+    private static void sendHl7(RestClient gateway, String message) {
+        Response response = gateway.post("/v1/messages?format=hl7v2", Buffer.buffer(message), Map.of())
+                .await();
+        assertThat(response.body().toString()).contains("MSA|AA|");
     }
 
     void webhookKeepsItsFilterAndDeliveryLog() {
@@ -143,6 +200,16 @@ record Release9781805cAssertions(ConsortiumDirectoryLayout files, ConsortiumClie
         assertThat(arrayAt(webhook, "/filter/sections")).containsExactlyInAnyOrder("billing", "consent");
         JsonObject log = new JsonObject(body(notification, WEBHOOK + "/deliveries"));
         assertThat(texts(log.getJsonArray("deliveries"), "state")).containsExactly("delivered", "delivered");
+    }
+
+    /** Call this before a billing change, which the webhook would send to a port that the test does not own. */
+    void webhookCanBeDeleted() throws Exception {
+        String token = LocalKeyTokenIssuer.of(files).notificationToken(HOSPITAL, "test", LocalTokenScopes.ALL);
+        URI webhook = clients.addresses().notification().resolve(WEBHOOK);
+        assertThat(ConsortiumFixtures.send(
+                                ConsortiumFixtures.request(webhook, token).DELETE())
+                        .statusCode())
+                .isEqualTo(204);
     }
 
     void storedPackIsValid() throws Exception {

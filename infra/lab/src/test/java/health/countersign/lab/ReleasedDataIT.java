@@ -128,8 +128,9 @@ class ReleasedDataIT {
             stored.consentStillOpensTheCardAndItsClaim();
             stored.erasedSectionStaysErased();
             stored.linkedCardsAreOnePerson(directory.resolve("linked.zip"));
-            stored.gatewayJournalsAreReadable();
             stored.webhookKeepsItsFilterAndDeliveryLog();
+            stored.webhookCanBeDeleted();
+            stored.gatewaysContinueWithTheirJournals();
             stored.storedPackIsValid();
             stored.hospitalWritesWithItsRotatedKeys();
             assertThat(run(files, "verify")).endsWith("verified");

@@ -1,6 +1,8 @@
 package health.countersign.fhir.value;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -44,5 +46,27 @@ public final class ConfidentialityCodes {
         return Optional.of(coding.path("code").asText())
                 .filter(code -> ASCENDING.contains(code)
                         && SYSTEM_NAMES.contains(coding.path("system").asText(SYSTEM)));
+    }
+
+    /** Returns the highest of the given codes. Codes other than R and V are ignored. */
+    public static Optional<String> highest(Stream<String> codes) {
+        return codes.filter(ASCENDING::contains).max(Comparator.comparingInt(ASCENDING::indexOf));
+    }
+
+    /** Returns a copy of a resource's {@code meta} in which the given code is the only confidentiality label. */
+    public static ObjectNode labeledMeta(JsonNode resource, String code) {
+        ObjectNode meta = resource.get("meta") instanceof ObjectNode sent
+                ? sent.deepCopy()
+                : JsonNodeFactory.instance.objectNode();
+        List<JsonNode> others = meta.path("security")
+                .valueStream()
+                .filter(label -> !SYSTEM_NAMES.contains(label.path("system").asText()))
+                .toList();
+        meta.putArray("security")
+                .addAll(others)
+                .addObject()
+                .put("system", SYSTEM)
+                .put("code", code);
+        return meta;
     }
 }

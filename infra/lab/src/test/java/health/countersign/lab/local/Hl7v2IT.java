@@ -1,10 +1,12 @@
 package health.countersign.lab.local;
 
 import static health.countersign.processes.Eventually.eventually;
+import static health.countersign.processes.Eventually.until;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.app.command.CommandResult;
 import health.countersign.app.consortium.ConsortiumDirectoryLayout;
 import health.countersign.app.consortium.LocalKeyTokenIssuer;
 import health.countersign.consortium.keys.FoundingTerms;
@@ -24,12 +26,15 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -193,7 +198,120 @@ class Hl7v2IT {
                         correction -> assertThat(correction).contains("|3.7|", "|141|")));
     }
 
-    private static void send(String control, String type, String patient, String... segments) throws IOException {
+    @Test
+    void largeOriginalNeedsTheFirstAmendment() throws Exception {
+        String small = send("N1", "ORU^R01", "24", ORDER, "OBX|1|NM|K||4||||||F");
+        eventually(() -> assertThat(originalOfResult("24")).isEqualTo(small));
+
+        send("N2", "ORU^R01", "24", ORDER, "OBX|1|NM|K||5||||||C", "ZXY|" + "x".repeat(700_000));
+
+        eventually(() -> assertThat(resources("24", "Media").toString()).contains("not-done", "amendment-missing"));
+        assertThat(all("24", "Observation", "status")).containsExactly("corrected");
+    }
+
+    /** Tests that need attachments or erasure. JUnit runs them after the tests of the enclosing class. */
+    @Nested
+    class AfterTheFirstAmendment {
+        @BeforeAll
+        static void amend() throws Exception {
+            FirstAmendmentSubmitter.apply(consortium.files());
+        }
+
+        @Test
+        void anotherHospitalOpensTheOriginalButTheInsurerDoesNot() throws Exception {
+            String small = send("O1", "ORU^R01", "20", ORDER, "OBX|1|NM|K||4.10||||||F", "ZXY|Müller");
+            eventually(() -> assertThat(originalOfResult("20")).isEqualTo(small));
+
+            send("O2", "ORU^R01", "20", ORDER, "OBX|1|NM|K||4.10||||||F");
+            String large = send("O3", "ORU^R01", "20", ORDER, "OBX|1|NM|K||5||||||C", "ZXY|" + "x".repeat(700_000));
+
+            eventually(() -> assertThat(originalOfResult("20")).isEqualTo(large));
+            assertThat(resources("20", "Media")).hasSize(2);
+            OrganizationId insurer = new OrganizationId("insurer");
+            URI api = consortium.addresses().services().get(insurer);
+            assertThat(get(api, insurer, "/v1/cards/" + cardOf("O1")).toString())
+                    .contains("Weber")
+                    .doesNotContain("Media");
+        }
+
+        @Test
+        void erasedEntriesReturnNeitherThroughARetractionNorThroughAnOriginal() throws Exception {
+            send("E1", "ADT^A08", "21", "AL1|1|DA|PEN", "AL1|2|EA|LTX");
+            eventually(() -> assertThat(resources("21", "Media")).hasSize(1));
+            eraseMedicalSection(cardOf("E1"));
+
+            send("E2", "ADT^A08", "21", "AL1|1|FA|NUT");
+            send("E3", "ADT^A08", "21", "AL1|1|DA|PEN", "AL1|2|FA|NUT");
+
+            eventually(() -> assertThat(get(gateways.api(SENDER), SENDER, "/v1/messages?number=E3")
+                            .toString())
+                    .contains("refused", "entry-erased"));
+            eventually(() -> assertThat(allergies("21")).containsExactly("NUT active"));
+            assertThat(resources("21", "Media"))
+                    .extracting(media -> media.at("/content/title").asText())
+                    .containsExactly("ADT A08 E2");
+        }
+
+        @Test
+        void afterAMergeAReportIsStillCanceledButTheOtherCardKeepsItsAllergies() throws Exception {
+            send("L1", "ADT^A08", "22", "AL1|1|DA|PEN");
+            send("L2", "ORU^R01", "22", ORDER, "OBX|1|NM|K||7.9||||||P");
+            send("L3", "ADT^A08", "23", "AL1|1|FA|NUT");
+            send("L4", "ADT^A40", "23", "MRG|22^^^&2.999.1&ISO^MR");
+            send("L5", "ADT^A08", "23", "AL1|1|EA|LTX");
+            String cancellation = send("L6", "ORU^R01", "23", ORDER + "|".repeat(18) + "X");
+
+            eventually(() -> assertThat(originalOfResult("23")).isEqualTo(cancellation));
+            assertThat(all("23", "Observation", "status")).containsExactly("cancelled");
+            assertThat(all("23", "DiagnosticReport", "status")).containsExactly("cancelled");
+            assertThat(allergies("23")).containsExactlyInAnyOrder("PEN active", "NUT inactive", "LTX active");
+        }
+    }
+
+    private static List<String> allergies(String identifier) throws Exception {
+        return resources(identifier, "AllergyIntolerance").stream()
+                .map(allergy -> allergy.at("/code/coding/0/code").asText() + " "
+                        + allergy.at("/clinicalStatus/coding/0/code").asText())
+                .toList();
+    }
+
+    private static String originalOfResult(String identifier) throws Exception {
+        List<JsonNode> results = resources(identifier, "Observation");
+        assertThat(results).hasSize(1);
+        String media = results.get(0).path("extension").findPath("reference").asText();
+        JsonNode original = get(consortium.addresses().services().get(OTHER), OTHER, "/fhir/" + media);
+        return new String(
+                Base64.getDecoder().decode(original.at("/content/data").asText()), UTF_8);
+    }
+
+    /** Waits until a message is delivered, and returns the card that it changed. */
+    private static String cardOf(String control) {
+        return until(
+                () -> get(gateways.api(SENDER), SENDER, "/v1/trace/" + control)
+                        .at("/changes/0/card")
+                        .asText(),
+                card -> !card.isEmpty());
+    }
+
+    private static void eraseMedicalSection(String card) {
+        ConsortiumDirectoryLayout files = consortium.files();
+        String output = CommandResult.runIn(files, "erasure", "propose", card, "--section", "medical")
+                .text();
+        String erasure = Pattern.compile("[0-9a-f]{64}")
+                .matcher(output)
+                .results()
+                .findFirst()
+                .orElseThrow()
+                .group();
+        for (String holder : List.of(OTHER.value(), "clinic")) {
+            eventually(() -> CommandResult.runIn(files, "erasure", "approve", erasure, "--as", holder)
+                    .ok());
+        }
+        eventually(
+                () -> CommandResult.runIn(files, "erasure", "status", erasure).ok());
+    }
+
+    private static String send(String control, String type, String patient, String... segments) throws IOException {
         String message =
                 "MSH|^~\\&|LAB|A|||20261222083000||%s|%s|P|2.5.1\rPID|1||%s^^^&2.999.1&ISO^MR||Weber^Ann||19800203\r%s"
                         .formatted(type, control, patient, String.join("\r", segments));
@@ -205,6 +323,7 @@ class Hl7v2IT {
             assertThat(new String(ack, 0, socket.getInputStream().read(ack), UTF_8))
                     .contains("MSA|AA|" + control);
         }
+        return message;
     }
 
     private static List<String> all(String identifier, String type, String field) throws Exception {

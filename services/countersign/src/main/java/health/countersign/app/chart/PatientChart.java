@@ -11,6 +11,7 @@ import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.app.console.CommandFailure;
+import health.countersign.fhir.value.OriginalLinks;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -76,7 +77,8 @@ public final class PatientChart {
                 .flatMap(card -> card.path("sections")
                         .valueStream()
                         .flatMap(section -> section.path(list).valueStream())
-                        .map(node -> new ChartEntry(text(card, "card"), node)));
+                        .map(node -> new ChartEntry(text(card, "card"), node)))
+                .filter(entry -> !OriginalLinks.isMessage(entry.resource()));
     }
 
     /** Fetches a subresource of each card, such as its {@code history}. */

@@ -6,6 +6,7 @@ import static health.countersign.gateway.hl7v2.map.FhirJsonBuilder.object;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.fhir.value.ConfidentialityCodes;
+import health.countersign.fhir.value.OriginalLinks;
 import health.countersign.gateway.hl7v2.EntryOwnership;
 import health.countersign.gateway.hl7v2.map.ConfidentialityMapper;
 import health.countersign.gateway.hl7v2.map.ResourceUpdate;
@@ -22,7 +23,7 @@ import java.util.stream.Stream;
  */
 final class EntryUpdates {
     /** The extension with which an entry refers to the DocumentReference of the document that last stated it. */
-    static final String SOURCE_DOCUMENT = "https://countersign.health/source-document";
+    static final String SOURCE_DOCUMENT = OriginalLinks.SOURCE_DOCUMENT;
 
     /** The extension that holds the creation time of that document. */
     static final String SOURCE_TIME = SOURCE_DOCUMENT + "-time";

@@ -26,10 +26,12 @@ import io.vertx.core.buffer.Buffer;
 import java.nio.charset.Charset;
 import java.time.InstantSource;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -190,13 +192,11 @@ public final class Hl7MessageHandler implements MessageFormatHandler {
 
     @Override
     public Future<DeliveryResult> deliver(JournalEntry message, Buffer content, FhirServer fhir) {
-        return vertx.executeBlocking(
-                        () -> Hl7ToFhirTranslation.of(Hl7Message.read(content.getBytes(), charset), defaults), false)
-                .compose(translation -> {
-                    FhirServer server = translation.newRegistration() ? fhir.forNewRegistration() : fhir;
+        return vertx.executeBlocking(() -> planDelivery(content, fhir), false)
+                .compose(steps -> {
                     Future<DeliveryResult> done = Future.succeededFuture(DeliveryResult.delivered(List.of()));
-                    for (PatientResourceUpdates update : translation.subjects()) {
-                        done = done.compose(outcome -> outcome.then(() -> deliver(update, server)));
+                    for (Supplier<Future<DeliveryResult>> step : steps) {
+                        done = done.compose(outcome -> outcome.then(step));
                     }
                     return done;
                 })
@@ -206,9 +206,28 @@ public final class Hl7MessageHandler implements MessageFormatHandler {
                         : Future.failedFuture(failure));
     }
 
-    private Future<DeliveryResult> deliver(PatientResourceUpdates update, FhirServer fhir) {
+    /** Translates a message, and returns one step for each of its patients. The steps must run on the event loop. */
+    private List<Supplier<Future<DeliveryResult>>> planDelivery(Buffer content, FhirServer fhir) {
+        Hl7Message message = Hl7Message.read(content.getBytes(), charset);
+        Hl7ToFhirTranslation translation = Hl7ToFhirTranslation.of(message, defaults);
+        FhirServer server = translation.newRegistration() ? fhir.forNewRegistration() : fhir;
+        List<PatientResourceUpdates> subjects = translation.subjects();
+        // A billing office cannot write the medical section, and any other section would show the message to insurers.
+        List<OriginalMessage> originals =
+                defaults.bills() ? List.of() : OriginalMessageSplitter.split(content, message, mediaType());
+        List<Supplier<Future<DeliveryResult>>> steps = new ArrayList<>();
+        for (PatientResourceUpdates update : subjects) {
+            Optional<OriginalMessage> original =
+                    originals.size() == subjects.size() ? Optional.of(originals.get(steps.size())) : Optional.empty();
+            steps.add(() -> deliverForPatient(update, original, server));
+        }
+        return steps;
+    }
+
+    private Future<DeliveryResult> deliverForPatient(
+            PatientResourceUpdates update, Optional<OriginalMessage> original, FhirServer fhir) {
         return update.former()
                 .map(former -> new PatientMergeWriter(fhir, update, former, defaults.organization()).run())
-                .orElseGet(() -> new PatientDataWriter(fhir, update, defaults.organization()).run());
+                .orElseGet(() -> new PatientDataWriter(fhir, update, defaults.organization(), original).run());
     }
 }

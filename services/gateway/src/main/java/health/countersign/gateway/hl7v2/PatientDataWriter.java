@@ -15,18 +15,30 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * Writes a message's data about one patient. It looks up the Patient and the existing resources, and sends the updates.
+ *
+ * @param original the message to store with the entries that it changes
  */
-public record PatientDataWriter(FhirServer fhir, PatientResourceUpdates subject, String organization) {
+public record PatientDataWriter(
+        FhirServer fhir, PatientResourceUpdates subject, String organization, Optional<OriginalMessage> original) {
+    /** The code with which the FHIR server refuses a transaction that it cannot commit atomically. */
+    static final String TRANSACTION_DIVIDED = "transaction-divided";
+
     private static final int IDS_PER_SEARCH = 100;
     private static final String ALLERGY = "AllergyIntolerance";
     private static final String CONDITION = "Condition";
     private static final String OBSERVATION = "Observation";
+
+    /** Creates a writer that stores no original message. */
+    public PatientDataWriter(FhirServer fhir, PatientResourceUpdates subject, String organization) {
+        this(fhir, subject, organization, Optional.empty());
+    }
 
     /**
      * Writes an HL7 v2 message's data for one patient. The message is refused if its patient identifier matches a
@@ -63,27 +75,30 @@ public record PatientDataWriter(FhirServer fhir, PatientResourceUpdates subject,
     }
 
     private Future<DeliveryResult> deliverForExistingPatient(ObjectNode patient) {
-        String id = patient.path("id").asText();
+        return new MergedPatientFinder(fhir).withMerged(patient).compose(ids -> update(patient, ids));
+    }
+
+    private Future<DeliveryResult> update(ObjectNode patient, List<String> ids) {
         ObjectNode updated = subject.patient().applyTo(patient);
         boolean updates = subject.role().updatesDemographics() || subject.role() == PatientResourceUpdates.Role.AMENDS;
-        return findStored(id).compose(stored -> {
+        return findStored(ids).compose(stored -> {
             if (!updates || updated.equals(patient)) {
-                return write(new UpdateBundleBuilder(id, stored));
+                return write(new UpdateBundleBuilder(ids, stored));
             }
             if (subject.role().updatesDemographics()
                     && !PatientUpdatePolicy.isCorrection(
                             patient, subject.patient().create())) {
                 return withoutUpdate(
                         patient,
-                        stored,
+                        new UpdateBundleBuilder(ids, stored),
                         "The message would replace the patient's real name with a placeholder name, which"
                                 + " is not allowed.");
             }
-            UpdateBundleBuilder builder = new UpdateBundleBuilder(id, stored);
+            UpdateBundleBuilder builder = new UpdateBundleBuilder(ids, stored);
             builder.add(updated);
             return write(builder)
                     .compose(outcome -> outcome.state() == MessageState.REFUSED
-                            ? withoutUpdate(patient, stored, outcome.reason())
+                            ? withoutUpdate(patient, new UpdateBundleBuilder(ids, stored), outcome.reason())
                             : Future.succeededFuture(outcome));
         });
     }
@@ -93,31 +108,28 @@ public record PatientDataWriter(FhirServer fhir, PatientResourceUpdates subject,
      * is still written if its demographics clearly match the stored Patient. Whether or not that data is written, the
      * message is marked as refused, so that an operator notices the failed update.
      */
-    private Future<DeliveryResult> withoutUpdate(ObjectNode patient, List<ObjectNode> stored, String cause) {
+    private Future<DeliveryResult> withoutUpdate(ObjectNode patient, UpdateBundleBuilder builder, String cause) {
         DeliveryResult refusal = DeliveryResult.refused(
                         "patient-not-updated: " + cause + " Correct and resend the message, or erase it.")
                 .nonBlocking();
         boolean certain = PatientIdentityComparator.compare(
                         patient, subject.patient().create())
                 .confirmsAddressee();
-        return certain
-                ? refusal.then(
-                        () -> write(new UpdateBundleBuilder(patient.path("id").asText(), stored)))
-                : Future.succeededFuture(refusal);
+        return certain ? refusal.then(() -> write(builder)) : Future.succeededFuture(refusal);
     }
 
     /**
      * Searches for the patient's stored resources that the message might update. Encounters are searched by identifier.
      * A billing office is not allowed to read Encounters, so its gateway skips that search.
      */
-    private Future<List<ObjectNode>> findStored(String patient) {
+    private Future<List<ObjectNode>> findStored(List<String> patients) {
+        String patient = patients.get(0);
         Map<List<String>, Set<String>> wanted = new LinkedHashMap<>();
         for (ResourceUpdate entry : subject.entries()) {
             if (entry.identifiers().isEmpty()) {
                 wanted.computeIfAbsent(List.of(entry.type(), "_id"), search -> new LinkedHashSet<>())
-                        .addAll(Stream.concat(
-                                        UpdateBundleBuilder.ids(patient, entry).stream(),
-                                        UpdateBundleBuilder.formerIds(patient, entry).stream())
+                        .addAll(patients.stream()
+                                .flatMap(each -> UpdateBundleBuilder.candidateIds(each, entry))
                                 .toList());
             } else if (subject.role() != PatientResourceUpdates.Role.NEEDS) {
                 entry.identifiers()
@@ -191,12 +203,17 @@ public record PatientDataWriter(FhirServer fhir, PatientResourceUpdates subject,
      * Writes the resources as one FHIR transaction Bundle. If they do not fit into one transaction, writes them as a
      * FHIR batch Bundle instead.
      */
+    static Future<DeliveryResult> write(FhirServer fhir, List<ObjectNode> resources) {
+        return fhir.write(UpdateBundleBuilder.bundle("transaction", resources))
+                .compose(outcome -> outcome.codes().contains(TRANSACTION_DIVIDED)
+                        ? fhir.write(UpdateBundleBuilder.bundle("batch", resources))
+                        : Future.succeededFuture(outcome));
+    }
+
     private Future<DeliveryResult> write(UpdateBundleBuilder builder) {
         builder.addAll(subject.entries());
-        return fhir.write(builder.bundle("transaction"))
-                .compose(outcome -> outcome.codes().contains("transaction-divided")
-                        ? fhir.write(builder.bundle("batch"))
-                        : Future.succeededFuture(outcome));
+        return original.map(message -> new OriginalMessageWriter(fhir, message, builder, organization).run())
+                .orElseGet(() -> write(fhir, builder.resources()));
     }
 
     private String firstIdentifier() {

@@ -10,6 +10,7 @@ import health.countersign.gateway.hl7v2.map.ParentResult;
 import health.countersign.gateway.hl7v2.map.ResourceUpdate;
 import health.countersign.gateway.hl7v2.map.SenderListing;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -17,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 /**
  * Builds the FHIR Bundle that applies one HL7 v2 message to a patient's resources. The id of a new resource is derived
@@ -36,6 +38,7 @@ public final class UpdateBundleBuilder {
             Map.of("registered", 0, "partial", 1, "preliminary", 1, "final", 2, "amended", 3, "corrected", 3);
 
     private final String patient;
+    private final List<String> patients;
 
     /**
      * The current state of each resource, keyed by {@code Type/id}. It is the stored version plus any updates from this
@@ -43,14 +46,23 @@ public final class UpdateBundleBuilder {
      */
     private final Map<String, ObjectNode> current = new LinkedHashMap<>();
 
+    private final Map<String, ObjectNode> storedVersions;
+    private final Set<String> mentioned = new HashSet<>();
     private final Set<String> written = new LinkedHashSet<>();
     private final Map<String, ObjectNode> references = new HashMap<>();
     private final RetractionPlanner retractions;
 
     public UpdateBundleBuilder(String patient, List<ObjectNode> stored) {
-        this.patient = patient;
+        this(List.of(patient), stored);
+    }
+
+    /** Creates a builder for the first of the given Patients, into which the others were merged. */
+    UpdateBundleBuilder(List<String> patients, List<ObjectNode> stored) {
+        this.patients = patients;
+        this.patient = patients.get(0);
         stored.forEach(resource -> current.put(path(resource), resource));
-        this.retractions = new RetractionPlanner(patient, Map.copyOf(current), current, this::add);
+        this.storedVersions = Map.copyOf(current);
+        this.retractions = new RetractionPlanner(patient, storedVersions, current, this::add);
         references.put("@Patient", reference("Patient/" + patient));
     }
 
@@ -95,6 +107,26 @@ public final class UpdateBundleBuilder {
                 .toList();
     }
 
+    /** Returns all ids under which an entry might be stored for a Patient. */
+    static Stream<String> candidateIds(String patient, ResourceUpdate entry) {
+        return Stream.concat(ids(patient, entry).stream(), formerIds(patient, entry).stream());
+    }
+
+    /**
+     * Returns the Patient for whom an entry was first written. An allergy or a diagnosis is identified only by its
+     * code, so it never updates an entry of a merged Patient. If the merge is undone, both lists are then still intact.
+     */
+    private String owner(ResourceUpdate entry) {
+        if (patients.size() == 1 || Set.of("AllergyIntolerance", "Condition").contains(entry.type())) {
+            return patient;
+        }
+        return patients.stream()
+                .filter(each ->
+                        candidateIds(each, entry).anyMatch(id -> storedVersions.containsKey(entry.type() + "/" + id)))
+                .findFirst()
+                .orElse(patient);
+    }
+
     /** Adds the updates of a message, and retracts the stored entries that the message replaces. */
     void addAll(List<ResourceUpdate> entries) {
         entries.forEach(this::add);
@@ -117,6 +149,7 @@ public final class UpdateBundleBuilder {
                         .filter(resource ->
                                 resource.path(TYPE).asText().equals(entry.type()) && entry.matches(resource))
                         .toList();
+        matches.forEach(match -> mentioned.add(path(match)));
         if (entry.isReferenceOnly()) {
             addReference(entry, matches);
             return;
@@ -146,7 +179,7 @@ public final class UpdateBundleBuilder {
     private void addReference(ResourceUpdate entry, List<ObjectNode> matches) {
         ObjectNode logical = FhirServer.JSON.createObjectNode().put("type", entry.type());
         if (entry.identifiers().isEmpty()) {
-            String path = entry.type() + "/" + id(patient, entry.type(), entry.key());
+            String path = entry.type() + "/" + id(owner(entry), entry.type(), entry.key());
             references.putIfAbsent(
                     entry.placeholder(),
                     current.containsKey(path) ? reference(path) : logical.put("display", entry.display()));
@@ -161,7 +194,7 @@ public final class UpdateBundleBuilder {
      * is a new result and not a correction.
      */
     private String id(ResourceUpdate entry) {
-        List<String> ids = ids(patient, entry);
+        List<String> ids = ids(owner(entry), entry);
         Optional<String> former = entry.parent()
                 .filter(parent -> !current.containsKey(entry.type() + "/" + ids.get(0)))
                 .flatMap(parent -> formerId(entry, parent));
@@ -185,9 +218,9 @@ public final class UpdateBundleBuilder {
      * result. If it names none, the message must show that it belongs to this parent.
      */
     private Optional<String> formerId(ResourceUpdate entry, ParentResult parent) {
-        Optional<String> adoptable = parent.adoptableKey().map(key -> id(patient, entry.type(), key));
+        Optional<String> adoptable = parent.adoptableKey().map(key -> id(owner(entry), entry.type(), key));
         Map<String, Optional<String>> parents = new LinkedHashMap<>();
-        for (String id : formerIds(patient, entry)) {
+        for (String id : formerIds(owner(entry), entry)) {
             String path = entry.type() + "/" + id;
             if (current.containsKey(path) && !written.contains(path)) {
                 parents.put(id, ParentResult.keyOf(current.get(path)));
@@ -213,7 +246,7 @@ public final class UpdateBundleBuilder {
         }
         return statusRank(earlier) < STATUS_RANKS.get("final")
                 && entry.conclusion().stream().anyMatch(report -> {
-                    ObjectNode stored = current.get(REPORT + "/" + id(patient, REPORT, report.reportKey()));
+                    ObjectNode stored = current.get(REPORT + "/" + id(owner(entry), REPORT, report.reportKey()));
                     return stored != null && stored.path(TIME).asText().equals(report.observed());
                 });
     }
@@ -259,13 +292,16 @@ public final class UpdateBundleBuilder {
      * message again.
      */
     public ObjectNode bundle(String type) {
+        return bundle(type, resources());
+    }
+
+    static ObjectNode bundle(String type, List<ObjectNode> resources) {
         ObjectNode bundle =
                 FhirServer.JSON.createObjectNode().put(TYPE, "Bundle").put("type", type);
-        for (String path : written) {
+        for (ObjectNode resource : resources) {
             ObjectNode entry = bundle.withArrayProperty("entry").addObject();
-            ObjectNode resource = current.get(path);
             entry.set("resource", resource);
-            ObjectNode request = entry.putObject("request").put("method", "PUT").put("url", path);
+            ObjectNode request = entry.putObject("request").put("method", "PUT").put("url", path(resource));
             if (resource.at("/meta/versionId").isTextual()) {
                 request.put("ifMatch", "W/\"" + resource.at("/meta/versionId").asText() + "\"");
             }
@@ -273,11 +309,35 @@ public final class UpdateBundleBuilder {
         return bundle;
     }
 
+    String patient() {
+        return patient;
+    }
+
+    /** Returns the resources to write, including those that the message repeats without a change. */
+    List<ObjectNode> resources() {
+        return written.stream().map(current::get).toList();
+    }
+
+    /** Returns the version of a resource that was stored before the message. */
+    Optional<ObjectNode> stored(String path) {
+        return Optional.ofNullable(storedVersions.get(path));
+    }
+
+    /** Returns the resources that the message writes or refers to, or of which it has an outdated version. */
+    Stream<ObjectNode> mentioned() {
+        Stream<String> referenced = references.values().stream()
+                .map(reference -> reference.path(REFERENCE).asText());
+        return Stream.of(written.stream(), mentioned.stream(), referenced)
+                .flatMap(paths -> paths)
+                .filter(current::containsKey)
+                .map(current::get);
+    }
+
     private static ObjectNode reference(String path) {
         return FhirServer.JSON.createObjectNode().put(REFERENCE, path);
     }
 
-    private static String path(JsonNode resource) {
+    static String path(JsonNode resource) {
         return resource.path(TYPE).asText() + "/" + resource.path("id").asText();
     }
 }

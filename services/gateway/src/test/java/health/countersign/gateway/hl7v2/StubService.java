@@ -19,6 +19,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.commons.io.function.Uncheck;
@@ -44,6 +46,9 @@ final class StubService {
     final List<String> senders = Collections.synchronizedList(new ArrayList<>());
     final int port;
 
+    /** Takes the text of a Bundle, and returns the error code with which to refuse it, or an empty string. */
+    final AtomicReference<UnaryOperator<String>> refusalCode = new AtomicReference<>(bundle -> "");
+
     /** The organization that wrote the current version of a resource, by its path. The default is hospital-a. */
     final Map<String, String> authors = new ConcurrentHashMap<>();
 
@@ -60,7 +65,11 @@ final class StubService {
         });
         router.post("/fhir/:type/_search").handler(this::search);
         router.post("/fhir/Patient/$check-erased").handler(this::checkErased);
-        router.post("/fhir").handler(this::write);
+        router.post("/fhir").handler(this::refuse).handler(this::write);
+        router.get("/fhir/Media/:id").handler(context -> {
+            ObjectNode media = resources.get("Media/" + context.pathParam("id"));
+            context.response().setStatusCode(media == null ? 404 : 200).end(String.valueOf(media));
+        });
         router.post("/v1/message-reads").handler(context -> {
             messageReads.add(((ObjectNode) json(context.body().asString()))
                     .put("authorization", context.request().getHeader("authorization")));
@@ -104,6 +113,17 @@ final class StubService {
 
     private static boolean hasType(JsonNode resource, String type) {
         return resource.path("resourceType").asText().equals(type);
+    }
+
+    private void refuse(RoutingContext context) {
+        String code = refusalCode.get().apply(context.body().asString());
+        if (code.isEmpty()) {
+            context.next();
+        } else {
+            context.response()
+                    .setStatusCode(422)
+                    .end("{\"issue\":[{\"details\":{\"coding\":[{\"code\":\"" + code + "\"}]}}]}");
+        }
     }
 
     private void search(RoutingContext context) {

@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -172,5 +173,18 @@ public final class ConfidentialityMapper {
 
     private static void warn(MappingContext context, String location, String text) {
         context.types().warn(Hl7Error.Code.INTERNAL, location, text);
+    }
+
+    /** Returns the highest label that any of the segments asks for, whether or not that segment is mapped. */
+    public static Optional<String> requestedLabel(List<Segment> segments) {
+        Map<String, Integer> fields =
+                Map.of("PD1", 12, "PV2", 22, "DG1", 18, "TXA", 18, "PRB", 25, "ORC", 28, "ARV", 3);
+        return ConfidentialityCodes.highest(fields.entrySet().stream()
+                .flatMap(field -> segments.stream()
+                        .filter(segment -> segment.is(field.getKey()))
+                        .flatMap(segment -> segment.values(field.getValue()).stream()))
+                .map(ConfidentialityMapper::code)
+                .filter(code -> !List.of("U", "UC", "N").contains(code))
+                .map(code -> List.of("V", "VR").contains(code) ? VERY_RESTRICTED : RESTRICTED));
     }
 }

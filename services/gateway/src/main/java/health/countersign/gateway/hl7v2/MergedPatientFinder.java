@@ -1,0 +1,39 @@
+package health.countersign.gateway.hl7v2;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.gateway.delivery.FhirServer;
+import io.vertx.core.Future;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Finds the Patients that were merged into a Patient, directly or through other merges. The ids of their entries were
+ * derived from their own ids, but the sender now corrects those entries under the surviving patient's identifier.
+ */
+record MergedPatientFinder(FhirServer fhir) {
+    private static final String PREFIX = "Patient/";
+
+    /** Returns the id of the given Patient, followed by the ids of the merged Patients. */
+    Future<List<String>> withMerged(ObjectNode survivor) {
+        return follow(
+                List.of(survivor),
+                new LinkedHashSet<>(List.of(survivor.path("id").asText())));
+    }
+
+    private Future<List<String>> follow(List<ObjectNode> patients, Set<String> found) {
+        List<String> next = patients.stream()
+                .flatMap(patient -> patient.path("link").valueStream())
+                .filter(link -> link.path("type").asText().equals("replaces"))
+                .map(link -> link.at("/other/reference").asText())
+                .filter(reference -> reference.matches(PREFIX + "[\\w.-]+"))
+                .map(reference -> reference.substring(PREFIX.length()))
+                .filter(found::add)
+                .toList();
+        return next.isEmpty()
+                ? Future.succeededFuture(List.copyOf(found))
+                : fhir.search("Patient", Map.of("_id", String.join(",", next)))
+                        .compose(merged -> follow(merged, found));
+    }
+}
