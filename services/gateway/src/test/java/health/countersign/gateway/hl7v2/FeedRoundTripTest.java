@@ -97,6 +97,143 @@ class FeedRoundTripTest {
         assertThat(links()).isEmpty();
     }
 
+    @Test
+    void visitKeepsItsStatusAndClassFromPlanningToReadmission() throws IOException {
+        for (String step : List.of(
+                "planned EMER",
+                "arrived EMER",
+                "in-progress IMP",
+                "in-progress IMP",
+                "in-progress AMB",
+                "finished AMB",
+                "planned IMP",
+                "cancelled IMP",
+                "in-progress IMP")) {
+            String[] parts = step.split(" ", -1);
+            forward(visit(parts[0], parts[1], "W2"));
+
+            assertThat(lines("Encounter", "/status", "/class/code")).containsExactly(step);
+        }
+    }
+
+    @Test
+    void expectedEndOfAVisitIsNotADischarge() throws IOException {
+        forward(visit("finished", "IMP", "ICU"));
+        forward(visit("finished", "IMP", "ICU").replace("finished", "in-progress"));
+        forward(visit("finished", "IMP", "W2").replace("finished", "in-progress"));
+
+        assertThat(lines("Encounter", "/status", "/period/end")).containsExactly("in-progress");
+    }
+
+    @Test
+    void transferNamesAReferencedLocation() throws IOException {
+        source.commit("{'resourceType': 'Location', 'id': 'w2', 'name': 'West'}");
+        forward(visit("in-progress", "IMP", "ICU"));
+        forward(visit("in-progress", "IMP", "Location/w2").replace("display", "reference"));
+
+        assertThat(lines("Encounter", "/location/0/location/display")).containsExactly("West");
+    }
+
+    @Test
+    void anotherOrganizationCorrectsAndCancelsTheOriginalReport() throws IOException {
+        forward(report("final", "k1"), result("k1", "final", "7.9"));
+        source.writeAs("hospital-b");
+
+        forward(result("k1", "corrected", "4.1"));
+        assertThat(results()).containsExactly("corrected 4.1");
+
+        forward(report("cancelled", "k1"), result("k1", "cancelled", "4.1"));
+        assertThat(results()).containsExactly("cancelled 4.1");
+        assertThat(lines("DiagnosticReport", "/status")).containsExactly("cancelled");
+    }
+
+    @Test
+    void resultWithAnotherTimeOrCodeIsNotDoubled() throws IOException {
+        forward(report("final", "k1"), result("k1", "final", "7.9"));
+
+        forward(result("k1", "final", "7.9").replace("T07", "T08"));
+        assertThat(results()).containsExactly("corrected 7.9");
+
+        forward(result("k1", "corrected", "7.9").replace("2823-3", "2345-7"));
+        assertThat(lines("Observation", "/code/coding/0/code", "/status"))
+                .containsExactly("2823-3 entered-in-error", "2345-7 corrected");
+    }
+
+    @Test
+    void removedConclusionAndDocumentAreRemoved() throws IOException {
+        String content = "'conclusion': 'Suspicious', 'presentedForm': [{'data': 'QQ=='}]";
+        forward(with(report("final", "k1"), content), result("k1", "final", "7.9"));
+        assertThat(lines("DiagnosticReport", "/conclusion", "/presentedForm/0/data"))
+                .containsExactly("Suspicious QQ==");
+
+        forward(report("final", "k1"));
+        assertThat(lines("DiagnosticReport", "/status", "/conclusion", "/presentedForm/0/data"))
+                .containsExactly("final");
+    }
+
+    @Test
+    void susceptibilityKeepsItsOrganismSpecimenCodesAndLabel() throws IOException {
+        source.commit(
+                resource(
+                        "Observation",
+                        "o1",
+                        "final",
+                        "'valueString': 'E. coli', 'meta': {'security': [{'code': 'V'}]}"),
+                resource("Specimen", "s1", "unsatisfactory", "'condition': [{'text': 'Contaminated'}]"));
+        forward(resource("Observation", "a1", "final", """
+                'code': {'coding': [{'code': 'AMP'}, {'system': 'http://loinc.org', 'code': '28-1'}]},
+                'valueRange': {'low': {'value': 32}}, 'interpretation': [{'coding': [{'code': 'SYN-R'}]}],
+                'derivedFrom': [{'reference': 'Observation/o1'}], 'specimen': {'reference': 'Specimen/s1'}"""));
+
+        assertThat(lines(
+                        "Observation",
+                        "/code/coding/1/code",
+                        "/valueRange/low/value",
+                        "/interpretation/0/coding/0/code",
+                        "/meta/security/0/code",
+                        "/note/0/text"))
+                .containsExactly("28-1 32 SYN-R V Derived from: E. coli");
+        assertThat(lines("Specimen", "/status", "/condition/0/text")).containsExactly("unsatisfactory Contaminated");
+    }
+
+    @Test
+    void documentIsEditedReplacedAndCanceled() throws IOException {
+        String type = "DocumentReference";
+        String content = """
+                'content': [{'attachment': {'contentType': 'application/pdf', 'data': 'JVBERi0x'}},
+                {'attachment': {'contentType': 'text/plain', 'data': 'QQ=='}}]""";
+        String replaces = ", 'relatesTo': [{'code': 'replaces', 'target': {'reference': 'DocumentReference/d1'}}]";
+        forward(resource(type, "d1", "current", "'content': [{'attachment': {'url': 'Binary/7'}}]"));
+        assertThat(lines(type, "/content/0/attachment/data").get(0))
+                .asBase64Decoded()
+                .asString()
+                .contains("not included", "Binary/7");
+
+        forward(resource(type, "d1", "current", content));
+        assertThat(only(type).path("content").findValuesAsText("data")).containsExactly("JVBERi0x", "QQ==");
+
+        forward(resource(type, "d2", "current", content + replaces), resource(type, "d1", "superseded", content));
+        assertThat(lines(type, "/status")).containsExactly("superseded", "current");
+
+        forward(resource(type, "d2", "entered-in-error", content));
+        assertThat(lines(type, "/status")).containsExactly("superseded", "entered-in-error");
+    }
+
+    @Test
+    void formerAddressStaysAFormerAddress() throws IOException {
+        forward(patient("p1", "'address': [{'use': 'old', 'city': 'Ulm'}]"));
+
+        assertThat(lines("Patient", "/address/0/use")).containsExactly("old");
+    }
+
+    private static String with(String resource, String elements) {
+        return "{" + elements + ", " + resource.substring(1);
+    }
+
+    private List<String> lines(String type, String... pointers) {
+        return new ResultScenario(receiver, "p1").lines(type, pointers);
+    }
+
     private void forward(String... resources) throws IOException {
         receiver.deliver(source.send(resources).toArray(String[]::new));
     }

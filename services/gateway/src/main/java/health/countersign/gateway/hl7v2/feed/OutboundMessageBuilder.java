@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.fhir.identity.PatientIdentityComparator;
+import health.countersign.fhir.value.ConfidentialityCodes;
 import health.countersign.gateway.delivery.FhirServer;
 import health.countersign.gateway.hl7v2.feed.ReportCollector.Report;
 import health.countersign.gateway.hl7v2.wire.SegmentBuilder;
@@ -60,7 +61,8 @@ final class OutboundMessageBuilder {
         return targets("Patient", "ADT")
                 .compose(patients -> SequentialFutures.each(patients, this::addPatient))
                 .compose(added -> targets("Encounter", "ADT"))
-                .compose(encounters -> SequentialFutures.each(encounters, this::addEncounter))
+                .compose(encounters -> SequentialFutures.each(
+                        encounters, encounter -> withLocationName(encounter).compose(this::addEncounter)))
                 .compose(added -> targets("DiagnosticReport", "ORU"))
                 .compose(reports -> targets("Observation", "ORU")
                         .compose(results -> new ReportCollector(fhir, versions).collect(reports, results)))
@@ -118,8 +120,23 @@ final class OutboundMessageBuilder {
                                         + " or has the same identifiers"));
     }
 
-    private Future<Void> addEncounter(ObjectNode encounter) {
+    /** Returns a copy of an Encounter whose current location has a display, if the Location is unrestricted. */
+    private Future<JsonNode> withLocationName(JsonNode encounter) {
+        JsonNode copy = encounter.deepCopy();
+        if (!(TriggerEventSelector.location(copy) instanceof ObjectNode location) || location.has("display")) {
+            return Future.succeededFuture(copy);
+        }
+        return versions.read(List.of(location.path("reference").asText())).map(found -> {
+            found.stream()
+                    .filter(place -> ConfidentialityCodes.ofResource(place).isEmpty())
+                    .forEach(place -> location.put("display", place.path("name").asText()));
+            return copy;
+        });
+    }
+
+    private Future<Void> addEncounter(JsonNode encounter) {
         return versions.previous(encounter)
+                .compose(this::withLocationName)
                 .compose(previous -> withPatient(encounter.path("subject"), patient -> {
                     // After a move, the message also discloses the location from the previous version.
                     Stream<JsonNode> disclosed = TriggerEventSelector.hasMoved(previous, encounter)
@@ -133,16 +150,19 @@ final class OutboundMessageBuilder {
                 }));
     }
 
+    /**
+     * Adds an ORU message. Its sending facility is the report's creator, because a receiver looks up an order number
+     * within that facility. A correction by another organization would otherwise become a second report.
+     */
     private Future<Void> addReport(Report report) {
-        String label = SegmentMapper.protection(Stream.concat(Stream.of(report.order()), report.results().stream()));
-        return withPatient(
-                report.order().path("subject"),
-                patient -> add(
-                        MessageType.R01,
-                        report.order(),
-                        SegmentMapper.patient(patient)
-                                + label
-                                + SegmentMapper.report(report.order(), report.results())));
+        return ReportDetails.read(versions, report)
+                .compose(details -> withPatient(
+                        report.order().path("subject"),
+                        patient -> add(
+                                MessageType.R01,
+                                report.order(),
+                                SegmentMapper.patient(patient) + ResultSegmentMapper.of(report, details),
+                                details.creator().orElse(author))));
     }
 
     /** Adds an MDM message. It has no PD1 segment in HL7 v2.5.1, and carries the label in TXA-18. */
@@ -160,6 +180,11 @@ final class OutboundMessageBuilder {
     private Future<Void> withPatient(JsonNode reference, Consumer<ObjectNode> action) {
         return findPatient(reference).map(patient -> {
             patient.ifPresent(action);
+            if (patient.isEmpty() && !reference.isMissingNode()) {
+                LOG.atWarn()
+                        .addKeyValue("change", provenance.path("id").asText())
+                        .log("the outbound HL7 v2 feed skipped a message, because it cannot identify the patient");
+            }
             return null;
         });
     }
@@ -201,6 +226,10 @@ final class OutboundMessageBuilder {
     }
 
     private void add(MessageType type, JsonNode resource, String segments) {
+        add(type, resource, segments, author);
+    }
+
+    private void add(MessageType type, JsonNode resource, String segments, String facility) {
         if (!settings.accepts(type)) {
             return;
         }
@@ -209,7 +238,7 @@ final class OutboundMessageBuilder {
         String time = SegmentMapper.time(provenance.path("recorded").asText());
         SegmentBuilder header = new SegmentBuilder("MSH")
                 .set(3, "COUNTERSIGN")
-                .set(4, author)
+                .set(4, facility)
                 .set(5, settings.application().orElse(""))
                 .set(6, settings.facility().orElse(""))
                 .set(7, time)

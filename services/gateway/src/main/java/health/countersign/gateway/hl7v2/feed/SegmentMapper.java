@@ -4,14 +4,12 @@ import static health.countersign.gateway.hl7v2.wire.SegmentBuilder.components;
 import static health.countersign.gateway.hl7v2.wire.SegmentBuilder.escape;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.fhir.value.ConfidentialityCodes;
 import health.countersign.gateway.hl7v2.map.CodeMappingTables;
+import health.countersign.gateway.hl7v2.map.ExtensionUrls;
 import health.countersign.gateway.hl7v2.wire.SegmentBuilder;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -19,7 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Maps FHIR resources to HL7 v2 segments. */
+/** Maps patients, visits, documents and FHIR data types to HL7 v2. */
 final class SegmentMapper {
     private static final String OID = "urn:oid:";
     private static final String IDENTIFIER = "identifier";
@@ -61,16 +59,20 @@ final class SegmentMapper {
                                         CodeMappingTables.v2("name-use", text(name, "/use")))))
                 .set(7, time(text(patient, "/birthDate")))
                 .set(8, CodeMappingTables.v2("gender", text(patient, "/gender")))
-                .setRaw(
-                        11,
-                        repetitions(
-                                patient.path("address"),
-                                address -> components(
-                                        Stream.of("/line/0", "/line/1", "/city", "/state", "/postalCode", "/country")
-                                                .map(part -> text(address, part))
-                                                .toArray(String[]::new))))
+                .setRaw(11, repetitions(patient.path("address"), SegmentMapper::address))
                 .set(29, time(text(patient, "/deceasedDateTime")))
                 .set(30, deceased ? "Y" : "");
+    }
+
+    private static String address(JsonNode address) {
+        return components(
+                address.at("/line/0").asText(address.has("city") ? "" : text(address, "/text")),
+                address.path("line").valueStream().skip(1).map(JsonNode::asText).collect(Collectors.joining(", ")),
+                text(address, "/city"),
+                text(address, "/state"),
+                text(address, "/postalCode"),
+                text(address, "/country"),
+                CodeMappingTables.v2("address-use", text(address, "/use")));
     }
 
     /** Returns a PD1 segment with the protection indicator if any of the resources is labeled, or an empty string. */
@@ -146,7 +148,7 @@ final class SegmentMapper {
                                 ? identifier(encounter.at("/identifier/0"))
                                 : idAsIdentifier(encounter))
                 .set(44, time(text(encounter, "/period/start")))
-                .set(45, time(text(encounter, "/period/end")));
+                .set(45, TriggerEventSelector.isOpen(encounter) ? "" : time(text(encounter, "/period/end")));
     }
 
     private static String patientClass(JsonNode encounter) {
@@ -158,116 +160,6 @@ final class SegmentMapper {
             return "I";
         }
         return TriggerEventSelector.isOutpatient(encounter) ? "O" : "U";
-    }
-
-    /**
-     * Returns the OBR and OBX segments for a report or a standalone observation. Each result's id is written to the
-     * sub-id field (OBX-4), so that the receiver can match a later correction to the original result.
-     */
-    static String report(JsonNode report, List<ObjectNode> results) {
-        String status = report.path("status")
-                .asText()
-                .replace("amended", "corrected")
-                .replace("appended", "corrected")
-                .replace("entered-in-error", "cancelled");
-        StringBuilder text = new StringBuilder(new SegmentBuilder("OBR")
-                .set(1, "1")
-                .set(3, text(report, "/id"), "COUNTERSIGN")
-                .setRaw(4, concept(report.path("code")))
-                .set(7, effective(report))
-                .set(22, time(text(report, "/issued")))
-                .set(25, CodeMappingTables.v2("report-status", status))
-                .toString());
-        text.append(note(text(report, "/conclusion")));
-        int number = 0;
-        for (JsonNode result : results) {
-            List<JsonNode> parts =
-                    new ArrayList<>(result.path("component").valueStream().toList());
-            if (parts.isEmpty()
-                    || result.properties().stream()
-                            .anyMatch(field -> field.getKey().startsWith("value"))) {
-                parts.add(0, result);
-            }
-            for (int part = 0; part < parts.size(); part++) {
-                text.append(result(result, parts.get(part))
-                        .set(1, String.valueOf(++number))
-                        .set(4, text(result, "/id") + (part == 0 ? "" : "." + part)));
-            }
-            result.path("note").forEach(note -> text.append(note(text(note, "/text"))));
-        }
-        List<JsonNode> forms = report.path("presentedForm").valueStream().toList();
-        return text + attachments(forms, report.path("code"), number, formStatus(report));
-    }
-
-    /** Returns the result status (OBX-11) of a report's documents, which follows the status of the report. */
-    private static String formStatus(JsonNode report) {
-        String status = text(report, STATUS).replace("partial", "preliminary").replace("appended", "amended");
-        String code = CodeMappingTables.v2("result-status", status);
-        return code.isEmpty() ? "F" : code;
-    }
-
-    private static SegmentBuilder result(JsonNode result, JsonNode part) {
-        JsonNode range = part.at("/referenceRange/0");
-        String low = text(range, "/low/value");
-        String high = text(range, "/high/value");
-        String limits =
-                low.isEmpty() ? (high.isEmpty() ? "" : "<=" + high) : (high.isEmpty() ? ">=" + low : low + "-" + high);
-        return value(new SegmentBuilder("OBX"), part)
-                .setRaw(3, concept(part.path("code")))
-                .set(7, range.has("text") ? text(range, "/text") : limits)
-                .setRaw(
-                        8,
-                        repetitions(
-                                part.path("interpretation"),
-                                flag -> escape(CodeMappingTables.v2("interpretation", text(flag, "/coding/0/code")))))
-                .set(11, CodeMappingTables.v2("result-status", text(result, STATUS)))
-                .set(14, effective(result));
-    }
-
-    private static SegmentBuilder value(SegmentBuilder obx, JsonNode part) {
-        Map.Entry<String, JsonNode> field = part.properties().stream()
-                .filter(each -> each.getKey().startsWith("value"))
-                .findFirst()
-                .orElse(Map.entry("", MissingNode.getInstance()));
-        JsonNode value = field.getValue();
-        return switch (field.getKey()) {
-            case "valueQuantity" ->
-                unit(obx, value)
-                        .set(2, value.has("comparator") ? "SN" : "NM")
-                        .setRaw(
-                                5,
-                                value.has("comparator")
-                                        ? components(text(value, "/comparator"), text(value, "/value"))
-                                        : components(text(value, "/value")));
-            case "valueRange" ->
-                unit(obx, value.has("low") ? value.path("low") : value.path("high"))
-                        .set(2, "NR")
-                        .set(5, text(value, "/low/value"), text(value, "/high/value"));
-            case "valueRatio" ->
-                obx.set(2, "SN")
-                        .set(
-                                5,
-                                text(value, "/numerator/comparator"),
-                                text(value, "/numerator/value"),
-                                ":",
-                                text(value, "/denominator/value"))
-                        .set(
-                                6,
-                                text(value, "/numerator/unit")
-                                        + (value.path("denominator").has("unit")
-                                                ? "/" + text(value, "/denominator/unit")
-                                                : ""));
-            case "valueCodeableConcept" -> obx.set(2, "CWE").setRaw(5, concept(value));
-            case "valueDateTime" -> obx.set(2, "DTM").set(5, time(value.asText()));
-            case "valueInteger" -> obx.set(2, "NM").set(5, value.asText());
-            default -> obx.set(2, "FT").set(5, value.isContainerNode() ? value.toString() : value.asText());
-        };
-    }
-
-    private static SegmentBuilder unit(SegmentBuilder obx, JsonNode quantity) {
-        return quantity.has("code")
-                ? obx.set(6, text(quantity, "/code"), text(quantity, "/unit"), system(text(quantity, "/system")))
-                : obx.set(6, text(quantity, "/unit"));
     }
 
     /** Returns the TXA and OBX segments of a document. The cancellation of a document (T11) has no content. */
@@ -284,11 +176,23 @@ final class SegmentMapper {
         if (type == MessageType.T11) {
             return txa.set(19, "CA").toString();
         }
+        List<JsonNode> content = document.path("content").findValues("attachment");
+        String external = String.join("\n", externalAttachments(content));
+        String notice = external.isEmpty()
+                ? ""
+                : new SegmentBuilder("OBX")
+                        .set(1, "1")
+                        .set(2, "FT")
+                        .setRaw(3, concept(document.path("type")))
+                        .set(5, external)
+                        .set(11, "F")
+                        .toString();
         return txa.set(19, text(document, STATUS).equals("superseded") ? "OB" : "AV")
-                + attachments(document.path("content").findValues("attachment"), document.path("type"), 0, "F");
+                + notice
+                + attachments(content, document.path("type"), notice.isEmpty() ? 0 : 1, "F");
     }
 
-    private static String attachments(List<JsonNode> attachments, JsonNode code, int before, String status) {
+    static String attachments(List<JsonNode> attachments, JsonNode code, int before, String status) {
         List<JsonNode> inline = attachments.stream()
                 .filter(attachment -> attachment.has("data"))
                 .toList();
@@ -313,19 +217,43 @@ final class SegmentMapper {
                 .collect(Collectors.joining());
     }
 
-    private static String note(String text) {
-        return text.isEmpty() ? "" : new SegmentBuilder("NTE").set(3, text).toString();
-    }
-
-    private static String concept(JsonNode concept) {
+    static String concept(JsonNode concept) {
         JsonNode coding = concept.at("/coding/0");
+        JsonNode alternate = concept.at("/coding/1");
+        String text = text(concept, "/text");
+        String display = coding.path("display").asText(text);
         return components(
                 text(coding, "/code"),
-                coding.has("display") ? text(coding, "/display") : text(concept, "/text"),
-                system(text(coding, "/system")));
+                display,
+                system(coding),
+                text(alternate, "/code"),
+                text(alternate, "/display"),
+                system(alternate),
+                "",
+                "",
+                text.equals(display) ? "" : text);
     }
 
-    private static String system(String address) {
+    /** Returns the string values of an element's extensions that have the given URL. */
+    static List<String> extensions(JsonNode element, String url) {
+        return element.path("extension")
+                .valueStream()
+                .filter(extension -> text(extension, "/url").equals(url))
+                .map(extension -> text(extension, "/valueString"))
+                .toList();
+    }
+
+    /** Returns one line for each attachment that a message cannot carry, because it has a URL and no data. */
+    static List<String> externalAttachments(List<JsonNode> attachments) {
+        return attachments.stream()
+                .filter(attachment -> attachment.has("url") && !attachment.has("data"))
+                .map(attachment -> "Attachment not included. Open it in the shared record: " + text(attachment, "/url"))
+                .toList();
+    }
+
+    /** Returns the HL7 v2 name of the system of a Coding or Quantity. */
+    static String system(JsonNode coded) {
+        String address = coded.path("system").asText(String.join("", extensions(coded, ExtensionUrls.LOCAL_SYSTEM)));
         String name = CodeMappingTables.v2("system", address);
         return name.isEmpty() ? address : name;
     }
@@ -346,23 +274,17 @@ final class SegmentMapper {
         return components(text(resource, "/id"), "", "", "COUNTERSIGN");
     }
 
-    private static String effective(JsonNode resource) {
-        return time(text(resource, "/effectiveDateTime")
-                + text(resource, "/effectiveInstant")
-                + text(resource, "/effectivePeriod/start"));
-    }
-
     static String time(String fhir) {
         String[] parts = (fhir + "T").split("T", -1);
         return parts[0].replace("-", "")
                 + parts[1].replace(":", "").replace("Z", "+0000").replaceFirst("(\\.\\d{4})\\d+", "$1");
     }
 
-    private static String repetitions(JsonNode list, Function<JsonNode, String> writer) {
+    static String repetitions(JsonNode list, Function<JsonNode, String> writer) {
         return list.valueStream().map(writer).collect(Collectors.joining("~"));
     }
 
-    private static String text(JsonNode node, String pointer) {
+    static String text(JsonNode node, String pointer) {
         JsonNode value = node.at(pointer);
         return value.isBigDecimal() ? value.decimalValue().toPlainString() : value.asText();
     }

@@ -66,6 +66,9 @@ final class TriggerEventSelector {
             return MessageType.T11;
         }
         if (previous.isMissingNode()) {
+            if (next.path("status").asText().equals("superseded")) {
+                return MessageType.T04;
+            }
             return replacedDocument(next).isEmpty() ? MessageType.T02 : MessageType.T10;
         }
         return previous.path("content").equals(next.path("content")) ? MessageType.T04 : MessageType.T08;
@@ -81,6 +84,11 @@ final class TriggerEventSelector {
                 .map(reference -> reference.split("/", -1)[1])
                 .findFirst()
                 .orElse("");
+    }
+
+    /** Returns whether a visit is planned or active. The end of such a visit is only expected, not a discharge. */
+    static boolean isOpen(JsonNode encounter) {
+        return stage(encounter) == Stage.PLANNED || stage(encounter) == Stage.ACTIVE;
     }
 
     static boolean isInpatient(JsonNode encounter) {

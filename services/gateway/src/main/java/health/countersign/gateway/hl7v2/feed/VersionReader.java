@@ -69,6 +69,28 @@ final class VersionReader {
                 path(resource), path -> pages(path, FIRST_PAGE, new ArrayList<>(), versions -> false));
     }
 
+    /** Returns whether the change wrote this version. */
+    boolean isOfChange(JsonNode version) {
+        return versionId(version).equals(change);
+    }
+
+    /** Returns the organization that wrote a resource's first readable version, unless this change wrote it. */
+    Future<Optional<String>> earlierCreator(JsonNode resource) {
+        return history(resource)
+                .compose(versions -> read(versions.stream()
+                        .reduce((newer, older) -> older)
+                        .filter(first -> !isOfChange(first))
+                        .map(first -> "Provenance/" + versionId(first))
+                        .stream()
+                        .toList()))
+                .map(found -> found.stream()
+                        .flatMap(provenance -> provenance.path("agent").valueStream())
+                        .filter(agent ->
+                                agent.at("/type/coding/0/code").asText().equals("author"))
+                        .map(agent -> agent.at("/who/identifier/value").asText())
+                        .findFirst());
+    }
+
     /** Returns the version of each resource that was current after the change, omitting resources created later. */
     Future<List<ObjectNode>> asOfChange(List<ObjectNode> resources) {
         return SequentialFutures.map(
@@ -95,7 +117,7 @@ final class VersionReader {
      * meta.lastUpdated} depends on when the organization's service received a version.
      */
     private Future<Boolean> isLater(JsonNode version) {
-        if (versionId(version).equals(change)) {
+        if (isOfChange(version)) {
             return Future.succeededFuture(false);
         }
         return receipt(change)

@@ -52,7 +52,7 @@ final class EncapsulatedDataMapper {
     private static final String UNDECODABLE = "????";
 
     /** The parts of one document that have been collected so far. */
-    private record DocumentParts(Segment obx, Value first, StringBuilder data) {}
+    private record DocumentParts(Segment obx, Value first, String subtype, StringBuilder data) {}
 
     private EncapsulatedDataMapper() {}
 
@@ -152,12 +152,12 @@ final class EncapsulatedDataMapper {
                 DocumentParts last = documents.isEmpty() ? null : documents.get(documents.size() - 1);
                 if (last != null
                         && last.obx().peekCode(3).equals(obx.peekCode(3))
-                        && hasSameType(value, last.first())
+                        && hasSameType(value, last)
                         && continues(last, data)) {
                     last.data().append(data);
                     obx.first(3).markRepeated(last.obx().first(3));
                 } else {
-                    documents.add(new DocumentParts(obx, value, new StringBuilder(data)));
+                    documents.add(new DocumentParts(obx, value, value.peek().text(3), new StringBuilder(data)));
                 }
             }
         }
@@ -202,9 +202,8 @@ final class EncapsulatedDataMapper {
     }
 
     /** Returns whether a value declares the same subtype as the first part of a document, or none. */
-    private static boolean hasSameType(Value next, Value first) {
-        return next.part(3).isEmpty()
-                || next.peek().text(3).equalsIgnoreCase(first.peek().text(3));
+    private static boolean hasSameType(Value next, DocumentParts document) {
+        return next.part(3).isEmpty() || next.peek().text(3).equalsIgnoreCase(document.subtype());
     }
 
     private static Optional<String> signature(CharSequence data) {

@@ -19,6 +19,7 @@ public final class VersionedServer implements FhirServer {
     private final Map<String, List<ObjectNode>> histories = new HashMap<>();
 
     private int changes;
+    private String author = "clinic";
 
     /** Returns a Patient whose id is also its medical record number. */
     public static String patient(String id, String elements) {
@@ -60,10 +61,19 @@ public final class VersionedServer implements FhirServer {
                 "DiagnosticReport", "r1", status, "'code': {'coding': [{'code': 'BMP'}]}, 'result': " + references);
     }
 
+    /** Sets the organization that writes the following changes. */
+    public void writeAs(String organization) {
+        author = organization;
+    }
+
     /** Commits resources, given as JSON with single quotes, in one change. Returns the change's Provenance. */
     public ObjectNode commit(String... resources) {
         String change = String.valueOf(++changes);
         ObjectNode provenance = JSON.createObjectNode().put("id", change).put("recorded", "2026-12-22T12:00:00Z");
+        ObjectNode agent = provenance.putArray("agent").addObject();
+        agent.putObject("type").putArray("coding").addObject().put("code", "author");
+        agent.putObject("who").putObject("identifier").put("value", author);
+        histories.put("Provenance/" + change, List.of(provenance));
         for (String text : resources) {
             ObjectNode resource = (ObjectNode) Uncheck.get(() -> JSON.readTree(text.replace('\'', '"')));
             resource.withObjectProperty("meta").put("versionId", change);
@@ -84,7 +94,7 @@ public final class VersionedServer implements FhirServer {
         FeedSettings settings = Settings.of(
                 FeedSettings.class,
                 Map.of("events", "http://127.0.0.1", "host", "127.0.0.1", "port", 2575, "types", types));
-        return new OutboundMessageBuilder(this, VersionedServer::trace, settings, provenance, "clinic")
+        return new OutboundMessageBuilder(this, VersionedServer::trace, settings, provenance, author)
                 .build().await().stream().map(Buffer::toString).toList();
     }
 
