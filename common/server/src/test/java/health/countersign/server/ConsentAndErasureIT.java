@@ -167,11 +167,7 @@ class ConsentAndErasureIT extends MemberApiTestBase {
                         .contains("patient-erased", "registration=new"));
 
         String check = "/fhir/Patient/$check-erased";
-        JsonObject bundle = JsonObject.of(
-                "resourceType",
-                "Bundle",
-                "entry",
-                JsonArray.of(JsonObject.of("resource", patient(id)), JsonObject.of("resource", result)));
+        JsonObject bundle = bundleOf(patient(id), result);
         assertThat(expect(422, post(OWN, check, bundle)).bodyAsString()).contains("patient-erased");
         expect(400, post(OWN, "/v1/cards?registration=old", change(patient(id))));
         String second = committed(
@@ -266,5 +262,13 @@ class ConsentAndErasureIT extends MemberApiTestBase {
                 OWN,
                 "/fhir",
                 JsonObject.of("resourceType", "Bundle", "type", "transaction", "entry", new JsonArray(entries)));
+    }
+
+    private static JsonObject bundleOf(JsonObject patient, JsonObject entry) {
+        return JsonObject.of(
+                "resourceType",
+                "Bundle",
+                "entry",
+                JsonArray.of(JsonObject.of("resource", patient), JsonObject.of("resource", entry)));
     }
 }

@@ -3,6 +3,7 @@ package health.countersign.gateway.cda;
 import static health.countersign.gateway.hl7v2.map.FhirJsonBuilder.object;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.fhir.StructureValidator;
 import health.countersign.fhir.value.ConfidentialityCodes;
 import health.countersign.gateway.hl7v2.map.ListedEntryStatus;
 import health.countersign.gateway.hl7v2.map.ResourceUpdate;
@@ -18,7 +19,11 @@ final class BodyMapper {
 
     private static final int RESULT_ORGANIZER = 1;
 
+    /** The maximum length of a resource in JSON characters. In UTF-8, such a resource still fits into a change. */
+    private static final int MAX_RESOURCE_LENGTH = 100_000;
+
     private final CdaTypeMapper types;
+    private final UnmappedElementFinder unmapped;
     private final List<CdaElement> sections = new ArrayList<>();
     private final Map<String, Integer> mapped = new LinkedHashMap<>();
     private final List<LeftOutEntry> leftOut = new ArrayList<>();
@@ -38,7 +43,8 @@ final class BodyMapper {
     record LeftOutEntry(
             String kind, String location, String reason, List<ObjectNode> identifiers, List<String> resourceTypes) {}
 
-    BodyMapper(CdaTypeMapper types, CdaElement document) {
+    BodyMapper(CdaTypeMapper types, CdaElement document, UnmappedElementFinder unmapped) {
+        this.unmapped = unmapped;
         this.types = types;
         Stream.of(EntryKind.values()).forEach(kind -> mapped.put(kind.wire(), 0));
         document.all("component").forEach(this::visit);
@@ -74,10 +80,15 @@ final class BodyMapper {
                         .filter(update -> update.type().equals("Observation"))
                         .map(update -> object("reference", update.placeholder()))
                         .toList();
-                new ObservationMapper(types).report(owner).ifPresent(report -> {
-                    report.setAll(object("result", results));
-                    group.add(builder.of(complete(report, owner)));
-                });
+                new ObservationMapper(types)
+                        .report(owner)
+                        .map(report -> complete(report, owner))
+                        .filter(BodyMapper::isStorable)
+                        .ifPresent(report -> {
+                            report.setAll(object("result", results));
+                            addToEnclosingEntry(owner, EntryKind.RESULT, report);
+                            group.add(builder.of(report));
+                        });
             }
             all.add(group);
         });
@@ -103,6 +114,7 @@ final class BodyMapper {
             sections.add(element);
         }
         int before = entries;
+        int groupsBefore = groups.size();
         EntryKind.of(element).ifPresent(kind -> map(new ClinicalStatement(kind, element)));
         element.children().forEach(this::visit);
         boolean member =
@@ -115,6 +127,9 @@ final class BodyMapper {
                     "Entries of this kind are not mapped.",
                     identifiers(element),
                     List.of()));
+            unmapped.addLeftOut(element);
+        } else if (groups.size() == groupsBefore && element.name().equals("entry")) {
+            unmapped.addResource(element, "the wrappers of left-out entries", object());
         }
     }
 
@@ -123,11 +138,18 @@ final class BodyMapper {
         CdaElement element = statement.element();
         MappingOutcome outcome =
                 statement.obstacle().map(MappingOutcome::notAFact).orElseGet(() -> convert(statement));
+        if (outcome instanceof MappingOutcome.Mapped converted
+                && !isStorable(complete(converted.resource(), element))) {
+            outcome = MappingOutcome.unreadable("The entry is too large, or has a value that FHIR does not allow.");
+        }
         if (outcome instanceof MappingOutcome.Mapped result) {
             mapped.merge(statement.kind().wire(), 1, Integer::sum);
             CdaElement owner = statement.wrapper().name().equals("organizer") ? statement.wrapper() : element;
-            groups.computeIfAbsent(owner, key -> new ArrayList<>()).add(complete(result.resource(), element));
+            groups.computeIfAbsent(owner, key -> new ArrayList<>()).add(result.resource());
+            unmapped.addResource(element, statement.kind().wire() + " entries", result.resource());
+            addToEnclosingEntry(element, statement.kind(), result.resource());
         } else if (outcome instanceof MappingOutcome.LeftOut omitted) {
+            unmapped.addLeftOut(element);
             leftOut.add(new LeftOutEntry(
                     statement.kind().wire(),
                     element.location(),
@@ -135,6 +157,21 @@ final class BodyMapper {
                     omitted.unreadable() ? CdaTypeMapper.identifiers(element) : List.of(),
                     omitted.unreadable() ? statement.kind().resourceTypes() : List.of()));
         }
+    }
+
+    /** Accounts for the concern act or organizer around an element, from which a resource can take values too. */
+    private void addToEnclosingEntry(CdaElement element, EntryKind kind, ObjectNode resource) {
+        element.ancestors()
+                .filter(outer -> outer.name().equals("entry"))
+                .forEach(entry -> unmapped.addResource(entry, kind.wire() + " entries", resource));
+    }
+
+    /** Returns whether the server will accept a resource. It would refuse the whole document for an invalid one. */
+    static boolean isStorable(ObjectNode resource) {
+        return resource.toString().length() <= MAX_RESOURCE_LENGTH
+                && StructureValidator.r4()
+                        .check(EntryUpdates.withPatient(resource, "Patient/any"))
+                        .isEmpty();
     }
 
     private MappingOutcome convert(ClinicalStatement statement) {

@@ -44,7 +44,7 @@ record CareMapper(CdaTypeMapper types) {
                 "status",
                         procedure.isNegated()
                                 ? "not-done"
-                                : PROCEDURE_STATUSES.getOrDefault(procedure.status(), "unknown"),
+                                : element.first("statusCode").lookUp(PROCEDURE_STATUSES, "unknown"),
                 "code", code,
                 "bodySite", types.codeables(element.all("targetSiteCode")),
                 "outcome", types.codeable(element.first("value")),
@@ -83,9 +83,7 @@ record CareMapper(CdaTypeMapper types) {
                 .flatMap(role -> element.all(role + "/assignedEntity"));
         return object(
                 "resourceType", "Encounter",
-                "status",
-                        ENCOUNTER_STATUSES.getOrDefault(
-                                ClinicalStatement.status(element), ended ? "finished" : "unknown"),
+                "status", element.first("statusCode").lookUp(ENCOUNTER_STATUSES, ended ? "finished" : "unknown"),
                 "class",
                         type.path("coding")
                                 .valueStream()

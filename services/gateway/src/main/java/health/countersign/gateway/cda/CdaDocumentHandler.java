@@ -100,7 +100,10 @@ public record CdaDocumentHandler(Vertx vertx, CdaSettings settings, Organization
                 .forEach(entry -> leftOut.add(
                         object("kind", entry.kind(), "location", entry.location(), "reason", entry.reason())));
         report.set("warnings", FhirServer.JSON.valueToTree(translation.warnings()));
-        return acknowledged(new ParsedIncomingMessage(sent, TYPE, numbers, patients, Optional.empty()), report);
+        return acknowledged(
+                new ParsedIncomingMessage(
+                        sent, TYPE, numbers, patients, Optional.empty(), translation.warningsWithLeftOut()),
+                report);
     }
 
     private static ParseResult reject(Buffer sent, String reason) {

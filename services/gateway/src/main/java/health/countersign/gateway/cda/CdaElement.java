@@ -4,12 +4,15 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
  * An element of a parsed CDA document. Elements and attributes are addressed by their local names. Navigation never
- * fails: a path that matches nothing leads to {@link #MISSING}, which has no attributes, children or text.
+ * fails: a path that matches nothing leads to {@link #MISSING}, which has no attributes, children or text. An element
+ * records whether a mapper has read it, for {@link UnmappedElementFinder}.
  */
 final class CdaElement {
     static final CdaElement MISSING = new CdaElement("", Map.of(), new StringBuilder());
@@ -17,6 +20,7 @@ final class CdaElement {
     /** The maximum number of characters that {@link #text} returns. */
     static final int MAX_TEXT_LENGTH = 10_000;
 
+    private static final Set<String> VALUE_ATTRIBUTES = Set.of("code", "value", "root", "displayName");
     private static final Pattern WHITESPACE = Pattern.compile("[\\s\\h]+");
 
     private final String name;
@@ -31,6 +35,10 @@ final class CdaElement {
     private int end;
     private int position;
     private CdaElement parent = MISSING;
+    private boolean hasOwnText;
+    private boolean attributeRead;
+    private boolean textRead;
+    private boolean mapped;
 
     /** Creates an element whose text begins at the current end of {@code documentText}. */
     CdaElement(String name, Map<String, String> attributes, StringBuilder documentText) {
@@ -100,7 +108,45 @@ final class CdaElement {
 
     /** Returns the value of an attribute, or an empty string. */
     String attribute(String attribute) {
+        attributeRead |= VALUE_ATTRIBUTES.contains(attribute);
         return attributes.getOrDefault(attribute, "");
+    }
+
+    /** Returns the entry of a table for this element's code, which then counts as mapped, or else the fallback. */
+    String lookUp(Map<String, String> table, String fallback) {
+        Optional<String> found = table.entrySet().stream()
+                .filter(entry -> entry.getKey().equalsIgnoreCase(attribute("code")))
+                .map(Map.Entry::getValue)
+                .findFirst();
+        mapped |= found.isPresent();
+        return found.orElse(fallback);
+    }
+
+    /** Records that a resource expresses this element's own value in another form, and returns this element. */
+    CdaElement markMapped() {
+        mapped = true;
+        return this;
+    }
+
+    void markOwnText() {
+        hasOwnText = true;
+    }
+
+    /** Returns whether the element has text outside its children. */
+    boolean hasOwnText() {
+        return hasOwnText;
+    }
+
+    boolean isMarkedMapped() {
+        return mapped;
+    }
+
+    boolean isAttributeRead() {
+        return attributeRead;
+    }
+
+    boolean isTextRead() {
+        return textRead;
     }
 
     /** Returns the {@code code} attribute of the element at a path. */
@@ -122,6 +168,7 @@ final class CdaElement {
 
     /** Returns the text of the element and its descendants on one line. A shortened text ends with an ellipsis. */
     String text() {
+        textRead = true;
         int cut = Math.min(end, start + MAX_TEXT_LENGTH);
         if (cut < end && Character.isLowSurrogate(documentText.charAt(cut))) {
             cut--;

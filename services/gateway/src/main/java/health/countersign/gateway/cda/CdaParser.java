@@ -85,7 +85,9 @@ final class CdaParser extends DefaultHandler {
         }
         Map<String, String> values = new HashMap<>();
         for (int i = 0; i < attributes.getLength(); i++) {
-            values.put(attributes.getLocalName(i), attributes.getValue(i).strip());
+            values.put(
+                    attributes.getLocalName(i),
+                    attributes.getValue(i).replace('\u00a0', ' ').strip());
         }
         CdaElement element = new CdaElement(name, Map.copyOf(values), text);
         if (current.exists()) {
@@ -126,6 +128,7 @@ final class CdaParser extends DefaultHandler {
                 appendSpace();
             } else {
                 text.append(characters[i]);
+                current.markOwnText();
             }
         }
     }

@@ -9,6 +9,8 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -38,7 +40,8 @@ record CdaTranslation(
         CdaElement root = parsed.root();
         CdaTypeMapper types = new CdaTypeMapper(parsed, zone);
         ResourceUpdate patient = new PatientMapper(types, organization).map(root);
-        BodyMapper body = new BodyMapper(types, root);
+        UnmappedElementFinder unmapped = new UnmappedElementFinder(types);
+        BodyMapper body = new BodyMapper(types, root, unmapped);
         DocumentMapper header = new DocumentMapper(types, root, organization);
         ObjectNode hash = header.hashIdentifier(bytes);
         ResourceUpdate document = new ResourceUpdate(
@@ -64,7 +67,23 @@ record CdaTranslation(
                         body.sections().stream()))
                 .ifPresent(label -> ConfidentialityMapper.label(document, label));
         List<List<ResourceUpdate>> groups = body.updates(updates);
-        return new CdaTranslation(patient, document, visit, groups, body.mapped(), body.leftOut(), types.warnings());
+        Stream.of(patient.create(), content, visit.map(ResourceUpdate::create).orElseGet(() -> object()))
+                .forEach(resource -> unmapped.addResource(root, "the header and the sections", resource));
+        List<String> warnings = Stream.concat(types.warnings().stream(), unmapped.warnings(root).stream())
+                .toList();
+        return new CdaTranslation(patient, document, visit, groups, body.mapped(), body.leftOut(), warnings);
+    }
+
+    /** Returns the warnings, followed by the number of left-out entries for each kind and reason. */
+    List<String> warningsWithLeftOut() {
+        Map<String, Long> counts = leftOut.stream()
+                .collect(Collectors.groupingBy(
+                        entry -> "'" + entry.kind() + "'. " + entry.reason(), TreeMap::new, Collectors.counting()));
+        return Stream.concat(
+                        warnings.stream(),
+                        counts.entrySet().stream()
+                                .map(group -> "Left out: " + group.getValue() + " of the kind " + group.getKey()))
+                .toList();
     }
 
     /** Returns the updates of all entries, including the encounter of the header. */
@@ -78,7 +97,7 @@ record CdaTranslation(
     private static Optional<ObjectNode> visit(CdaElement root, CdaTypeMapper types, BodyMapper body) {
         CdaElement element = root.first("componentOf/encompassingEncounter");
         ObjectNode header = body.complete(new CareMapper(types).visit(element), element);
-        if (!header.has("period") && !header.has("type")) {
+        if ((!header.has("period") && !header.has("type")) || !BodyMapper.isStorable(header)) {
             return Optional.empty();
         }
         Optional<ObjectNode> listed = body.resources()

@@ -9,6 +9,7 @@ import health.countersign.gateway.hl7v2.map.TimestampMapper;
 import java.math.BigDecimal;
 import java.time.OffsetDateTime;
 import java.time.ZoneId;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -69,6 +70,9 @@ final class CdaTypeMapper {
         referencedText += narrative.length();
         CdaParser.require(
                 referencedText <= MAX_REFERENCED_TEXT, MAX_REFERENCED_TEXT, "characters of narrative in entries");
+        if (!narrative.isEmpty()) {
+            element.first("reference").markMapped();
+        }
         String text = id.isEmpty() || narrative.isEmpty() ? element.text() : narrative;
         if (text.length() > CdaElement.MAX_TEXT_LENGTH) {
             warn(element, "The text was shortened. The original document has all of it.");
@@ -112,7 +116,8 @@ final class CdaTypeMapper {
     private static ObjectNode coding(CdaElement coded) {
         String system = CodeSystems.uri(coded.attribute("codeSystem"));
         String code = coded.attribute("code").replaceAll("\\s+", " ");
-        return code.isEmpty() || system.equals(CodeSystems.NULL_FLAVOR)
+        boolean absent = !coded.attribute("nullFlavor").isEmpty() && code.equals(coded.attribute("nullFlavor"));
+        return code.isEmpty() || absent || system.equals(CodeSystems.NULL_FLAVOR)
                 ? object()
                 : object("system", system, "code", code, "display", coded.attribute("displayName"));
     }
@@ -125,7 +130,9 @@ final class CdaTypeMapper {
         if (!id.attribute("extension").isEmpty()) {
             return object("system", system, "value", id.attribute("extension"));
         }
-        if (!id.attribute("nullFlavor").isEmpty() || system.startsWith("http")) {
+        if (!id.attribute("nullFlavor").isEmpty()
+                || system.startsWith("http")
+                || CodeSystems.isRegistry(id.attribute("root"))) {
             return object();
         }
         return system.isEmpty()
@@ -144,11 +151,22 @@ final class CdaTypeMapper {
     /** Converts a timestamp (TS) to a FHIR dateTime. */
     String time(CdaElement element) {
         String value = element.attribute("value");
-        Optional<String> time = timestamps.dateTime(value);
-        if (time.isEmpty() && !value.isEmpty()) {
-            warn(element, "The time is not valid and was left out.");
+        Optional<String> time = parseTime(value);
+        if (time.isPresent() || value.isEmpty()) {
+            return time.orElse("");
         }
-        return time.orElse("");
+        Optional<String> day = value.matches("\\d{8}.+") ? parseTime(value.substring(0, "yyyyMMdd".length())) : time;
+        warn(
+                element,
+                day.isPresent()
+                        ? "The time is not valid, so only its date was mapped."
+                        : "The time is not valid and was left out.");
+        return day.orElse("");
+    }
+
+    /** Parses a timestamp. Some systems write the years 1 and 9999 for a time that they do not know. */
+    Optional<String> parseTime(String value) {
+        return value.startsWith("0") || value.startsWith("9") ? Optional.empty() : timestamps.dateTime(value);
     }
 
     /** Returns the time of a timestamp, or the start of an interval (IVL_TS). */
@@ -213,16 +231,29 @@ final class CdaTypeMapper {
 
     /** Converts an interval of quantities (IVL_PQ) to a Range. */
     ObjectNode range(CdaElement interval) {
-        return object("low", quantity(interval.first("low")), "high", quantity(interval.first("high")));
+        ObjectNode low = quantity(interval.first("low"));
+        ObjectNode high = quantity(interval.first("high"));
+        if (!low.isEmpty()
+                && !high.isEmpty()
+                && low.path("unit").equals(high.path("unit"))
+                && low.get("value").decimalValue().compareTo(high.get("value").decimalValue()) > 0) {
+            warn(interval, "The low bound is above the high bound, so the range was left out.");
+            return object();
+        }
+        return object("low", low, "high", high);
     }
 
     static boolean isNumber(String text) {
         return NUMBER.matcher(text).matches();
     }
 
-    /** Returns a Reference that only names the person, device or organization of an assigned author or entity. */
+    /** Returns a logical Reference to the person, device or organization of an assigned author or entity. */
     static ObjectNode actor(CdaElement assigned) {
         return object(
+                "identifier",
+                identifiers(assigned).stream()
+                        .min(Comparator.comparing(
+                                id -> !id.path("system").asText().equals(CodeSystems.NPI))),
                 "display",
                 firstText(
                         assigned.first("assignedPerson/name").text(),

@@ -5,6 +5,7 @@ import static health.countersign.gateway.hl7v2.map.FhirJsonBuilder.object;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -17,6 +18,9 @@ record ClinicalStatement(EntryKind kind, CdaElement element) {
     private static final int RISK_CONCERN = 136;
     private static final int COMMENT = 64;
     private static final int INDICATION = 19;
+    private static final String FAMILY_HISTORY = "10157-6";
+    private static final Map<String, String> NULLIFYING_STATUSES =
+            Map.of("nullified", "entered-in-error", "obsolete", "entered-in-error");
     private static final Set<String> INTENDED_MOODS = Set.of("INT", "RQO", "PRMS", "PRP", "ARQ", "APT");
 
     /** Returns the concern act or organizer that directly wraps the entry, if there is one. */
@@ -31,7 +35,8 @@ record ClinicalStatement(EntryKind kind, CdaElement element) {
 
     static boolean isNullified(CdaElement element) {
         return Stream.concat(Stream.of(element), element.ancestors())
-                .anyMatch(act -> Set.of("nullified", "obsolete").contains(status(act)));
+                .anyMatch(act ->
+                        !act.first("statusCode").lookUp(NULLIFYING_STATUSES, "").isEmpty());
     }
 
     boolean isIntended() {
@@ -81,11 +86,22 @@ record ClinicalStatement(EntryKind kind, CdaElement element) {
                         && !status(target).equals("nullified"));
     }
 
-    /** Returns the code in the value of the first related observation with a template, or an empty string. */
-    static String relatedCode(CdaElement act, int template) {
+    /** Looks up the value of the first related observation with a template. Returns an empty string without a match. */
+    static String lookUpRelated(CdaElement act, int template, Map<String, String> table) {
         return related(act, template)
-                .map(observation -> observation.code("value"))
                 .findFirst()
+                .map(observation -> observation.first("value").lookUp(table, ""))
+                .orElse("");
+    }
+
+    /** Looks up the value of the entry's status observation, which has the same code in all templates. */
+    String lookUpStatusObservation(Map<String, String> table) {
+        return element.all("entryRelationship/observation")
+                .filter(observation -> observation.code("code").equals("33999-4")
+                        && !observation.isNegated()
+                        && !observation.parent().isNegated())
+                .findFirst()
+                .map(observation -> observation.first("value").lookUp(table, ""))
                 .orElse("");
     }
 
@@ -109,6 +125,9 @@ record ClinicalStatement(EntryKind kind, CdaElement element) {
     }
 
     private static boolean hasOtherSubject(CdaElement act) {
+        if (act.name().equals("section") && act.code("code").equals(FAMILY_HISTORY)) {
+            return true;
+        }
         return act.first("subject").exists()
                 && !act.code("subject/relatedSubject/code").equals("ONESELF");
     }

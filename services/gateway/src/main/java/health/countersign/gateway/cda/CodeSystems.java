@@ -7,13 +7,17 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/** The FHIR URIs of the code systems and identifier systems that CDA names by OID. */
+/** The FHIR URIs of the code systems that CDA names by OID. */
 final class CodeSystems {
     static final String HL7 = "http://terminology.hl7.org/CodeSystem/";
     static final String SNOMED = "http://snomed.info/sct";
     static final String LOINC = "http://loinc.org";
     static final String NULL_FLAVOR = HL7 + "v3-NullFlavor";
-    static final String SSN = "http://hl7.org/fhir/sid/us-ssn";
+
+    /** Identifier systems stay OIDs, because the HL7 v2 gateway writes an assigning authority's OID in this form. */
+    static final String SSN = "urn:oid:2.16.840.1.113883.4.1";
+
+    static final String NPI = "urn:oid:2.16.840.1.113883.4.6";
 
     private static final String HL7_ARC = "2.16.840.1.113883.";
     private static final Pattern OID = Pattern.compile("[0-2](\\.(0|[1-9]\\d*+)){1,60}");
@@ -21,8 +25,6 @@ final class CodeSystems {
 
     /** The URIs by the part of the OID that follows HL7's own arc. */
     private static final Map<String, String> URIS = Map.ofEntries(
-            Map.entry("4.1", SSN),
-            Map.entry("4.6", "http://hl7.org/fhir/sid/us-npi"),
             Map.entry("4.9", "http://fdasis.nlm.nih.gov"),
             Map.entry("5.4", HL7 + "v3-ActCode"),
             Map.entry("5.8", HL7 + "v3-ActReason"),
@@ -53,6 +55,11 @@ final class CodeSystems {
                     root.startsWith(HL7_ARC) ? root.substring(HL7_ARC.length()) : "", "urn:oid:" + root);
         }
         return UUID_ROOT.matcher(root).matches() ? "urn:uuid:" + root.toLowerCase(Locale.ROOT) : "";
+    }
+
+    /** Returns whether a root is the registry of US Social Security, tax, driver's license or provider numbers. */
+    static boolean isRegistry(String root) {
+        return root.startsWith(HL7_ARC) && root.substring(HL7_ARC.length()).matches("4\\.([1246]|3(\\.\\d+)?)");
     }
 
     /** Returns a CodeableConcept with one SNOMED CT code and the text to show for it. */

@@ -4,8 +4,10 @@ import static health.countersign.gateway.hl7v2.map.FhirJsonBuilder.concept;
 import static health.countersign.gateway.hl7v2.map.FhirJsonBuilder.object;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.gateway.hl7v2.map.ListedEntryStatus;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -21,8 +23,9 @@ record ConcernMapper(CdaTypeMapper types) {
 
     private static final Map<String, String> STATUSES =
             Map.of("55561003", ACTIVE, "73425007", "inactive", "413322009", "resolved");
+    private static final Map<String, String> VERIFICATIONS = Map.of("415684004", "provisional", "410516002", "refuted");
     private static final Map<String, String> SEVERITIES =
-            Map.of("255604002", "mild", "6736007", "moderate", "24484000", "severe");
+            Map.of("255604002", "mild", "6736007", "moderate", "24484000", "severe", "399166001", "severe");
     private static final Map<String, String> CRITICALITIES =
             Map.of("CRITL", "low", "CRITH", "high", "CRITU", "unable-to-assess");
     private static final Map<String, String> CATEGORIES = Map.of(
@@ -58,7 +61,11 @@ record ConcernMapper(CdaTypeMapper types) {
 
     private static final Set<String> ANY_DRUG = Set.of("410942007", "373873005", "409137002");
     private static final Pattern ABSENCE =
-            Pattern.compile("(?i)^(no|none|nkd?a|nkma|denies|n/?a)\\b|\\bno (known|active|current)\\b");
+            Pattern.compile("(?i)^(no|none|nk[dmf]?a|denies)\\b(?!-)|^n/?a$|\\bno (known|active|current)\\b");
+    private static final Pattern NO_PROBLEMS = Pattern.compile(
+            "(?i)none|no ((known|active|current|medical) ){0,3}(problems?|diagnos[ie]s)( or disability)?\\.?");
+    private static final Pattern NO_ALLERGIES =
+            Pattern.compile("(?i)\\b(none|nk[dmf]?a|no known$|(no|denies) ([\\w/]+ ){0,4}allerg(y|ies)(?! to))\\b");
     private static final Pattern FILLER = Pattern.compile("(?i)^none$|\\bnot available$"
             + "|^no (\\w+ ){0,3}(medications?|drugs?|procedures?|immunizations?|information|data)\\b");
     private static final Pattern NO_INFORMATION = Pattern.compile(
@@ -66,16 +73,26 @@ record ConcernMapper(CdaTypeMapper types) {
 
     MappingOutcome allergy(ClinicalStatement allergy) {
         CdaElement element = allergy.element();
-        CdaElement agent = element.first("participant/participantRole/playingEntity");
+        CdaElement agent = element.all("participant/participantRole/playingEntity")
+                .findFirst()
+                .orElse(CdaElement.MISSING);
         ObjectNode substance = types.codeable(agent.first("code"), agent.first("name"));
         ObjectNode resource = object(
                 "resourceType", "AllergyIntolerance",
                 "recordedDate", types.time(allergy.author().first("time")),
                 "recorder", CdaTypeMapper.actor(allergy.author().first("assignedAuthor")),
                 "note", allergy.notes(types));
-        if (allergy.isNegated()) {
+        if (allergy.isNegated()
+                || allergy.lookUpStatusObservation(Map.of("410516002", "refuted"))
+                        .equals("refuted")) {
             return negatedAllergy(allergy, substance, resource);
         }
+        return assertedAllergy(allergy, substance, resource);
+    }
+
+    private MappingOutcome assertedAllergy(ClinicalStatement allergy, ObjectNode agent, ObjectNode resource) {
+        CdaElement element = allergy.element();
+        ObjectNode substance = agent;
         String type = element.code("value");
         List<ObjectNode> reactions = reactions(allergy);
         if (substance.isEmpty()) {
@@ -87,11 +104,20 @@ record ConcernMapper(CdaTypeMapper types) {
         if (substance.isEmpty() && reactions.isEmpty()) {
             return MappingOutcome.unreadable("The allergy names neither a substance nor a reaction.");
         }
+        // Some systems send "No known allergies" as the name of a substance, without negationInd.
+        Optional<String> denied = ListedEntryStatus.deniedCategory(object("code", substance));
+        if (denied.isPresent() && reactions.isEmpty()) {
+            return withStatus(
+                    allergy,
+                    resource.set("code", noKnownAllergy(denied.get())),
+                    clinicalStatus(allergy, ALLERGY_STATUS),
+                    "");
+        }
         resource.setAll(object(
                 "code", substance,
-                "type", TYPES.getOrDefault(type, ""),
-                "category", List.of(CATEGORIES.getOrDefault(type, "")),
-                "criticality", CRITICALITIES.getOrDefault(ClinicalStatement.relatedCode(element, CRITICALITY), ""),
+                "type", element.first("value").lookUp(TYPES, ""),
+                "category", List.of(element.first("value").lookUp(CATEGORIES, "")),
+                "criticality", ClinicalStatement.lookUpRelated(element, CRITICALITY, CRITICALITIES),
                 "onsetDateTime", types.start(element.first("effectiveTime")),
                 "reaction", reactions));
         return withStatus(allergy, resource, clinicalStatus(allergy, ALLERGY_STATUS), "");
@@ -123,6 +149,11 @@ record ConcernMapper(CdaTypeMapper types) {
             return ABSENCE.matcher(CdaTypeMapper.name(named)).find()
                     ? withStatus(allergy, resource.set("code", named), ACTIVE, "")
                     : withStatus(allergy, resource.set("code", named), "inactive", "refuted");
+        }
+        if (substance.isEmpty()
+                && !wording.isBlank()
+                && !NO_ALLERGIES.matcher(wording.strip()).find()) {
+            return MappingOutcome.unreadable("Only the narrative of the negated allergy shows what it denies.");
         }
         boolean drugs = ANY_DRUG.contains(code) || wording.matches("(?i).*\\b(drugs?|medications?|nkda)\\b.*");
         if (!code.isEmpty()
@@ -163,12 +194,13 @@ record ConcernMapper(CdaTypeMapper types) {
     }
 
     private List<ObjectNode> reactions(ClinicalStatement allergy) {
-        String overall = SEVERITIES.getOrDefault(ClinicalStatement.relatedCode(allergy.element(), SEVERITY), "");
+        String overall = ClinicalStatement.lookUpRelated(allergy.element(), SEVERITY, SEVERITIES);
         List<ObjectNode> reactions = allergy.related(REACTION)
                 .map(reaction -> object(
                         "manifestation", List.of(types.codeable(reaction.first("value"), reaction.first("text"))),
                         "severity",
-                                SEVERITIES.getOrDefault(ClinicalStatement.relatedCode(reaction, SEVERITY), overall)))
+                                CdaTypeMapper.firstText(
+                                        ClinicalStatement.lookUpRelated(reaction, SEVERITY, SEVERITIES), overall)))
                 .filter(reaction -> !reaction.isEmpty())
                 .toList();
         List<ObjectNode> all =
@@ -183,7 +215,9 @@ record ConcernMapper(CdaTypeMapper types) {
     MappingOutcome problem(ClinicalStatement problem) {
         CdaElement element = problem.element();
         ObjectNode code = types.codeable(element.first("value"), element.first("text"));
-        if (problem.isNegated()) {
+        String verification = verification(problem, code);
+        boolean negated = verification.equals("refuted");
+        if (negated) {
             code = withoutAbsence(code);
             if (code.isEmpty()
                     || Set.of("55607006", "160245001")
@@ -195,7 +229,7 @@ record ConcernMapper(CdaTypeMapper types) {
         }
         boolean diagnosis = problem.wrapper().hasTemplate(ENCOUNTER_DIAGNOSIS)
                 || element.ancestors().anyMatch(outer -> outer.name().equals("encounter"));
-        String status = problem.isNegated() ? "inactive" : clinicalStatus(problem, PROBLEM_STATUS);
+        String status = negated ? "inactive" : clinicalStatus(problem, PROBLEM_STATUS);
         String end = types.period(element.first("effectiveTime")).path("end").asText();
         if (status.equals(ACTIVE) && !end.isEmpty()) {
             types.warn(element, "The problem is active, so its end date was left out.");
@@ -212,7 +246,24 @@ record ConcernMapper(CdaTypeMapper types) {
                 "recordedDate", types.time(problem.author().first("time")),
                 "recorder", CdaTypeMapper.actor(problem.author().first("assignedAuthor")),
                 "note", problem.notes(types));
-        return withStatus(problem, resource, status, problem.isNegated() ? "refuted" : "");
+        return withStatus(problem, resource, status, verification);
+    }
+
+    /** Returns a problem's verification status. Its code, a qualifier or its status observation can negate it too. */
+    private static String verification(ClinicalStatement problem, ObjectNode code) {
+        String coded = code.at("/coding/0/code").asText();
+        if (problem.isNegated()
+                || coded.equals("160245001")
+                || (Set.of("", "55607006").contains(coded)
+                        && NO_PROBLEMS.matcher(CdaTypeMapper.name(code)).matches())) {
+            return "refuted";
+        }
+        return problem.element()
+                .all("value/qualifier/value")
+                .map(qualifier -> qualifier.lookUp(VERIFICATIONS, ""))
+                .filter(status -> !status.isEmpty())
+                .findFirst()
+                .orElseGet(() -> problem.lookUpStatusObservation(VERIFICATIONS));
     }
 
     /**
@@ -220,9 +271,11 @@ record ConcernMapper(CdaTypeMapper types) {
      * status alone never ends an allergy.
      */
     private String clinicalStatus(ClinicalStatement statement, int statusTemplate) {
-        String stated = ClinicalStatement.relatedCode(statement.element(), statusTemplate);
-        if (STATUSES.containsKey(stated)) {
-            return STATUSES.get(stated);
+        String stated = CdaTypeMapper.firstText(
+                ClinicalStatement.lookUpRelated(statement.element(), statusTemplate, STATUSES),
+                statement.lookUpStatusObservation(STATUSES));
+        if (!stated.isEmpty()) {
+            return stated;
         }
         String concern = ClinicalStatement.status(statement.wrapper());
         String end = types.time(statement.element().first("effectiveTime/high"));
@@ -247,6 +300,9 @@ record ConcernMapper(CdaTypeMapper types) {
     private static MappingOutcome withStatus(
             ClinicalStatement statement, ObjectNode resource, String clinical, String verification) {
         boolean allergy = statement.kind() == EntryKind.ALLERGY;
+        if (ClinicalStatement.status(statement.wrapper()).equals(clinical)) {
+            statement.wrapper().first("statusCode").markMapped();
+        }
         resource.set(
                 "clinicalStatus",
                 concept(CodeSystems.HL7 + (allergy ? "allergyintolerance" : "condition") + "-clinical", clinical));

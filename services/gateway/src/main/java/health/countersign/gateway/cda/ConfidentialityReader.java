@@ -25,7 +25,7 @@ record ConfidentialityReader(CdaTypeMapper types) {
     }
 
     private Optional<String> label(CdaElement element) {
-        String code = element.attribute("code").toUpperCase(Locale.ROOT);
+        String code = element.markMapped().attribute("code").toUpperCase(Locale.ROOT);
         if (UNRESTRICTED.contains(code)) {
             return Optional.empty();
         }

@@ -12,6 +12,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Maps the header of a CDA document to a DocumentReference whose first attachment is the unchanged document. */
 record DocumentMapper(CdaTypeMapper types, CdaElement root, String organization) {
@@ -49,8 +50,9 @@ record DocumentMapper(CdaTypeMapper types, CdaElement root, String organization)
     /** Returns the DocumentReference, without its subject and its encounter. */
     ObjectNode map(byte[] bytes, ObjectNode hash, List<CdaElement> sections) {
         String title = root.first("title").text();
+
         String created = types.documentTime();
-        ObjectNode original = attachment("application/xml", bytes).setAll(object("title", title, "creation", created));
+
         String version = root.first("versionNumber").attribute("value");
         return object(
                 "extension",
@@ -80,11 +82,23 @@ record DocumentMapper(CdaTypeMapper types, CdaElement root, String organization)
                 "description", title,
                 "content",
                         List.of(
-                                object("attachment", original),
+                                object("attachment", original(bytes, title)),
                                 object(
                                         "attachment",
                                         bytes.length <= MAX_BYTES_WITH_COPY ? readableCopy(sections) : object())),
                 "context", object("period", types.period(root.first("documentationOf/serviceEvent/effectiveTime"))));
+    }
+
+    private ObjectNode original(byte[] bytes, String title) {
+        String language = root.code("languageCode");
+        return attachment("application/xml", bytes)
+                .setAll(object(
+                        "title",
+                        title,
+                        "creation",
+                        types.documentTime(),
+                        "language",
+                        language.matches("[a-z]{2}(-[A-Z]{2})?") ? language : ""));
     }
 
     private ObjectNode setId() {
@@ -107,6 +121,10 @@ record DocumentMapper(CdaTypeMapper types, CdaElement root, String organization)
         if (body.exists()) {
             return embeddedFile(body);
         }
+        sections.stream()
+                .flatMap(section -> Stream.of(section.first("title"), section.first("text")))
+                .flatMap(CdaElement::subtree)
+                .forEach(CdaElement::markMapped);
         String narrative = sections.stream()
                 .map(section -> section.first("title").text() + "\n"
                         + section.first("text").lines().stripTrailing())
@@ -125,10 +143,12 @@ record DocumentMapper(CdaTypeMapper types, CdaElement root, String organization)
             types.warn(body, "The document does not contain its body. A referenced file is not fetched.");
             return object();
         }
-        if (!body.attribute("representation").equals("B64")
-                || !body.attribute("compression").isEmpty()
-                || !type.matches("[\\w.+-]+/[\\w.+-]+")) {
+        if (!body.attribute("compression").isEmpty() || !type.matches("[\\w.+-]+/[\\w.+-]+")) {
             return object();
+        }
+        body.markMapped();
+        if (!body.attribute("representation").equals("B64")) {
+            return attachment(type + "; charset=utf-8", content.getBytes(UTF_8));
         }
         try {
             return attachment(type, Base64.getDecoder().decode(content.replace(" ", "")));

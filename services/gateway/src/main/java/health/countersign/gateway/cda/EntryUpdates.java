@@ -76,10 +76,7 @@ final class EntryUpdates {
         String type = resource.path("resourceType").asText();
         String key = key(resource);
         int occurrence = keyCounts.merge(key, 1, Integer::sum);
-        ObjectNode content = resource.deepCopy().setAll(context.deepCopy());
-        content.set(
-                Set.of("AllergyIntolerance", "Immunization").contains(type) ? "patient" : "subject",
-                object("reference", patient));
+        ObjectNode content = withPatient(resource, patient).setAll(context.deepCopy());
         content.remove("meta");
         EntryOwnership.writeChecksum(content);
         ResourceUpdate update = new ResourceUpdate(type, key + "|" + occurrence, List.of()).edit(stored -> {
@@ -93,6 +90,15 @@ final class EntryUpdates {
         });
         ConfidentialityCodes.ofResource(resource).ifPresent(label -> ConfidentialityMapper.label(update, label));
         return update;
+    }
+
+    /** Returns a copy of a resource that refers to its patient. */
+    static ObjectNode withPatient(ObjectNode resource, String reference) {
+        String type = resource.path("resourceType").asText();
+        return resource.deepCopy()
+                .set(
+                        Set.of("AllergyIntolerance", "Immunization").contains(type) ? "patient" : "subject",
+                        object("reference", reference));
     }
 
     /** Returns whether a resource is stored, and someone has changed it since a document wrote it. */

@@ -34,7 +34,11 @@ record ObservationMapper(CdaTypeMapper types) {
         }
         CdaElement element = statement.element();
         ObjectNode code = types.codeable(element.first("code"), element.first("text"));
-        ObjectNode value = value(element.first("value"));
+        ObjectNode value = element.all("value")
+                .map(this::value)
+                .filter(each -> !each.isEmpty())
+                .findFirst()
+                .orElseGet(() -> object());
         if (code.isEmpty() && value.isEmpty()) {
             return MappingOutcome.unreadable("The observation has neither a code nor a value.");
         }
@@ -46,7 +50,7 @@ record ObservationMapper(CdaTypeMapper types) {
                 : element.first("effectiveTime");
         ObjectNode resource = object(
                 "resourceType", "Observation",
-                "status", STATUSES.getOrDefault(statement.status(), "unknown"),
+                "status", element.first("statusCode").lookUp(STATUSES, "unknown"),
                 "category", List.of(category(statement)),
                 "code", code.isEmpty() ? concept(CodeSystems.NULL_FLAVOR, "UNK") : code,
                 "dataAbsentReason",
@@ -77,7 +81,8 @@ record ObservationMapper(CdaTypeMapper types) {
     /** Converts a value of any data type to {@code value[x]}. A value that does not fit its type becomes a string. */
     private ObjectNode value(CdaElement value) {
         String type = value.attribute("type").replaceFirst(".*:", "");
-        String literal = value.attribute("value");
+        String literal = CdaTypeMapper.firstText(
+                value.attribute("value"), value.first("translation").attribute("value"));
         if (type.equals("BL") && literal.matches("true|false")) {
             return object("valueBoolean", BooleanNode.valueOf(literal.equals("true")));
         }
@@ -85,7 +90,13 @@ record ObservationMapper(CdaTypeMapper types) {
             return object("valueDateTime", types.time(value));
         }
         if (!literal.isEmpty() && (type.equals("ST") || !CdaTypeMapper.isNumber(literal))) {
-            return object("valueString", (literal + " " + value.attribute("unit")).strip());
+            return object(
+                    "valueString",
+                    (literal + " "
+                                    + CdaTypeMapper.firstText(
+                                            value.attribute("unit"),
+                                            types.text(value.first("translation/originalText"))))
+                            .strip());
         }
         if (value.attribute("representation").equals("B64")) {
             types.warn(value, "The value is an embedded file, which only the original document contains.");
@@ -114,6 +125,12 @@ record ObservationMapper(CdaTypeMapper types) {
     /** Converts an interval with two bounds to a Range, and one with a single bound to a Quantity with a comparator. */
     private ObjectNode interval(CdaElement value) {
         ObjectNode range = types.range(value);
+        if (Stream.of("low", "high")
+                .anyMatch(side -> !range.has(side)
+                        && !value.first(side).attribute("value").isEmpty())) {
+            // One bound alone would state another result.
+            return object();
+        }
         if (range.size() != 1) {
             return object("valueRange", range);
         }
@@ -131,7 +148,10 @@ record ObservationMapper(CdaTypeMapper types) {
                 CdaTypeMapper.firstText(
                         types.text(range.first("text")),
                         result.isEmpty() ? types.text(range.first("value")) : "",
-                        range.first("value").attribute("displayName"))));
+                        range.first("value").attribute("displayName"),
+                        (range.first("value").attribute("value") + " "
+                                        + range.first("value").attribute("unit"))
+                                .strip())));
         return result.isEmpty()
                 ? result
                 : result.setAll(object("type", types.codeable(range.first("interpretationCode"))));
@@ -144,7 +164,7 @@ record ObservationMapper(CdaTypeMapper types) {
                 "resourceType",
                 "DiagnosticReport",
                 "status",
-                STATUSES.getOrDefault(ClinicalStatement.status(organizer), "unknown"),
+                organizer.first("statusCode").lookUp(STATUSES, "unknown"),
                 "code",
                 code);
         report.setAll(types.timeChoice("effective", organizer.first("effectiveTime")));
@@ -169,6 +189,12 @@ record ObservationMapper(CdaTypeMapper types) {
             return observations;
         }
         panel.set("code", concept(CodeSystems.LOINC, "85354-9").put("text", "Blood pressure"));
+        panel.setAll(object(
+                "identifier",
+                Stream.of(systolic.get(0), diastolic.get(0))
+                        .flatMap(part -> part.path("identifier").valueStream())
+                        .distinct()
+                        .toList()));
         panel.putArray("component")
                 .add(systolic.get(0).deepCopy().retain(own))
                 .add(diastolic.get(0).deepCopy().retain(own));

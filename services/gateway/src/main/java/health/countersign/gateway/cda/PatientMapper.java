@@ -15,6 +15,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -24,7 +25,8 @@ record PatientMapper(CdaTypeMapper types, String organization) {
     private static final String US_CORE = "http://hl7.org/fhir/us/core/StructureDefinition/us-core-";
     private static final Set<String> OMB_CATEGORIES =
             Set.of("1002-5", "2028-9", "2054-5", "2076-8", "2106-3", "2135-2", "2186-5");
-    private static final Map<String, String> GENDERS = Map.of("F", "female", "M", "male", "UN", "other");
+    private static final Map<String, String> GENDERS =
+            Map.of("F", "female", "M", "male", "UN", "other", "Female", "female", "Male", "male");
     private static final Map<String, String> USES =
             Map.of("H", "home", "HP", "home", "WP", "work", "TMP", "temp", "BAD", "old");
 
@@ -34,14 +36,10 @@ record PatientMapper(CdaTypeMapper types, String organization) {
      * @throws InvalidDocumentException unless the document is about exactly one patient, who has an identifier
      */
     ResourceUpdate map(CdaElement document) {
-        long count = document.all("recordTarget/patientRole").count();
-        if (count != 1) {
-            throw new InvalidDocumentException(
-                    "The document must have exactly one recordTarget/patientRole, but it has " + count + ".");
-        }
+        requireOnePerson(document);
         CdaElement role = document.first("recordTarget/patientRole");
         CdaElement person = role.first("patient");
-        List<ObjectNode> identifiers = identifiers(role);
+        List<ObjectNode> identifiers = identifiers(document);
         String death = types.time(person.first("deceasedTime"));
         ObjectNode patient = object(
                 "extension",
@@ -49,18 +47,10 @@ record PatientMapper(CdaTypeMapper types, String organization) {
                 "identifier", identifiers,
                 "name", person.all("name").map(PatientMapper::name).toList(),
                 "telecom", role.all("telecom").map(PatientMapper::telecom).toList(),
-                "gender",
-                        GENDERS.getOrDefault(
-                                person.code("administrativeGenderCode").toUpperCase(Locale.ROOT), ""),
+                "gender", person.first("administrativeGenderCode").lookUp(GENDERS, ""),
                 "birthDate", types.time(person.first("birthTime")).replaceFirst("T.*", ""),
                 "deceasedDateTime", death,
-                "deceasedBoolean",
-                        death.isEmpty()
-                                        && person.first("deceasedInd")
-                                                .attribute("value")
-                                                .equals("true")
-                                ? BooleanNode.TRUE
-                                : "",
+                "deceasedBoolean", flag(person.first("deceasedInd")).filter(deceased -> death.isEmpty()),
                 "address", role.all("addr").map(PatientMapper::address).toList(),
                 "maritalStatus", types.codeable(person.first("maritalStatusCode")),
                 "communication",
@@ -74,9 +64,38 @@ record PatientMapper(CdaTypeMapper types, String organization) {
         return new ResourceUpdate("Patient", "", identifiers).edit(resource -> resource.setAll(patient.deepCopy()));
     }
 
+    /** Some systems repeat the {@code recordTarget} for each record number of one person. */
+    private static void requireOnePerson(CdaElement document) {
+        List<List<String>> people = document.all("recordTarget/patientRole")
+                .map(role -> role.first("patient"))
+                .map(person -> List.of(
+                        person.first("name").text(),
+                        person.first("birthTime").attribute("value"),
+                        person.code("administrativeGenderCode"),
+                        person.first("multipleBirthOrderNumber").attribute("value")))
+                .toList();
+        if (people.size() != 1
+                && (Set.copyOf(people).size() != 1
+                        || people.get(0).subList(0, 2).contains("")
+                        || hasRivalIdentifiers(document))) {
+            throw new InvalidDocumentException("The document must have one recordTarget/patientRole, but it has "
+                    + people.size() + ". Several are accepted only if they clearly describe one person.");
+        }
+    }
+
+    /** Returns whether one issuer has several numbers in the document, as it has for twins without names. */
+    private static boolean hasRivalIdentifiers(CdaElement document) {
+        List<JsonNode> systems = document.all("recordTarget/patientRole/id")
+                .map(CdaTypeMapper::identifier)
+                .distinct()
+                .map(id -> id.path("system"))
+                .toList();
+        return Set.copyOf(systems).size() < systems.size();
+    }
+
     /** Returns the identifiers, each with a system. Record numbers come first, and placeholders last. */
-    private List<ObjectNode> identifiers(CdaElement role) {
-        List<ObjectNode> identifiers = role.all("id")
+    private List<ObjectNode> identifiers(CdaElement document) {
+        List<ObjectNode> identifiers = document.all("recordTarget/patientRole/id")
                 .map(this::identifier)
                 .filter(id -> !id.isEmpty())
                 .distinct()
@@ -139,7 +158,7 @@ record PatientMapper(CdaTypeMapper types, String organization) {
     }
 
     private static ObjectNode telecom(CdaElement telecom) {
-        String url = telecom.attribute("value");
+        String url = telecom.markMapped().attribute("value");
         String value = url.replaceFirst("(?i)^(tel|fax|mailto):", "").strip();
         String scheme = url.toLowerCase(Locale.ROOT).replaceFirst(":.*", "");
         String system = Map.of("fax", "fax", "http", "url", "https", "url")
@@ -160,8 +179,14 @@ record PatientMapper(CdaTypeMapper types, String organization) {
         String code = language.code("languageCode");
         ObjectNode name =
                 code.matches("[a-z]{2}(-[A-Z]{2})?") ? concept("urn:ietf:bcp:47", code) : object("text", code);
-        boolean preferred = language.first("preferenceInd").attribute("value").equals("true");
-        return name.isEmpty() ? name : object("language", name, "preferred", preferred ? BooleanNode.TRUE : "");
+
+        return name.isEmpty() ? name : object("language", name, "preferred", flag(language.first("preferenceInd")));
+    }
+
+    private static Optional<BooleanNode> flag(CdaElement indicator) {
+        return Optional.of(indicator.attribute("value"))
+                .filter(value -> value.matches("true|false"))
+                .map(value -> BooleanNode.valueOf(value.equals("true")));
     }
 
     /** Returns the US Core extension for race or ethnicity. */

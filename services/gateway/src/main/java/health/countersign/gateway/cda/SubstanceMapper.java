@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -18,6 +19,11 @@ record SubstanceMapper(CdaTypeMapper types) {
     private static final int FREE_TEXT_SIG = 147;
     private static final String MATERIAL = "consumable/manufacturedProduct/manufacturedMaterial";
     private static final String MANUFACTURER = "consumable/manufacturedProduct/manufacturerOrganization/name";
+    private static final String NO_VACCINE_ADMINISTERED = "998";
+    private static final Pattern REFUSAL =
+            Pattern.compile("(?i)declin|refus|object|contraindic|precaution|immune|immunity|out of stock|not given");
+    private static final Map<String, String> OBSERVED_STATUSES =
+            Map.of("55561003", "active", "421139008", "on-hold", "73425007", "completed", "392521001", "completed");
     private static final Set<String> TIME_UNITS = Set.of("s", "min", "h", "d", "wk", "mo", "a");
     private static final Map<String, String> STATUSES = Map.of(
             "active",
@@ -44,6 +50,7 @@ record SubstanceMapper(CdaTypeMapper types) {
         CdaElement interval = element.all("effectiveTime")
                 .filter(time ->
                         !time.first("period").exists() && !time.first("event").exists())
+                .filter(time -> !types.period(time).isEmpty())
                 .findFirst()
                 .orElse(CdaElement.MISSING);
         ObjectNode period = types.period(interval);
@@ -53,7 +60,7 @@ record SubstanceMapper(CdaTypeMapper types) {
                 "status", status(medication, period, request),
                 "medicationCodeableConcept", drug,
                 "reasonCode", medication.reasons(types),
-                "note", medication.notes(types));
+                "note", notes(medication, drug));
         String authored = types.time(medication.author().first("time"));
         if (request) {
             return new MappingOutcome.Mapped(resource.setAll(object(
@@ -74,28 +81,55 @@ record SubstanceMapper(CdaTypeMapper types) {
                 "dosage", List.of(dosage(medication, object())))));
     }
 
+    /** Returns the comments and the entry's inline text, which is where some systems state the dosage. */
+    private List<ObjectNode> notes(ClinicalStatement medication, ObjectNode drug) {
+        String inline = medication.element().first("text").text();
+        return Stream.concat(
+                        medication.notes(types).stream(),
+                        Stream.of(object("text", inline.equals(CdaTypeMapper.name(drug)) ? "" : inline)))
+                .toList();
+    }
+
     private String status(ClinicalStatement medication, ObjectNode period, boolean request) {
         if (medication.isNegated()) {
             return "not-taken";
         }
         String status = medication.status();
         if (status.equals("cancelled")) {
+            medication.element().first("statusCode").markMapped();
             return request ? "cancelled" : "not-taken";
+        }
+        // Systems that mark every entry as completed state the real status in an observation.
+        String observed =
+                Set.of("", "completed").contains(status) ? medication.lookUpStatusObservation(OBSERVED_STATUSES) : "";
+        if (!observed.isEmpty()) {
+            return observed;
         }
         // Some systems mean by "completed" that the prescription was written, although the course is still running.
         boolean running =
                 CdaTypeMapper.isBefore(types.documentTime(), period.path("end").asText());
-        return status.equals("completed") && running ? "active" : STATUSES.getOrDefault(status, "unknown");
+        return status.equals("completed") && running
+                ? "active"
+                : medication.element().first("statusCode").lookUp(STATUSES, "unknown");
     }
 
     private ObjectNode dosage(ClinicalStatement medication, ObjectNode bounds) {
         CdaElement element = medication.element();
         ObjectNode dose = types.quantity(element.first("doseQuantity"));
+        if (!dose.isEmpty()
+                && !dose.has("unit")
+                && !element.first("administrationUnitCode")
+                        .attribute("displayName")
+                        .isEmpty()) {
+            dose.put(
+                    "unit", element.first("administrationUnitCode").markMapped().attribute("displayName"));
+        }
         ObjectNode repeat = element.all("effectiveTime")
                 .filter(time ->
                         time.first("period").exists() || time.first("event").exists())
-                .findFirst()
                 .map(this::repeat)
+                .filter(frequency -> !frequency.isEmpty())
+                .findFirst()
                 .orElseGet(() -> object());
         CdaElement condition = element.first("precondition/criterion/value");
         ObjectNode asNeededFor = types.codeable(condition);
@@ -129,7 +163,9 @@ record SubstanceMapper(CdaTypeMapper types) {
         String unit = shortest.path("unit").asText();
         if (TIME_UNITS.contains(unit)
                 && shortest.path("value").decimalValue().signum() > 0
-                && (longest.isEmpty() || longest.path("unit").asText().equals(unit))) {
+                && (longest.isEmpty()
+                        || (longest.path("unit").asText().equals(unit)
+                                && longest.path("value").decimalValue().signum() > 0))) {
             return object(
                     "frequency",
                     IntNode.valueOf(1),
@@ -159,8 +195,7 @@ record SubstanceMapper(CdaTypeMapper types) {
         if (vaccine.isEmpty()) {
             return MappingOutcome.unreadable("The entry does not name a vaccine.");
         }
-        boolean notGiven =
-                immunization.isNegated() || Set.of("cancelled", "aborted").contains(immunization.status());
+        boolean notGiven = isNotGiven(immunization, vaccine);
         if (!notGiven && Set.of("new", "held", "suspended").contains(immunization.status())) {
             return MappingOutcome.notAFact("The immunization's status does not show that it was given.");
         }
@@ -192,6 +227,16 @@ record SubstanceMapper(CdaTypeMapper types) {
                 immunization.reasons(types),
                 "note",
                 immunization.notes(types)));
+    }
+
+    /** Some systems export a refused vaccine as completed and not negated, and add only the reason for the refusal. */
+    private boolean isNotGiven(ClinicalStatement immunization, ObjectNode vaccine) {
+        ObjectNode reason = refusalReason(immunization);
+        return immunization.isNegated()
+                || Set.of("cancelled", "aborted").contains(immunization.status())
+                || vaccine.at("/coding/0/code").asText().equals(NO_VACCINE_ADMINISTERED)
+                || reason.has("coding")
+                || REFUSAL.matcher(CdaTypeMapper.name(reason)).find();
     }
 
     private ObjectNode refusalReason(ClinicalStatement immunization) {

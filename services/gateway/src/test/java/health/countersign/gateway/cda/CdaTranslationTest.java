@@ -23,6 +23,8 @@ import java.time.ZoneId;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -259,5 +261,88 @@ class CdaTranslationTest {
                 .extracting(group ->
                         ConfidentialityCodes.ofResource(group.get(0).create()).orElse(""))
                 .containsExactly("V", "");
+    }
+
+    @Test
+    void recognizesNegationWithoutNegationInd() {
+        String verification = "/verificationStatus/coding/0/code";
+        String declined = related(act("observation", 53, "", "<code nullFlavor='NI' displayName='DECLINED SERVICE'/>"));
+        assertThat(value(substance(52, "negationInd='false'", declined), "/status"))
+                .isEqualTo("not-done");
+        assertThat(value(substance(52, "", declined.replace("DECLINED SERVICE", "")), "/status"))
+                .isEqualTo("completed");
+        assertThat(value(substance(52, "", "").replace("code='1'", "code='998'"), "/status"))
+                .isEqualTo("not-done");
+        assertThat(value(allergy("", "<name>NKDA</name>"), "/code/coding/0/code"))
+                .isEqualTo("409137002");
+        assertThat(value(problem("", "", "No known problems"), verification)).isEqualTo("refuted");
+        String absent = "<value code='73211009'><qualifier><value code='410516002'/></qualifier></value>";
+        assertThat(value(entry("observation", 4, "", absent), verification)).isEqualTo("refuted");
+        assertThat(resources("<code code='10157-6'/>" + problem("", "73211009", "Diabetes")))
+                .isEmpty();
+    }
+
+    @Test
+    void denialOfOneAllergyNeverBecomesNoKnownAllergy() {
+        assertThat(value(allergy(NEGATED, "<name>Na valproate</name>"), "/code/text"))
+                .isEqualTo("Na valproate");
+        assertThat(value(allergy(NEGATED, "<name>No-Doz</name>"), "/code/text")).isEqualTo("No-Doz");
+        assertThat(resources(entry("observation", 7, NEGATED, "<text>No allergy to penicillin</text>")))
+                .isEmpty();
+    }
+
+    @Test
+    void readsMedicationInTheFormsOfRealExports() {
+        String medication = substance(
+                16, "", """
+        <text>Twice a day</text><statusCode code='completed'/>
+        <effectiveTime nullFlavor='UNK'/>
+        <effectiveTime><low value='20260228080-500'/><high value='99991231'/></effectiveTime>
+        <doseQuantity value='2'/><administrationUnitCode code='C48542' displayName='Tablet'/>
+        """ + related("<observation><code code='33999-4'/><value code='55561003'/></observation>"));
+        assertThat(value(medication, "/status")).isEqualTo("active");
+        assertThat(value(medication, "/effectivePeriod/start")).isEqualTo("2026-02-28");
+        assertThat(value(medication, "/effectivePeriod/end")).isEmpty();
+        assertThat(value(medication, "/dosage/0/doseAndRate/0/doseQuantity/unit"))
+                .isEqualTo("Tablet");
+        assertThat(value(medication, "/note/0/text")).isEqualTo("Twice a day");
+    }
+
+    @Test
+    void oddValueCostsOnlyItselfOrItsEntry() {
+        assertThat(value(problem("", "1", "x".repeat(200_000)) + problem("", "2", "Gout"), "/code/coding/0/code"))
+                .isEqualTo("2");
+        for (String high : List.of("1", "9,5")) {
+            assertThat(value(
+                            measurement(2, "1", "<value><low value='5'/><high value='" + high + "'/></value>"),
+                            "/dataAbsentReason/coding/0/code"))
+                    .isEqualTo("unknown");
+        }
+    }
+
+    @Test
+    void joinsRecordTargetsOnlyOfOnePerson() {
+        String target = PLAIN.substring(PLAIN.indexOf("<recordTarget>"), PLAIN.indexOf("<component>"));
+        String elsewhere = target.replace("2.999.1", "2.999.2");
+        assertThat(translate(document(elsewhere, "")).patient().identifiers()).hasSize(2);
+        for (String other : List.of(elsewhere.replace("Anna", "Berta"), target.replace("P1", "P2"))) {
+            assertThatThrownBy(() -> translate(document(other, ""))).hasMessageContaining("but it has 2");
+        }
+    }
+
+    @Test
+    void groupsAndBoundsWarningsAboutUnmappedElements() {
+        assertThat(translate(document("", substance(16, "", ""))).warnings()).isEmpty();
+        String supplied = substance(16, "", related(act("supply", 17, "", "<quantity value='1'/>")));
+        assertThat(translate(document("", supplied.repeat(3))).warnings())
+                .singleElement()
+                .asString()
+                .endsWith("medication entries: entryRelationship/supply[template 17] (3)");
+        String many =
+                IntStream.range(0, 150).mapToObj(i -> "<e" + i + " value='1'/>").collect(Collectors.joining());
+        assertThat(translate(document(many, "")).warnings())
+                .singleElement()
+                .asString()
+                .endsWith("and 50 more");
     }
 }

@@ -12,7 +12,8 @@ public final class ExampleDocuments {
     /** Returns a document with further header elements, and one section with the given content. */
     public static String document(String header, String section) {
         return """
-                <ClinicalDocument xmlns="urn:hl7-org:v3" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance">
+                <ClinicalDocument xmlns="urn:hl7-org:v3" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+                    xmlns:sdtc="urn:hl7-org:sdtc">
                   %s
                   <id root="2.999.5" extension="D1"/>
                   <code code="34133-9" codeSystem="2.16.840.1.113883.6.1"/>

@@ -7,6 +7,7 @@ import static health.countersign.gateway.cda.ExampleDocuments.entry;
 import static health.countersign.gateway.cda.ExampleDocuments.measurement;
 import static health.countersign.gateway.cda.ExampleDocuments.problem;
 import static health.countersign.gateway.cda.ExampleDocuments.snomed;
+import static health.countersign.gateway.cda.ExampleDocuments.substance;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -110,6 +111,26 @@ class CdaDeliveryTest {
         assertThat(fixture.http("POST", "/v1/documents", "<a/>", fixture.token("hospital-a", "cards:read"))
                         .statusCode())
                 .isEqualTo(403);
+    }
+
+    @Test
+    void statusReportHasTheWarnings() {
+        JsonNode report = send(document("", substance(16, "", "<repeatNumber value='3'/>") + "<entry/><entry/>"));
+        assertThat(report.path("warnings").toString())
+                .contains("medication entries: repeatNumber (1)", "Left out: 2 of the kind 'other'");
+    }
+
+    @Test
+    void findsThePatientThatAnHl7MessageRegisteredBySocialSecurityNumber() {
+        String ssn = "2.16.840.1.113883.4.1";
+        fixture.http(
+                "POST",
+                "/v1/messages?format=care",
+                "MSH|^~\\&|A|B|||20260301||ADT^A31|1|P|2.5.1\rPID|||234444445^^^&" + ssn
+                        + "&ISO^SS||Weber^Anna||19800203|F\r");
+        deliver(document("", ASTHMA).replace("2.999.1", ssn).replace("P1", "234444445"));
+        assertThat(fixture.service.senders).hasSize(3);
+        assertThat(fixture.service.of("234444445", "Patient")).hasSize(1);
     }
 
     @Test
