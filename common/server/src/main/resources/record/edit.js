@@ -3,7 +3,7 @@
 import { write } from './change.js';
 import { el } from './element.js';
 import { button, dialog } from './parts.js';
-import { title } from './resource.js';
+import { isRawMessage, title } from './resource.js';
 import { field } from './said.js';
 import { words } from './words.js';
 
@@ -40,7 +40,7 @@ function input({ path, value }) {
 
 /** @param report of a change that was not accepted, with its entries */
 export function answerRefusal(report, view) {
-  const entries = report.entries.map(({ resource }) => ({ resource, inputs: values(resource).map(input) }));
+  const entries = report.entries.map(({ resource }) => ({ resource, inputs: isRawMessage(resource) ? [] : values(resource).map(input) }));
   const place = el('div', {});
   const send = el('button', { type: 'submit' }, words.sendAgain);
   const form = el('form', { onsubmit: async (event) => {

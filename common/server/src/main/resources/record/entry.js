@@ -4,6 +4,7 @@ import { correctMistake } from './change.js';
 import { confidentiality } from './consent-terms.js';
 import { el } from './element.js';
 import { history } from './history.js';
+import { originalParts } from './original.js';
 import { button, dialog } from './parts.js';
 import { mayCorrect } from './permissions.js';
 import { checkEntry } from './proof.js';
@@ -43,6 +44,7 @@ function open(entry, view) {
     el('dl', {}, fields.map(([key, text]) => el('div', {}, el('dt', {}, key), el('dd', {}, text)))),
     source(entry, view),
     checkEntry(entry, view),
+    originalParts(entry, view),
     older,
     el('p', { class: 'buttons' },
       mayCorrect(view.claims) && entry.author === view.record.organization && view.record.isOwn(entry.card) && correctMistake(entry, view),

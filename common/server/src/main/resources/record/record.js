@@ -1,6 +1,6 @@
 // One person's record: everything on all cards that are joined, as this organization may see it.
 
-import { isMistaken, title, when } from './resource.js';
+import { isMistaken, isRawMessage, title, when } from './resource.js';
 import { words } from './words.js';
 
 /** What a reference names on its card, however it was signed: Type/id, an address, or the id alone of urn:uuid:id. */
@@ -58,7 +58,7 @@ export class Record {
     this.entries = newestFirst(all('entries'));
     this.unconfirmed = all('unconfirmed');
     this.entries.forEach((entry) => this.#byName.set(`${entry.card} ${entry.id}`, entry).set(`${entry.card} ${entry.type}/${entry.id}`, entry));
-    this.#standing = group(this.entries.filter((each) => !isMistaken(each.resource) && !isLinkHolder(each.resource)), (each) => each.type);
+    this.#standing = group(this.entries.filter((each) => !isMistaken(each.resource) && !isRawMessage(each.resource) && !isLinkHolder(each.resource)), (each) => each.type);
   }
 
   reads(section) { return this.cards[0].sections[section].readable; }

@@ -27,6 +27,12 @@ export function title(resource) {
     || (typeof resource.name === 'string' && resource.name) || kind(resource);
 }
 
+/** Whether a resource holds an imported message or FHIR document. */
+export const isOriginal = (resource) => many(resource.category ?? resource.type)[0]?.coding?.[0]?.system === 'https://countersign.health/originals';
+
+/** A raw message is opened from its entries, and is left out of the clinical lists. */
+export const isRawMessage = (resource) => resource.resourceType === 'Media' && isOriginal(resource);
+
 export const isMistaken = (resource) => resource.status === 'entered-in-error' || code(resource.verificationStatus) === 'entered-in-error';
 
 /** A period includes its last day, month or year. */

@@ -13,6 +13,7 @@ import { corrected, values } from './edit.js';
 import { cardIn, lacks } from './emergency.js';
 import { date, linkedOthers, people, searches } from './find.js';
 import { news, rest } from './medical.js';
+import { findOriginal, textOf } from './original.js';
 import { mayWriteConsents } from './permissions.js';
 import { age, gaps } from './person.js';
 import { readers } from './reads.js';
@@ -293,4 +294,22 @@ test('people whom staff decided to be different stay apart in a search, even if 
   const found = [{ ...ingrid, link: linkTo('namesake') }, { ...ingrid, id: 'namesake', link: linkTo('ingrid') }];
   const decision = { id: 'decision', link: linkTo('ingrid'), extension: [{ url: 'https://countersign.health/different-person', valueReference: { reference: 'Patient/namesake' } }] };
   assert.deepEqual([people(found, []).length, people(found, [decision]).length], [1, 2]);
+});
+
+test('an entry finds its original in either direction, and raw messages are in no list', () => {
+  const kind = { coding: [{ system: 'https://countersign.health/originals' }] };
+  const link = (name, reference) => [{ url: `https://countersign.health/${name}`, valueReference: { reference } }];
+  const record = new Record([card([
+    { resourceType: 'Condition', id: 'mapped', extension: link('source-document', 'Media/message') },
+    ...['shared', 'imported', 'typed'].map((id) => ({ resourceType: 'Condition', id })),
+    { resourceType: 'Media', id: 'message', type: kind, extension: link('derived-entry', 'Condition/shared') },
+    { resourceType: 'DocumentReference', id: 'summary', category: [kind], context: { related: [{ reference: 'Condition/imported' }] } },
+  ])]);
+  assert.deepEqual(record.of('Condition').map((each) => findOriginal(each, record)?.id), ['message', 'message', 'summary', undefined]);
+  assert.deepEqual(rest(record).map(([type]) => type), ['DocumentReference']);
+});
+
+test('an original is decoded in its own character set, or not at all', () => {
+  const text = (contentType) => textOf({ contentType, bytes: Uint8Array.of(0xfc, 13, 65) });
+  assert.deepEqual(['x-application/hl7-v2+er7; charset=windows-1252', 'text/plain', 'application/pdf'].map(text), ['ü\nA', null, null]);
 });

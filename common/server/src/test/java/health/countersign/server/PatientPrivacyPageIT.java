@@ -1,5 +1,8 @@
 package health.countersign.server;
 
+import java.util.Base64;
+import health.countersign.fhir.value.OriginalLinks;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static health.countersign.platform.http.JsonTemplates.json;
 import static health.countersign.processes.Eventually.until;
@@ -59,6 +62,30 @@ class PatientPrivacyPageIT extends MemberApiTestBase {
     }
 
     @Test
+void patientReadsTheNarrativeAsTextAndDownloadsTheOriginal() throws Exception {
+card = register(patient, "Lindqvist", HOSPITAL_B, CLINIC);
+byte[] original = ("<ClinicalDocument/>" + " ".repeat(300_000)).getBytes(UTF_8);
+String narrative = "Problems <b>Gout</b>";
+Base64.Encoder base64 = Base64.getEncoder();
+JsonObject document = json("""
+        {resourceType: 'DocumentReference', status: 'current', subject: ?, content: [
+         {attachment: {contentType: 'application/xml', title: 'Letter', data: ?}},
+         {attachment: {contentType: 'text/plain', title: 'Narrative', data: ?}}]}""",
+reference("Patient/" + patient), base64.encodeToString(original), base64.encodeToString(narrative.getBytes(UTF_8)));
+String id = post(HOST, "/fhir/DocumentReference", document).bodyAsJsonObject().getString("id");
+JsonObject link = json("{url: ?, valueReference: ?}", OriginalLinks.SOURCE_DOCUMENT, reference("DocumentReference/" + id));
+commit(HOST, card, condition(patient, "Gout").put("extension", JsonArray.of(link)));
+openAsPatient();
+
+part("Problems").getByText("Gout").click();
+dialog().getByText("Original message or document").click();
+
+assertThat(dialog().locator("pre")).hasText(narrative);
+assertThat(page.waitForDownload(() -> click("Download: Letter")).path()).hasBinaryContent(original);
+checkPage();
+}
+
+@Test
     void patientExcludesAnOrganizationAndReadmitsIt() throws Exception {
         card = register(patient, "Solberg", HOSPITAL_B, CLINIC);
         commit(HOSPITAL_B, card, condition(patient, "Fracture"));

@@ -52,6 +52,7 @@ public final class RecordPage {
                             "lane.js",
                             "limited-record.js",
                             "medical.js",
+                            "original.js",
                             "numbers.js",
                             "paper.js",
                             "parts.js",
