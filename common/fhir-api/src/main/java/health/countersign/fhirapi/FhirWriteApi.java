@@ -15,8 +15,6 @@ import health.countersign.fhirapi.plan.ConditionalWriteQuery;
 import health.countersign.fhirapi.plan.EntryDecision;
 import health.countersign.fhirapi.plan.PatchToUpdateConverter;
 import health.countersign.fhirapi.response.FhirResponseBuilder;
-import health.countersign.fhirapi.response.OperationOutcomeFormatter;
-import health.countersign.fhirapi.response.OperationOutcomeIssue;
 import health.countersign.fhirapi.response.ResultBundleBuilder;
 import health.countersign.fhirapi.write.BundleExecutor;
 import health.countersign.fhirapi.write.BundleExecutor.Completion;
@@ -28,6 +26,7 @@ import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.platform.SequentialFutures;
 import health.countersign.platform.http.ApiResponse;
 import health.countersign.platform.http.ProblemException;
+import health.countersign.store.entry.ResourceRepository;
 import health.countersign.store.proposal.IdempotencyKeyTable.StoredResult;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
@@ -97,10 +96,8 @@ record FhirWriteApi(
     private void write(RoutingContext context, Callable<BundleRequest> parser) {
         store.compute(parser)
                 .compose(this::applyPatches)
-                .compose(attachments::extract)
-                .compose(extraction -> validate(extraction.bundle())
-                        .compose(bundle -> planAndWrite(bundle, MAX_ATTEMPTS))
-                        .compose(result -> read(result, extraction.responses())))
+                .compose(this::execute)
+                .compose(this::storeOriginal)
                 .compose(this::warnOfDuplicates)
                 .compose(result -> auditReads(result)
                         .compose(v -> result.executor().isUndecided()
@@ -110,6 +107,35 @@ record FhirWriteApi(
                         .compose(response -> send(context, result, response)))
                 .recover(failure -> FhirResponseBuilder.sendFailure(context, failure))
                 .onFailure(context::fail);
+    }
+
+    private Future<WriteResult> execute(BundleRequest request) {
+        return attachments
+                .extract(request)
+                .compose(extraction -> guardOriginal(extraction.bundle())
+                        .compose(this::validate)
+                        .compose(bundle -> planAndWrite(bundle, MAX_ATTEMPTS))
+                        .compose(result -> read(result, extraction.responses())));
+    }
+
+    private Future<BundleRequest> guardOriginal(BundleRequest request) {
+        return DocumentOriginalGuard.mayApplyTo(request)
+                ? store.read(session -> new DocumentOriginalGuard(new ResourceRepository(session)).apply(request))
+                : Future.succeededFuture(request);
+    }
+
+    private Future<WriteResult> storeOriginal(WriteResult result) {
+        if (result.bundle().document().isEmpty()) {
+            return Future.succeededFuture(result);
+        }
+        DocumentOriginalWriter originals = new DocumentOriginalWriter(
+                store,
+                request -> execute(request)
+                        .onSuccess(written -> written.executor().releaseKeys())
+                        .map(written -> written.responses().get(0)));
+        return originals
+                .write(result.bundle(), result.responses())
+                .map(responses -> new WriteResult(result.bundle(), result.plan(), result.executor(), responses));
     }
 
     private Future<BundleRequest> applyPatches(BundleRequest bundle) {
@@ -253,25 +279,9 @@ record FhirWriteApi(
             if (minimal && !result.bundle().entries().get(index).isRead()) {
                 entry.remove("resource");
             }
-            bundle.add(index == 0 ? withOmissionWarning(result.bundle(), entry) : entry);
+            bundle.add(entry);
         }
         return FhirResponseBuilder.of(200, bundle.build());
-    }
-
-    /** Adds a document's warning to a copy of the response entry, because several entries can share one response. */
-    private static ObjectNode withOmissionWarning(BundleRequest request, ObjectNode entry) {
-        if (request.omissionWarning().isEmpty()) {
-            return entry;
-        }
-        ObjectNode copy = entry.deepCopy();
-        OperationOutcomeFormatter.addWarning(
-                copy,
-                new OperationOutcomeIssue(
-                        "informational",
-                        "elements-not-stored",
-                        request.omissionWarning().get(),
-                        Optional.empty()));
-        return copy;
     }
 
     private static ObjectNode response(WriteResult result, int index) {

@@ -4,9 +4,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import health.countersign.fhir.value.ConfidentialityCodes;
 import health.countersign.fhirapi.plan.BundleRequest;
 import health.countersign.platform.http.ProblemException;
+import health.countersign.rules.resource.FhirJsonCodec;
+import health.countersign.store.entry.ResourceRepository;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -53,7 +58,7 @@ class DocumentBundleTest {
     }
 
     @Test
-    void storesEveryResourceOnceAndNamesOmittedElements() {
+    void storesEveryResourceOnceAndKeepsTheOtherElementsInTheOriginal() {
         BundleRequest document = read(DOCUMENT);
 
         assertThat(driver.send(document)).hasSize(4).containsOnly("written");
@@ -61,8 +66,9 @@ class DocumentBundleTest {
 
         assertThat(driver.stored("hospital-b"))
                 .containsExactly("Composition v1", "Condition v1", "Patient v1", "Practitioner v1");
-        assertThat(document.omissionWarning().orElseThrow())
-                .endsWith(": Bundle.identifier, Bundle.signature, Bundle.entry.link.");
+        assertThat(document.document().orElseThrow().content().array())
+                .asString(UTF_8)
+                .isEqualTo(DOCUMENT.replace('\'', '"'));
     }
 
     @Test
@@ -72,12 +78,53 @@ class DocumentBundleTest {
     }
 
     @Test
-    void rejectsRestrictedDocumentUnlessItsResourcesAreLabeled() {
+    void labelsEveryClinicalResourceOfARestrictedDocument() {
         String marked = DOCUMENT.replace("'status':'final',", "'status':'final','confidentiality':'R',");
 
-        assertRejected(marked, "does not restrict its resources");
-        assertRejected(DOCUMENT.replace("'identifier':", RESTRICTED + "'identifier':"), "does not restrict");
-        assertThat(read(marked.replace("'code':{", RESTRICTED + "'code':{")).entries())
-                .hasSize(4);
+        assertThat(labels(read(marked))).containsExactly("R", "", "", "R");
+        assertThat(labels(read(DOCUMENT.replace("'identifier':", RESTRICTED + "'identifier':"))))
+                .containsExactly("R", "", "", "R");
+        assertThat(labels(read(marked.replace("'code':{", RESTRICTED.replace('R', 'V') + "'code':{"))))
+                .containsExactly("R", "", "", "V");
+    }
+
+    @Test
+    void originalGetsTheLabelOfAStoredResourceAndBelongsToOnePatient() {
+        driver.consortium().amend(members -> members);
+        List<String> own = store(DOCUMENT.replace("'code':{", RESTRICTED + "'code':{"));
+        List<String> other =
+                store(DOCUMENT.replace("ehr.example", "other.example").replace("Weber", "Lang"));
+
+        assertThat(labels(guardedOriginal(own))).containsExactly("R");
+        assertThat(labels(guardedOriginal(other))).containsExactly("");
+        assertThat(guardedOriginal(List.of(own.get(0), other.get(0)))
+                        .entries()
+                        .get(0)
+                        .rejection())
+                .isPresent();
+    }
+
+    /** Imports a document, and returns the names of its stored resources. */
+    private List<String> store(String document) {
+        List<String> names = driver.plan(read(document)).writes().values().stream()
+                .map(write -> write.entry().name())
+                .toList();
+        assertThat(driver.send(read(document))).containsOnly("written");
+        return names;
+    }
+
+    private BundleRequest guardedOriginal(List<String> names) {
+        BundleRequest original = BundleRequest.read(
+                driver.sender("hospital-a"),
+                read(DOCUMENT).document().orElseThrow().originalBundle(names));
+        return driver.consortium()
+                .member("hospital-a")
+                .read(session -> new DocumentOriginalGuard(new ResourceRepository(session)).apply(original));
+    }
+
+    private static Stream<String> labels(BundleRequest request) {
+        return request.entries().stream()
+                .map(entry -> ConfidentialityCodes.ofResource(FhirJsonCodec.read(entry.body()))
+                        .orElse(""));
     }
 }

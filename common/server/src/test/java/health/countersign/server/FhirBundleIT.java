@@ -13,6 +13,7 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.client.HttpResponse;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -70,7 +71,7 @@ class FhirBundleIT extends MemberApiTestBase {
     }
 
     @Test
-    void documentIsStoredAndWarnsAboutOmittedElements() throws Exception {
+    void originalOfADocumentIsStoredOnceAndOnlyWithAllItsResources() throws Exception {
         String patient = urn();
         JsonObject composition = resource("Composition", "status", "final", "date", "2026-01-01", "title", "Summary")
                 .put("type", JsonObject.of("text", "Summary"))
@@ -85,9 +86,16 @@ class FhirBundleIT extends MemberApiTestBase {
         HttpResponse<Buffer> response = send(document).await();
 
         assertThat(statuses(response)).containsExactly("201 Created", "201 Created");
-        assertThat(response.bodyAsString())
-                .containsOnlyOnce("elements-not-stored")
-                .contains("Bundle.timestamp");
+        assertThat(response.bodyAsString()).doesNotContain("original-not-stored");
+        String original = Base64.getEncoder().encodeToString(document.toBuffer().getBytes());
+        assertThat(statuses(send(document).await())).containsOnly("200 OK");
+        entries.add(JsonObject.of("resource", condition("Patient/nobody")));
+        assertThat(send(document).await().bodyAsString()).containsOnlyOnce("original-not-stored");
+        assertThat(send(bundle("batch", get("DocumentReference?patient=" + patient.substring(9))))
+                        .await()
+                        .bodyAsString())
+                .containsOnlyOnce("fhir-document")
+                .contains(original, "Composition/");
     }
 
     @Test

@@ -1,16 +1,15 @@
 package health.countersign.server;
 
-import java.util.Base64;
-import health.countersign.fhir.value.OriginalLinks;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static health.countersign.platform.http.JsonTemplates.json;
 import static health.countersign.processes.Eventually.until;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
+import health.countersign.fhir.value.OriginalLinks;
 import health.countersign.platform.auth.Guardianship;
 import health.countersign.platform.http.Chromium;
 import health.countersign.rules.resource.SecurityLabels;
@@ -18,6 +17,7 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.Base64;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -62,30 +62,37 @@ class PatientPrivacyPageIT extends MemberApiTestBase {
     }
 
     @Test
-void patientReadsTheNarrativeAsTextAndDownloadsTheOriginal() throws Exception {
-card = register(patient, "Lindqvist", HOSPITAL_B, CLINIC);
-byte[] original = ("<ClinicalDocument/>" + " ".repeat(300_000)).getBytes(UTF_8);
-String narrative = "Problems <b>Gout</b>";
-Base64.Encoder base64 = Base64.getEncoder();
-JsonObject document = json("""
+    void patientReadsTheNarrativeAsTextAndDownloadsTheOriginal() throws Exception {
+        card = register(patient, "Lindqvist", CLINIC);
+        byte[] original = ("<ClinicalDocument/>" + " ".repeat(300_000)).getBytes(UTF_8);
+        String narrative = "Problems <b>Gout</b>";
+        Base64.Encoder base64 = Base64.getEncoder();
+        JsonObject document = json(
+                """
         {resourceType: 'DocumentReference', status: 'current', subject: ?, content: [
          {attachment: {contentType: 'application/xml', title: 'Letter', data: ?}},
          {attachment: {contentType: 'text/plain', title: 'Narrative', data: ?}}]}""",
-reference("Patient/" + patient), base64.encodeToString(original), base64.encodeToString(narrative.getBytes(UTF_8)));
-String id = post(HOST, "/fhir/DocumentReference", document).bodyAsJsonObject().getString("id");
-JsonObject link = json("{url: ?, valueReference: ?}", OriginalLinks.SOURCE_DOCUMENT, reference("DocumentReference/" + id));
-commit(HOST, card, condition(patient, "Gout").put("extension", JsonArray.of(link)));
-openAsPatient();
+                reference("Patient/" + patient),
+                base64.encodeToString(original),
+                base64.encodeToString(narrative.getBytes(UTF_8)));
+        // The clinic is the author, because only the host knows the other's address and can fetch the file.
+        String id = until(() -> post(CLINIC, "/fhir/DocumentReference", document), reply -> reply.statusCode() == 201)
+                .bodyAsJsonObject()
+                .getString("id");
+        JsonObject link = json(
+                "{url: ?, valueReference: ?}", OriginalLinks.SOURCE_DOCUMENT, reference("DocumentReference/" + id));
+        commit(HOST, card, condition(patient, "Gout").put("extension", JsonArray.of(link)));
+        openAsPatient();
 
-part("Problems").getByText("Gout").click();
-dialog().getByText("Original message or document").click();
+        part("Problems").getByText("Gout").click();
+        dialog().getByText("Original message or document").click();
 
-assertThat(dialog().locator("pre")).hasText(narrative);
-assertThat(page.waitForDownload(() -> click("Download: Letter")).path()).hasBinaryContent(original);
-checkPage();
-}
+        assertThat(dialog().locator("pre")).hasText(narrative);
+        assertThat(page.waitForDownload(() -> click("Download: Letter")).path()).hasBinaryContent(original);
+        checkPage();
+    }
 
-@Test
+    @Test
     void patientExcludesAnOrganizationAndReadmitsIt() throws Exception {
         card = register(patient, "Solberg", HOSPITAL_B, CLINIC);
         commit(HOSPITAL_B, card, condition(patient, "Fracture"));

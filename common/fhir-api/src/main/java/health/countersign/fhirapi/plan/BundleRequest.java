@@ -2,10 +2,10 @@ package health.countersign.fhirapi.plan;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import health.countersign.domain.Bytes;
 import health.countersign.domain.CardId;
 import health.countersign.domain.Digest;
 import health.countersign.domain.MalformedException;
-import health.countersign.fhir.FhirDocument;
 import health.countersign.member.submit.ErasedDataCheckMode;
 import health.countersign.member.submit.RawJsonSplitter;
 import health.countersign.platform.auth.Caller;
@@ -13,6 +13,7 @@ import health.countersign.platform.http.Problem;
 import health.countersign.platform.http.ProblemException;
 import health.countersign.platform.http.Problems;
 import health.countersign.rules.resource.DirectoryContentPolicy;
+import health.countersign.rules.resource.FhirDocument;
 import health.countersign.rules.resource.FhirJsonCodec;
 import java.util.List;
 import java.util.Optional;
@@ -25,10 +26,10 @@ import java.util.stream.IntStream;
  *
  * @param fingerprint a value that identifies the request; it is the same each time that the request is sent
  * @param entries the entries, with each resource preserved byte for byte
- * @param omissionWarning names the elements of a document Bundle that are not stored
+ * @param document the whole Bundle, if its type is {@code document}
  */
 public record BundleRequest(
-        Sender sender, Kind kind, String fingerprint, List<Entry> entries, Optional<String> omissionWarning) {
+        Sender sender, Kind kind, String fingerprint, List<Entry> entries, Optional<FhirDocument> document) {
     /** The maximum number of entries in a Bundle. */
     static final int MAX_ENTRIES = 5_000;
 
@@ -123,6 +124,10 @@ public record BundleRequest(
                             resource,
                             rejection)
                     : this;
+        }
+
+        private Entry restricted(String code) {
+            return with(FhirDocument.restrict(body(), code));
         }
 
         public boolean isRead() {
@@ -220,8 +225,9 @@ public record BundleRequest(
             if (entries.size() > MAX_ENTRIES) {
                 throw Problems.malformed("A Bundle can have at most " + MAX_ENTRIES + " entries.");
             }
-            boolean document = type.equals(FhirDocument.BUNDLE_TYPE);
-            Optional<String> omissionWarning = document ? checkDocument(bundle) : Optional.empty();
+            Optional<FhirDocument> document =
+                    type.equals(FhirDocument.BUNDLE_TYPE) ? Optional.of(readDocument(bundle, body)) : Optional.empty();
+            Optional<String> restriction = document.flatMap(FhirDocument::restriction);
             List<byte[]> bytes = entries.isArray()
                     ? RawJsonSplitter.elements(RawJsonSplitter.fields(body).get(ENTRY))
                     : List.of();
@@ -229,28 +235,25 @@ public record BundleRequest(
             List<Entry> requests = IntStream.range(0, bytes.size())
                     .mapToObj(index -> {
                         JsonNode entry = entries.get(index);
-                        JsonNode request = document ? createRequest(index, entry) : explicitRequest(index, entry);
+                        JsonNode request =
+                                document.isPresent() ? createRequest(index, entry) : explicitRequest(index, entry);
                         return entry(entry, request, bytes.get(index), sender.baseUrl())
                                 .withDefaultId(fingerprint + " " + index);
                     })
+                    .map(entry -> restriction.map(entry::restricted).orElse(entry))
                     .toList();
             Kind kind = type.equals("transaction") ? Kind.TRANSACTION : Kind.BATCH;
-            return new BundleRequest(sender, kind, fingerprint, requests, omissionWarning);
+            return new BundleRequest(sender, kind, fingerprint, requests, document);
         } catch (MalformedException e) {
             throw malformed(e);
         }
     }
 
-    /** Fails if a document cannot be imported, and otherwise returns the warning about its omitted elements. */
-    private static Optional<String> checkDocument(JsonNode bundle) {
+    private static FhirDocument readDocument(JsonNode bundle, byte[] body) {
         if (!bundle.path(ENTRY).path(0).at("/resource/resourceType").asText().equals("Composition")) {
             throw Problems.malformed("The first entry of a document must be a Composition.");
         }
-        FhirDocument document = new FhirDocument(bundle);
-        document.ineffectiveRestriction().ifPresent(explanation -> {
-            throw Problems.malformed(explanation);
-        });
-        return document.omissionWarning();
+        return new FhirDocument(bundle, Bytes.of(body), FhirDocument.JSON_TYPE);
     }
 
     /** Returns the request that creates the resource of a document's entry. */
@@ -310,6 +313,6 @@ public record BundleRequest(
 
     /** Returns a copy of this request in which the entries are replaced with the given ones. */
     public BundleRequest with(List<Entry> others) {
-        return new BundleRequest(sender, kind, fingerprint, others, omissionWarning);
+        return new BundleRequest(sender, kind, fingerprint, others, document);
     }
 }

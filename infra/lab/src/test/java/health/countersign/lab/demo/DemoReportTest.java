@@ -113,7 +113,7 @@ class DemoReportTest {
 
     /** Returns an import result with the given entries and one duplicate entry. */
     private static FhirBulkImporter.Result submitted(EntryResult... results) {
-        return new FhirBulkImporter.Result(List.of(results), 1, Map.of(), List.of(), List.of());
+        return new FhirBulkImporter.Result(List.of(results), 1, Map.of(), List.of(), List.of(), List.of());
     }
 
     private static EntryResult result(int position, State state, String reason) throws Exception {

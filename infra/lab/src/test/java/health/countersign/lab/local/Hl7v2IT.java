@@ -253,6 +253,30 @@ class Hl7v2IT {
         }
 
         @Test
+        void submittedFhirDocumentHasAnOriginalThatDoesNotReturnAfterAnErasure(@TempDir Path folder) throws Exception {
+            String document = """
+        {"resourceType":"Bundle","type":"document","timestamp":"2026-01-01T10:00:00Z","entry":[
+         {"fullUrl":"https://ehr.example/Composition/c",
+          "resource":{"resourceType":"Composition","subject":{"reference":"Patient/p"}}},
+         {"fullUrl":"https://ehr.example/Patient/p",
+          "resource":{"resourceType":"Patient","identifier":[{"system":"urn:x","value":"25"}]}}]}
+        """;
+            Path file = Files.writeString(folder.resolve("summary.json"), document);
+            String card = CommandResult.runIn(consortium.files(), "submit", file.toString())
+                    .is(0, "the original is DocumentReference/")
+                    .card();
+            eventually(() -> assertThat(resources("25", "DocumentReference").toString())
+                    .contains(Base64.getEncoder().encodeToString(document.getBytes(UTF_8))));
+            eraseMedicalSection(card);
+
+            Files.writeString(file, document.replace("2026-01-01", "2026-02-02"));
+
+            CommandResult.runIn(consortium.files(), "submit", file.toString())
+                    .is(1, "entry-erased", "the original is not stored");
+            assertThat(resources("25", "DocumentReference")).isEmpty();
+        }
+
+        @Test
         void afterAMergeAReportIsStillCanceledButTheOtherCardKeepsItsAllergies() throws Exception {
             send("L1", "ADT^A08", "22", "AL1|1|DA|PEN");
             send("L2", "ORU^R01", "22", ORDER, "OBX|1|NM|K||7.9||||||P");

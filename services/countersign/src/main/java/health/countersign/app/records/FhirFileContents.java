@@ -7,15 +7,21 @@ import java.util.List;
  *
  * @param entries all resources that were read, in file order
  * @param failures the files or parts of files that could not be read
- * @param ignored the skipped files of a folder and the skipped parts of FHIR documents, each with the reason
+ * @param ignored the skipped files of a folder, each with the reason
  * @param mistakes messages about values that do not conform to FHIR R4, with one line for each kind of mistake
+ * @param documents the Bundles of type {@code document}, whose resources are also in {@code entries}
  */
 public record FhirFileContents(
-        List<SourceEntry> entries, List<ReadFailure> failures, List<String> ignored, List<String> mistakes) {
+        List<SourceEntry> entries,
+        List<ReadFailure> failures,
+        List<String> ignored,
+        List<String> mistakes,
+        List<SourceDocument> documents) {
     public FhirFileContents {
         entries = List.copyOf(entries);
         failures = List.copyOf(failures);
         ignored = List.copyOf(ignored);
         mistakes = List.copyOf(mistakes);
+        documents = List.copyOf(documents);
     }
 }

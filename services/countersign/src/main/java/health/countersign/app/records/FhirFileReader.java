@@ -4,6 +4,7 @@ import health.countersign.app.records.FileDecoder.UndecodableFileException;
 import health.countersign.domain.MalformedException;
 import health.countersign.hapi.XmlToJsonConverter;
 import health.countersign.hapi.XmlToJsonConverter.MalformedXmlException;
+import health.countersign.rules.resource.FhirDocument;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -37,6 +38,7 @@ public final class FhirFileReader {
     private final List<SourceEntry> entries = new ArrayList<>();
     private final List<ReadFailure> failures = new ArrayList<>();
     private final List<String> ignored = new ArrayList<>();
+    private final List<SourceDocument> documents = new ArrayList<>();
     private final ReasonCounts mistakes = new ReasonCounts();
 
     private FhirFileReader() {}
@@ -82,7 +84,8 @@ public final class FhirFileReader {
                 FullUrlGenerator.complete(entries),
                 failures,
                 ignored,
-                mistakes.lines().limit(MAX_MISTAKES).toList());
+                mistakes.lines().limit(MAX_MISTAKES).toList(),
+                documents);
     }
 
     private void addFolder(Path folder) {
@@ -109,9 +112,14 @@ public final class FhirFileReader {
 
     private void add(String name, IOSupplier<InputStream> source) {
         try (InputStream file = source.get()) {
-            byte[] text = FileDecoder.read(file);
+            byte[] raw = FileDecoder.readBytes(file);
+            byte[] text = FileDecoder.decode(raw);
             byte[] json = isXml(text) ? XmlToJsonConverter.toJson(new String(text, StandardCharsets.UTF_8)) : text;
-            new FhirJsonFileParser(name, json, entries, failures, ignored, mistakes).parse();
+            List<SourceDocument> found = new ArrayList<>();
+            FhirJsonFileParser parser = new FhirJsonFileParser(name, json, entries, failures, found, mistakes);
+            parser.parse();
+            String type = isXml(text) ? "application/fhir+xml" : FhirDocument.JSON_TYPE;
+            found.forEach(each -> documents.add(parser.isWholeFile(each) ? each.withContent(raw, type) : each));
         } catch (MalformedXmlException malformed) {
             failures.add(new ReadFailure(name, malformed.line(), malformed.column(), malformed.getMessage()));
         } catch (UndecodableFileException undecodable) {

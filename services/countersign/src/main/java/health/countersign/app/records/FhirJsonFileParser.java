@@ -7,15 +7,19 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import health.countersign.domain.Bytes;
 import health.countersign.domain.MalformedException;
-import health.countersign.fhir.FhirDocument;
 import health.countersign.fhir.StructureValidator;
+import health.countersign.fhir.value.ConfidentialityCodes;
+import health.countersign.rules.resource.FhirDocument;
 import health.countersign.rules.resource.FhirJsonCodec;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Extracts the FHIR resources from one file. The file can hold one JSON document, one document per line, or a JSON
@@ -37,16 +41,19 @@ final class FhirJsonFileParser {
     private final TextPositionCalculator lines;
     private final List<SourceEntry> entries;
     private final List<ReadFailure> failures;
-    private final List<String> ignored;
+    private final List<SourceDocument> documents;
     private final ReasonCounts mistakes;
     private int position;
+
+    /** The confidentiality code of the FHIR document that is being parsed. */
+    private Optional<String> restriction = Optional.empty();
 
     /**
      * Creates a parser that adds its results to the given collections.
      *
      * @param entries receives every resource
      * @param failures receives the parts that cannot be read
-     * @param ignored receives the warnings about parts of a document that are not imported
+     * @param documents receives every Bundle of type {@code document}
      * @param mistakes receives values that do not conform to FHIR R4
      */
     FhirJsonFileParser(
@@ -54,15 +61,21 @@ final class FhirJsonFileParser {
             byte[] text,
             List<SourceEntry> entries,
             List<ReadFailure> failures,
-            List<String> ignored,
+            List<SourceDocument> documents,
             ReasonCounts mistakes) {
         this.file = file;
         this.text = text;
         this.lines = new TextPositionCalculator(text);
         this.entries = entries;
         this.failures = failures;
-        this.ignored = ignored;
+        this.documents = documents;
         this.mistakes = mistakes;
+    }
+
+    /** Returns whether a document is all that the file contains, apart from whitespace. */
+    boolean isWholeFile(SourceDocument source) {
+        int begin = end(0, true);
+        return end(begin + source.document().content().length(), true) == text.length;
     }
 
     void parse() {
@@ -155,16 +168,28 @@ final class FhirJsonFileParser {
         }
     }
 
+    private void parseBundle(Outline outline, int from, int to) throws IOException {
+        if (!outline.bundleType().equals(FhirDocument.BUNDLE_TYPE)) {
+            parseEntries(outline);
+            return;
+        }
+        byte[] content = Arrays.copyOfRange(text, from, to);
+        FhirDocument document = new FhirDocument(TREES.readTree(content), Bytes.of(content), FhirDocument.JSON_TYPE);
+        Optional<String> outer = restriction;
+        int entriesBefore = entries.size();
+        int failuresBefore = failures.size();
+        restriction = ConfidentialityCodes.highest(Stream.concat(outer.stream(), document.restriction().stream()));
+        parseEntries(outline);
+        restriction = outer;
+        documents.add(new SourceDocument(
+                file, document, entries.subList(entriesBefore, entries.size()), failures.size() == failuresBefore));
+    }
+
     /**
      * Parses the entries of a bundle. The entries of a history bundle are reversed, because it lists the latest version
      * first.
      */
-    private void parseBundle(Outline outline, int from, int to) throws IOException {
-        if (outline.bundleType().equals(FhirDocument.BUNDLE_TYPE)) {
-            FhirDocument document = new FhirDocument(TREES.readTree(text, from, to - from));
-            document.omissionWarning().ifPresent(warning -> ignored.add(file + ": " + warning));
-            document.ineffectiveRestriction().ifPresent(warning -> ignored.add(file + ": " + warning));
-        }
+    private void parseEntries(Outline outline) throws IOException {
         int before = entries.size();
         if (outline.entriesTo() == 0) {
             return;
@@ -217,7 +242,9 @@ final class FhirJsonFileParser {
         byte[] body = to == 0 ? EMPTY_OBJECT : Arrays.copyOfRange(text, from, to);
         try {
             JsonNode resource = FhirJsonCodec.read(body);
-            SourceEntry entry = SourceEntry.of(file, position, fullUrl, standalone, resource, body);
+            byte[] labeled =
+                    restriction.map(code -> FhirDocument.restrict(body, code)).orElse(body);
+            SourceEntry entry = SourceEntry.of(file, position, fullUrl, standalone, resource, labeled);
             entries.add(entry);
             StructureValidator.r4().check(resource).stream()
                     .map(finding -> finding.expression().replaceAll("\\[\\d+]", "") + ": " + finding.message())

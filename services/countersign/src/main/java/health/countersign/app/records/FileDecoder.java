@@ -40,8 +40,8 @@ final class FileDecoder {
         }
     }
 
-    /** Returns the whole text in UTF-8, without a byte order mark. */
-    static byte[] read(InputStream file) throws IOException {
+    /** Returns the uncompressed bytes of a file. */
+    static byte[] readBytes(InputStream file) throws IOException {
         byte[] raw = readLimited(file);
         if (isGzip(raw)) {
             try (InputStream unzipped = new GZIPInputStream(new ByteArrayInputStream(raw))) {
@@ -52,7 +52,7 @@ final class FileDecoder {
                 throw new UndecodableFileException("the gzip file is damaged or incomplete");
             }
         }
-        return decode(raw);
+        return raw;
     }
 
     private static byte[] readLimited(InputStream file) throws IOException {
@@ -64,7 +64,8 @@ final class FileDecoder {
         return raw;
     }
 
-    private static byte[] decode(byte[] raw) throws UndecodableFileException {
+    /** Returns the whole text in UTF-8, without a byte order mark. */
+    static byte[] decode(byte[] raw) throws UndecodableFileException {
         if (startsWith(raw, 0xef, 0xbb, 0xbf)) {
             return decode(Arrays.copyOfRange(raw, 3, raw.length));
         }

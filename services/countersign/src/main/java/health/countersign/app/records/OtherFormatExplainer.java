@@ -24,7 +24,8 @@ public final class OtherFormatExplainer {
         paths.stream()
                 .filter(path -> unread.contains(path.toString()) && Files.isRegularFile(path))
                 .forEach(file -> explain(file, failures));
-        return new FhirFileContents(contents.entries(), failures, contents.ignored(), contents.mistakes());
+        return new FhirFileContents(
+                contents.entries(), failures, contents.ignored(), contents.mistakes(), contents.documents());
     }
 
     private static void explain(Path file, List<ReadFailure> failures) {

@@ -1,6 +1,7 @@
 package health.countersign.app.submit;
 
 import health.countersign.app.console.ProgressReporter;
+import health.countersign.app.records.SourceDocument;
 import health.countersign.app.records.SourceEntry;
 import health.countersign.client.Response;
 import health.countersign.client.RestClient;
@@ -79,16 +80,24 @@ public final class FhirBulkImporter {
      * @param cards the card of each Patient
      * @param possibleDuplicates the new Patients that may already have another card
      * @param nanos the time taken to send each Bundle, in nanoseconds
+     * @param documents one line for each FHIR document, which says whether its original is stored
      */
     public record Result(
             List<EntryResult> results,
             int repeated,
             Map<SourceEntry, String> cards,
             List<SourceEntry> possibleDuplicates,
-            List<Long> nanos) {}
+            List<Long> nanos,
+            List<String> documents) {}
 
     /** Runs the import on a single Vert.x context. The future completes when the result of every entry is known. */
     public Future<Result> run(List<SourceEntry> entries) {
+        return run(entries, List.of());
+    }
+
+    /** Runs the import like {@link #run(List)}, and then stores the originals of the given documents. */
+    public Future<Result> run(List<SourceEntry> entries, List<SourceDocument> documents) {
+        DocumentOriginalSubmitter originals = new DocumentOriginalSubmitter(this, documents);
         List<SourceResourceHistory> items = CrossFileReferenceResolver.of(entries);
         int versions =
                 items.stream().mapToInt(item -> item.versionsToSend().size()).sum();
@@ -98,25 +107,29 @@ public final class FhirBulkImporter {
         vertx.getOrCreateContext().runOnContext(v -> {
             List<Future<Void>> workers = new ArrayList<>();
             for (int worker = 0; worker < settings.atOnce(); worker++) {
-                workers.add(sendNextGroup(groups));
+                workers.add(sendNextGroup(groups, originals));
             }
             Future.all(workers)
-                    .map(all -> new Result(
+                    .compose(all -> originals.run())
+                    .map(outcomes -> new Result(
                             List.copyOf(results.values()),
                             entries.size() - versions,
                             cards,
                             List.copyOf(possibleDuplicates),
-                            nanos))
+                            nanos,
+                            outcomes))
                     .onComplete(result);
         });
         return result.future();
     }
 
-    private Future<Void> sendNextGroup(Queue<List<SourceResourceHistory>> groups) {
+    private Future<Void> sendNextGroup(Queue<List<SourceResourceHistory>> groups, DocumentOriginalSubmitter originals) {
         List<SourceResourceHistory> group = groups.poll();
         return group == null
                 ? Future.succeededFuture()
-                : new RelatedPatientsSubmitter(this, group).run().compose(v -> sendNextGroup(groups));
+                : new RelatedPatientsSubmitter(this, group, originals)
+                        .run()
+                        .compose(v -> sendNextGroup(groups, originals));
     }
 
     /** Returns whether all entries go to a card that the user has named. */

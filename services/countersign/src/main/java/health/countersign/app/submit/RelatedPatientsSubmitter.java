@@ -27,6 +27,7 @@ import java.util.stream.Collectors;
  */
 final class RelatedPatientsSubmitter {
     private final FhirBulkImporter importRun;
+    private final DocumentOriginalSubmitter originals;
     private final Set<ResourceWithAuthor> waiting = new LinkedHashSet<>();
     private final Map<SourceResourceHistory, StoredLocation> locations = new HashMap<>();
     private final Map<SourceResourceHistory, EntryResult> failed = new HashMap<>();
@@ -35,8 +36,10 @@ final class RelatedPatientsSubmitter {
     private final boolean hasPatientData;
     private int maxEntries = Integer.MAX_VALUE;
 
-    RelatedPatientsSubmitter(FhirBulkImporter importRun, List<SourceResourceHistory> items) {
+    RelatedPatientsSubmitter(
+            FhirBulkImporter importRun, List<SourceResourceHistory> items, DocumentOriginalSubmitter originals) {
         this.importRun = importRun;
+        this.originals = originals;
         this.hasPatientData = items.stream().anyMatch(item -> item.personal);
         Map<SourceResourceHistory, Iterator<SourceEntry>> versions = new LinkedHashMap<>();
         items.forEach(item -> versions.put(item, item.versionsToSend().iterator()));
@@ -185,6 +188,7 @@ final class RelatedPatientsSubmitter {
             BundleEntryResponse result = new BundleEntryResponse(responses.getJsonObject(i));
             ResourceWithAuthor each = entries.get(i);
             recordResult(each, result.state(), result.change(), result.reason());
+            originals.recordResponse(each, result);
             if (result.isPossibleDuplicate()) {
                 importRun.notePossibleDuplicate(each.entry());
             }

@@ -39,6 +39,7 @@ public record SubmissionSummary(FhirFileContents records, FhirBulkImporter.Resul
         records.failures().stream().map(ReadFailure::text).forEach(text -> lines.add(row("not read", text)));
         records.ignored().forEach(file -> lines.add(row("not read", file)));
         records.mistakes().forEach(line -> lines.add(row("not FHIR R4", line)));
+        result.documents().forEach(line -> lines.add(row("document", line)));
         ReasonCounts duplicates = new ReasonCounts();
         result.possibleDuplicates().forEach(patient -> duplicates.add(POSSIBLE_DUPLICATE, patient.location()));
         duplicates.lines().forEach(line -> lines.add(row("same person?", line)));

@@ -52,7 +52,8 @@ record FhirFileSubmitter(Console console, CallerOptions caller, boolean onlyCall
                         .map(authors)
                         .distinct()
                         .collect(Collectors.toMap(id -> id, id -> caller.service(vertx, id)));
-                return new FhirBulkImporter(vertx, services::get, settings, progress).run(records.entries());
+                return new FhirBulkImporter(vertx, services::get, settings, progress)
+                        .run(records.entries(), records.documents());
             });
         }
     }
