@@ -145,6 +145,25 @@ class ProviderDirectoryIT {
     }
 
     @Test
+    void transactionThatTimesOutIsCompletedAndItsRetryWritesNothing() throws Exception {
+        String patient = UUID.randomUUID().toString();
+        JsonObject transaction = visit("transaction", patient, "3003");
+        String token = LocalKeyTokenIssuer.of(files).token(HOSPITAL, "clerk", LocalTokenScopes.ALL);
+
+        HttpResponse<String> first = ConsortiumFixtures.send(ConsortiumFixtures.request(
+                        consortium.addresses().services().get(HOSPITAL).resolve("/fhir"), token)
+                .headers("content-type", "application/json", "prefer", "wait=0")
+                .POST(HttpRequest.BodyPublishers.ofString(transaction.encode())));
+
+        assertThat(first.statusCode()).isIn(200, 504);
+        until(() -> get("/fhir/Encounter?participant.identifier=3003").getInteger("total") == 1);
+        String doctor = textAt(write("POST", "/fhir", transaction), "/entry/1/fullUrl");
+        assertThat(get(doctor + "/_history").getInteger("total")).isOne();
+        assertThat(get("/v1/cards/" + card(patient) + "/history").getJsonArray("changes"))
+                .hasSize(2);
+    }
+
+    @Test
     void importNeverPublishesTheMedicationOfAPatient() throws Exception {
         Path file = Files.writeString(directory.resolve("two-servers.json"), """
                 {"resourceType": "Bundle", "type": "collection", "entry": [

@@ -81,7 +81,7 @@ final class EntryWriteDecider {
         Map<Integer, RequestedResourceWrite> writes = new TreeMap<>();
         plans.all().stream()
                 .filter(EntryPlanState::isWritten)
-                .forEach(entryPlan -> writes.put(entryPlan.index, write(entryPlan, entryPlan.decision.orElseThrow())));
+                .forEach(entryPlan -> writes.put(entryPlan.index, finalWrite(entryPlan)));
         return writes;
     }
 
@@ -132,16 +132,22 @@ final class EntryWriteDecider {
     private boolean isChange(
             EntryPlanState entryPlan, EntryDecision decision, UpdateClassifier classifier, Optional<String> seen) {
         JsonNode resource = write(entryPlan, decision).resource();
-        boolean isMention =
-                entryPlan.card.isDirectory() && !plans.selector().isStandalone() && !entryPlan.entry.isUpdate();
         return classifier.isChange(resource, seen)
-                && !(isMention && classifier.onlyRepeatsKnownElements(resource))
+                && !(isMention(entryPlan) && classifier.onlyRepeatsKnownElements(resource))
                 // The resource may have been stored before the directory listed its providers.
                 && classifier.isChange(
                         write(entryPlan, decision, /* redirects= */ false).resource(), seen);
     }
 
-    private void requireWrite(EntryPlanState entryPlan) {
+    /** Returns whether an entry is a provider that a patient's Bundle names, as opposed to a deliberate update. */
+private boolean isMention(EntryPlanState entryPlan) { return entryPlan.card.isDirectory() && !plans.selector().isStandalone() && !entryPlan.entry.isUpdate(); }
+
+private RequestedResourceWrite finalWrite(EntryPlanState entryPlan) {
+RequestedResourceWrite write = write(entryPlan, entryPlan.decision.orElseThrow());
+return entryPlan.entryLocation.known().filter(listed -> isMention(entryPlan)).map(listed -> ProviderMentionMerger.merge(write, resources.tree(listed))).orElse(write);
+}
+
+private void requireWrite(EntryPlanState entryPlan) {
         boolean isProvider =
                 entryPlan.card.isDirectory() && !entryPlan.entry.type().equals(DirectoryContentPolicy.MEDICATION);
         if (!isProvider && !writable.test(entryPlan.entry.type())) {

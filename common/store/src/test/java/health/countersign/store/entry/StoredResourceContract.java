@@ -12,6 +12,7 @@ import health.countersign.fhir.search.Criterion;
 import health.countersign.fhir.search.GlobalIndexKeyBuilder;
 import health.countersign.fhir.search.SearchParameter;
 import health.countersign.fhir.search.SearchParameterRegistry;
+import health.countersign.fhir.value.Identifier;
 import health.countersign.store.content.Content;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.CurrentResourceVersion.Version;
@@ -25,10 +26,16 @@ public abstract class StoredResourceContract extends MatchIndexContract {
     private static final OrganizationId OTHER = new OrganizationId("hospital-a");
     private static final CardId SECOND = new CardId("ffffffff-0000-4000-8000-000000000000");
 
-    /** A committed Condition. */
-    private record CommittedCondition(
-            int number, CardId card, String id, OrganizationId author, long height, String code) {
+    /** A committed entry, by default a Condition. */
+    private record CommittedEntry(int number, CardId card, String id, OrganizationId author, long height, String code) {
         private EntryTable.EntryVersion store(SqlSession session) {
+            String template = """
+                    {"resourceType": "Condition", "id": "%s", "identifier": [{"value": "%s\\ud800\\u0000"}],
+                    "code": {"coding": [{"code": "%s"}]}, "recordedDate": "%d"}""";
+            return store(session, "Condition", template.formatted(id, code, code, 1_000 + number));
+        }
+
+        private EntryTable.EntryVersion store(SqlSession session, String type, String body) {
             session.update(
                     "INSERT INTO proposals VALUES (?, ?, ?, 'medical', ?, 'committed', 'open', ?, NULL, NULL, 1)",
                     number,
@@ -44,16 +51,12 @@ public abstract class StoredResourceContract extends MatchIndexContract {
                     number,
                     height,
                     new byte[0]);
-            String template = """
-                    {"resourceType": "Condition", "id": "%s", "identifier": [{"value": "%s\\ud800\\u0000"}],
-                    "code": {"coding": [{"code": "%s"}]}, "recordedDate": "%d"}""";
-            String body = template.formatted(id, code, code, 1_000 + number);
             new EntryTable(session)
                     .add(
                             change(number),
                             card,
                             Section.MEDICAL,
-                            List.of(new Content.Entry("Condition", id, Bytes.of(body.getBytes(UTF_8)))));
+                            List.of(new Content.Entry(type, id, Bytes.of(body.getBytes(UTF_8)))));
             EntryTable.EntryVersion entryVersion =
                     new EntryTable(session).of(change(number)).get(0);
             new EntryTable(session).commit(card, entryVersion);
@@ -69,12 +72,12 @@ public abstract class StoredResourceContract extends MatchIndexContract {
     void localIdResolvesToEarliestOwnEntry() throws Exception {
         String uuid = "7d3e1c9a-0b1c-4a4e-9d53-0123456789ab";
         run(session -> {
-            new CommittedCondition(1, SECOND, "1", OTHER, 5, "others").put(session);
-            new CommittedCondition(2, SECOND, "2", SELF, 9, "later").put(session);
-            new CommittedCondition(3, CARD, "2", SELF, 8, "first").put(session);
-            new CommittedCondition(4, SECOND, "3", SELF, 9, "first").put(session);
-            new CommittedCondition(5, CARD, "3", SELF, 10, "later").put(session);
-            new CommittedCondition(6, CARD, uuid, OTHER, 10, "uuid").put(session);
+            new CommittedEntry(1, SECOND, "1", OTHER, 5, "others").put(session);
+            new CommittedEntry(2, SECOND, "2", SELF, 9, "later").put(session);
+            new CommittedEntry(3, CARD, "2", SELF, 8, "first").put(session);
+            new CommittedEntry(4, SECOND, "3", SELF, 9, "first").put(session);
+            new CommittedEntry(5, CARD, "3", SELF, 10, "later").put(session);
+            new CommittedEntry(6, CARD, uuid, OTHER, 10, "uuid").put(session);
         });
 
         assertThat(find("1")).isEmpty();
@@ -94,10 +97,35 @@ public abstract class StoredResourceContract extends MatchIndexContract {
     }
 
     @Test
+    void findsDirectoryEntryByIdentifierAndItsReferrersByType() {
+        CardId directory = CardId.directoryOf(SELF);
+        String body = """
+                {"resourceType": "Organization", "identifier": [{"system": "urn:npi", "value": "17"}]}""";
+        String location = """
+                {"resourceType": "Location", "managingOrganization": {"reference": "Organization/%s"}}""".formatted(FhirIdAndSearchIndex.globalId(directory, "Organization", "o"));
+        run(session -> {
+            FhirIdAndSearchIndex index = new FhirIdAndSearchIndex(session, SELF);
+            index.put(CARD, new CommittedEntry(1, CARD, "o", SELF, 1, "").store(session, "Organization", body));
+            index.put(
+                    directory, new CommittedEntry(2, directory, "o", SELF, 2, "").store(session, "Organization", body));
+            index.put(CARD, new CommittedEntry(3, CARD, "l", SELF, 3, "").store(session, "Location", location));
+        });
+
+        run(session -> {
+            ResourceRepository resources = new ResourceRepository(session);
+            List<CurrentResourceVersion> listed =
+                    new DirectoryRepository(resources).withIdentifier("Organization", new Identifier("urn:npi", "17"));
+            assertThat(listed).extracting(CurrentResourceVersion::card).containsExactly(directory);
+            assertThat(resources.findReferrers(listed.get(0), "Location", 10)).hasSize(1);
+            assertThat(resources.findReferrers(listed.get(0), "Encounter", 10)).isEmpty();
+        });
+    }
+
+    @Test
     void correctionKeepsIdAndIsFoundByNewValues() throws Exception {
-        run(session -> new CommittedCondition(1, CARD, "1", SELF, 5, "wrong").put(session));
+        run(session -> new CommittedEntry(1, CARD, "1", SELF, 5, "wrong").put(session));
         CurrentResourceVersion before = find("1").orElseThrow();
-        run(session -> new CommittedCondition(2, CARD, "1", OTHER, 6, "right").put(session));
+        run(session -> new CommittedEntry(2, CARD, "1", OTHER, 6, "right").put(session));
 
         assertThat(findByIdentifier("wrong")).isEmpty();
         assertThat(findByIdentifier("right"))
@@ -115,7 +143,7 @@ public abstract class StoredResourceContract extends MatchIndexContract {
         int entries = 1_100;
         write(session -> {
             for (int n = 1; n <= entries; n++) {
-                new CommittedCondition(n, n % 2 == 0 ? CARD : SECOND, "c" + n, SELF, n, "n" + n).store(session);
+                new CommittedEntry(n, n % 2 == 0 ? CARD : SECOND, "c" + n, SELF, n, "n" + n).store(session);
             }
             return session.update("UPDATE current_entries SET listed = 0");
         });
@@ -143,8 +171,8 @@ public abstract class StoredResourceContract extends MatchIndexContract {
     @Test
     void addsCardKeysToLegacyIndexRows() throws Exception {
         run(session -> {
-            new CommittedCondition(1, CARD, "1", SELF, 5, "same").put(session);
-            new CommittedCondition(2, SECOND, "2", SELF, 5, "same").put(session);
+            new CommittedEntry(1, CARD, "1", SELF, 5, "same").put(session);
+            new CommittedEntry(2, SECOND, "2", SELF, 5, "same").put(session);
             session.update("DELETE FROM resource_keys");
             session.update("UPDATE resources SET on_card = 0, edition = 0, everywhere = NULL");
         });
@@ -167,7 +195,7 @@ public abstract class StoredResourceContract extends MatchIndexContract {
 
     @Test
     void addsNewSearchParametersToLegacyIndexRows() throws Exception {
-        run(session -> new CommittedCondition(1, CARD, "1", SELF, 5, "same").put(session));
+        run(session -> new CommittedEntry(1, CARD, "1", SELF, 5, "same").put(session));
         CurrentResourceVersion listed = find("1").orElseThrow();
         write(session -> session.update("UPDATE resources SET search = '', edition = 0")
                 + session.update("DELETE FROM resource_keys"));
@@ -187,10 +215,10 @@ public abstract class StoredResourceContract extends MatchIndexContract {
     void findsEveryEntryByGlobalId() throws Exception {
         String uuid = "7d3e1c9a-0b1c-4a4e-9d53-0123456789ab";
         run(session -> {
-            new CommittedCondition(1, CARD, "own", SELF, 5, "a").put(session);
-            new CommittedCondition(2, CARD, "theirs", OTHER, 5, "b").put(session);
-            new CommittedCondition(3, CARD, uuid, OTHER, 5, "c").put(session);
-            new CommittedCondition(4, CARD, "own", SELF, 6, "corrected").put(session);
+            new CommittedEntry(1, CARD, "own", SELF, 5, "a").put(session);
+            new CommittedEntry(2, CARD, "theirs", OTHER, 5, "b").put(session);
+            new CommittedEntry(3, CARD, uuid, OTHER, 5, "c").put(session);
+            new CommittedEntry(4, CARD, "own", SELF, 6, "corrected").put(session);
         });
 
         for (String id : List.of("own", "theirs", uuid)) {
@@ -204,10 +232,10 @@ public abstract class StoredResourceContract extends MatchIndexContract {
     void pagesCardEntriesInDateOrder() throws Exception {
         run(session -> {
             for (int n = 1; n <= 5; n++) {
-                new CommittedCondition(n, CARD, "c" + n, SELF, n, "n" + n).put(session);
+                new CommittedEntry(n, CARD, "c" + n, SELF, n, "n" + n).put(session);
             }
-            new CommittedCondition(6, SECOND, "other", SELF, 6, "n6").put(session);
-            new CommittedCondition(7, CARD, "c2", SELF, 7, "corrected").put(session);
+            new CommittedEntry(6, SECOND, "other", SELF, 6, "n6").put(session);
+            new CommittedEntry(7, CARD, "c2", SELF, 7, "corrected").put(session);
         });
 
         assertThat(sorted(true, Optional.empty())).containsExactly("c2", "c5", "c4");

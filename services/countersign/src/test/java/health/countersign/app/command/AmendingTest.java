@@ -185,10 +185,10 @@ class AmendingTest {
 
         assertThat(service.epoch().version()).isEqualTo(3);
         assertThat(service.epoch().features()).isEqualTo(released);
-        assertStatusShows("Protocol features that are not enabled: restrictions");
+        assertStatusShows("Protocol features that are not enabled: directory, restrictions");
         as("clinic", "amend --withheld-entries hide").is(ExitCode.USAGE, "enabled the protocol feature 'restrictions'");
         String enabling = as("clinic", "amend")
-                .is(ExitCode.OK, "new protocol features: restrictions")
+                .is(ExitCode.OK, "new protocol features: directory, restrictions")
                 .fingerprint();
         as("clinic", "agree @data/amendment.json --fingerprint " + enabling).is(ExitCode.NO, "Upgrade that program");
     }
