@@ -153,6 +153,10 @@ public record PatientDataWriter(
                 .filter(entry -> entry.extent() != ResourceUpdate.Extent.PART)
                 .map(ResourceUpdate::type)
                 .collect(Collectors.toSet());
+        // A correction may give the time of a repeated test with another UTC offset, so that no derived id finds it.
+        boolean corrects = subject.entries().stream()
+                .anyMatch(
+                        entry -> entry.type().equals(OBSERVATION) && UpdateBundleBuilder.isCorrection(entry.create()));
         if (subject.entries().stream().anyMatch(entry -> entry.type().equals(ALLERGY))) {
             wanted.put(List.of(ALLERGY, "patient"), Set.of(patient));
         }
@@ -161,7 +165,7 @@ public record PatientDataWriter(
             if (type.equals("Encounter") && replaced.contains(CONDITION)) {
                 wanted.computeIfAbsent(List.of(CONDITION, "encounter"), search -> new LinkedHashSet<>())
                         .add("Encounter/" + resource.path("id").asText());
-            } else if (type.equals("DiagnosticReport") && replaced.contains(type)) {
+            } else if (type.equals("DiagnosticReport") && (replaced.contains(type) || corrects)) {
                 wanted.computeIfAbsent(List.of(OBSERVATION, "_id"), search -> new LinkedHashSet<>())
                         .addAll(RetractionPlanner.results(resource).stream()
                                 .filter(path -> path.matches("Observation/[\\w.-]+"))

@@ -162,7 +162,7 @@ final class RetractionPlanner {
         // Results at other times are other measurements of a series, which the message does not repeat.
         Set<String> times = sent.stream()
                 .flatMap(item -> Stream.of(item.sent(), stored.getOrDefault(item.path(), item.sent())))
-                .map(RetractionPlanner::time)
+                .map(ObservationTime::of)
                 .collect(Collectors.toSet());
         Set<String> texts = completeTexts(report);
         // A final message that repeats no stored result completes the report instead of replacing it.
@@ -178,7 +178,7 @@ final class RetractionPlanner {
                     (extent == Extent.WHOLE && repeats) || (result.has("valueString") && texts.contains(code(result)));
             if (extent == Extent.CANCELLATION) {
                 retractResult(result, CANCELLED, report);
-            } else if (replaced && times.contains(time(result))) {
+            } else if (replaced && times.contains(ObservationTime.of(result))) {
                 retractResult(result, ERROR, report);
                 removed.add(path);
             }
@@ -222,7 +222,7 @@ final class RetractionPlanner {
         Set<String> texts = completeTexts(report);
         Set<List<String>> replaced = results(stored.get(report.path())).stream()
                 .filter(path -> stored.containsKey(path) && report.listing().isOlderThan(stored.get(path)))
-                .map(path -> List.of(code(stored.get(path)), time(stored.get(path))))
+                .map(path -> List.of(code(stored.get(path)), ObservationTime.of(stored.get(path))))
                 .collect(Collectors.toSet());
         List<String> added = new ArrayList<>();
         for (String path : results(report.sent())) {
@@ -230,7 +230,7 @@ final class RetractionPlanner {
             if (stored.containsKey(path)) {
                 continue;
             }
-            if (texts.contains(code(result)) && replaced.contains(List.of(code(result), time(result)))) {
+            if (texts.contains(code(result)) && replaced.contains(List.of(code(result), ObservationTime.of(result)))) {
                 retractResult(result, ERROR, report);
             } else {
                 added.add(path);
@@ -287,9 +287,5 @@ final class RetractionPlanner {
 
     private static String code(JsonNode result) {
         return result.at("/code/coding/0/code").asText(result.at("/code/text").asText());
-    }
-
-    private static String time(JsonNode result) {
-        return result.path("effectiveDateTime").asText();
     }
 }

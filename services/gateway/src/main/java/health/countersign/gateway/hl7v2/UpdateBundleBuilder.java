@@ -17,7 +17,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -47,6 +49,10 @@ public final class UpdateBundleBuilder {
     private final Map<String, ObjectNode> current = new LinkedHashMap<>();
 
     private final Map<String, ObjectNode> storedVersions;
+
+    /** The observation times of the stored resources as they are written, grouped by the instant that they denote. */
+    private final Map<String, Set<String>> storedTimes;
+
     private final Set<String> mentioned = new HashSet<>();
     private final Set<String> written = new LinkedHashSet<>();
     private final Map<String, ObjectNode> references = new HashMap<>();
@@ -62,6 +68,11 @@ public final class UpdateBundleBuilder {
         this.patient = patients.get(0);
         stored.forEach(resource -> current.put(path(resource), resource));
         this.storedVersions = Map.copyOf(current);
+        this.storedTimes = stored.stream()
+                .collect(Collectors.groupingBy(
+                        ObservationTime::of,
+                        Collectors.mapping(
+                                resource -> resource.path(TIME).asText(), Collectors.toCollection(TreeSet::new))));
         this.retractions = new RetractionPlanner(patient, storedVersions, current, this::add);
         references.put("@Patient", reference("Patient/" + patient));
     }
@@ -85,18 +96,16 @@ public final class UpdateBundleBuilder {
      * </ol>
      */
     static List<String> ids(String patient, ResourceUpdate entry) {
+        return ids(patient, entry, entry.create().path(TIME).asText());
+    }
+
+    private static List<String> ids(String patient, ResourceUpdate entry, String time) {
         String id = id(patient, entry.type(), entry.key());
         if (!entry.type().equals("Observation")) {
             return List.of(id);
         }
         String test = entry.key().replaceFirst("\\|#\\d+$", "");
-        return List.of(
-                id,
-                id(
-                        patient,
-                        entry.type(),
-                        test + "|at " + entry.create().path(TIME).asText()),
-                id(patient, entry.type(), test));
+        return List.of(id, id(patient, entry.type(), test + "|at " + time), id(patient, entry.type(), test));
     }
 
     /** Returns the ids under which an earlier release might have stored an entry that has a parent result. */
@@ -165,6 +174,10 @@ public final class UpdateBundleBuilder {
             ObjectNode next = resolveReferences(entry.applyTo(entry.listing()
                     .map(listing -> retractions.withAuthor(before, listing))
                     .orElse(before)));
+            if (before.has(TIME) && hasSameTime(next, before)) {
+                // The id may be derived from this text, so the time keeps its UTC offset.
+                next.set(TIME, before.get(TIME));
+            }
             boolean outdated = isOutdated(entry, next, before);
             if (!outdated) {
                 add(next);
@@ -194,7 +207,13 @@ public final class UpdateBundleBuilder {
      * is a new result and not a correction.
      */
     private String id(ResourceUpdate entry) {
-        List<String> ids = ids(owner(entry), entry);
+        // A stored repeat may have the same time with another UTC offset, and its id is derived from that text.
+        List<String> ids = storedTimes.getOrDefault(ObservationTime.of(entry.create()), Set.of()).stream()
+                .map(time -> ids(owner(entry), entry, time))
+                .filter(candidates ->
+                        candidates.size() > 1 && current.containsKey(entry.type() + "/" + candidates.get(1)))
+                .findFirst()
+                .orElseGet(() -> ids(owner(entry), entry));
         Optional<String> former = entry.parent()
                 .filter(parent -> !current.containsKey(entry.type() + "/" + ids.get(0)))
                 .flatMap(parent -> formerId(entry, parent));
@@ -208,8 +227,7 @@ public final class UpdateBundleBuilder {
             return current.containsKey(timed) && !written.contains(timed) ? ids.get(1) : ids.get(0);
         }
         ObjectNode earlier = current.get(first);
-        boolean otherTime =
-                incoming.has(TIME) && earlier.has(TIME) && !incoming.get(TIME).equals(earlier.get(TIME));
+        boolean otherTime = incoming.has(TIME) && earlier.has(TIME) && !hasSameTime(incoming, earlier);
         return otherTime && (written.contains(first) || !corrects(entry, incoming, earlier)) ? ids.get(1) : ids.get(0);
     }
 
@@ -239,15 +257,14 @@ public final class UpdateBundleBuilder {
      * so, if the stored result was only announced, or if it concludes a preliminary result of the same specimen.
      */
     private boolean corrects(ResourceUpdate entry, ObjectNode incoming, ObjectNode earlier) {
-        if (statusRank(incoming) > STATUS_RANKS.get("final")
-                || incoming.path("status").asText().equals("entered-in-error")
-                || statusRank(earlier) == STATUS_RANKS.get("registered")) {
+        if (isCorrection(incoming) || statusRank(earlier) == STATUS_RANKS.get("registered")) {
             return true;
         }
         return statusRank(earlier) < STATUS_RANKS.get("final")
                 && entry.conclusion().stream().anyMatch(report -> {
                     ObjectNode stored = current.get(REPORT + "/" + id(owner(entry), REPORT, report.reportKey()));
-                    return stored != null && stored.path(TIME).asText().equals(report.observed());
+                    return stored != null
+                            && ObservationTime.of(stored).equals(ObservationTime.inUtc(report.observed()));
                 });
     }
 
@@ -266,6 +283,16 @@ public final class UpdateBundleBuilder {
             return RetractionPlanner.isOlder(entry, next, before);
         }
         return statusRank(next) < statusRank(before) && RetractionPlanner.compareIssued(next, before) <= 0;
+    }
+
+    /** Returns whether the status of a result says that it corrects or withdraws an earlier one. */
+    static boolean isCorrection(JsonNode result) {
+        return statusRank(result) > STATUS_RANKS.get("final")
+                || result.path("status").asText().equals("entered-in-error");
+    }
+
+    private static boolean hasSameTime(JsonNode one, JsonNode other) {
+        return ObservationTime.of(one).equals(ObservationTime.of(other));
     }
 
     private static int statusRank(JsonNode result) {

@@ -151,6 +151,18 @@ class MappingTest {
     }
 
     @Test
+    void sameInstantWithAnotherUtcOffsetIsTheSameResult() throws Exception {
+        fixture.deliver(
+                result(potassium("1", "F", "202612220700+0100")),
+                result(potassium("1", "F", "202612220600+0000")),
+                result(potassium("2", "F", "202612220900+0100")),
+                result(potassium("2.1", "C", "202612220800+0000")),
+                result(potassium("2.2", "C", "202612220300-0500")));
+
+        assertThat(all("Observation", "/valueQuantity/value")).containsExactly("1", "2.2");
+    }
+
+    @Test
     void joinsDocumentPartsButNotCompleteDocuments() throws Exception {
         String obx = "OBX|1|ED|11502-2||^application^pdf^Base64^";
 
