@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.app.command.CommandResult;
-import health.countersign.app.console.ExitCode;
 import health.countersign.app.consortium.ConsortiumDirectoryLayout;
 import health.countersign.app.consortium.LocalKeyTokenIssuer;
 import health.countersign.app.consortium.LocalTokenScopes;
@@ -164,7 +163,7 @@ class ProviderDirectoryIT {
     }
 
     @Test
-    void importNeverPublishesTheMedicationOfAPatient() throws Exception {
+    void importKeepsAMedicationFromAnotherServerOnThePatientsCard() throws Exception {
         Path file = Files.writeString(directory.resolve("two-servers.json"), """
                 {"resourceType": "Bundle", "type": "collection", "entry": [
                  {"fullUrl": "https://drugs.example/Medication/1", "resource": {"resourceType": "Medication", "id": "1",
@@ -173,9 +172,10 @@ class ProviderDirectoryIT {
                   "name": [{"family": "Lindqvist"}]}}]}
                 """);
 
-        CommandResult.runIn(files, "submit", file.toString()).is(ExitCode.NO, "--card");
+        String card = CommandResult.runIn(files, "submit", file.toString()).ok().card();
 
-        assertThat(get("/fhir/Medication").encode()).doesNotContain("kanariedrug");
+        assertThat(get("/v1/cards/" + card).getJsonObject("sections").encode()).contains("kanariedrug");
+        assertThat(get("/fhir/Medication").encode()).containsOnlyOnce("kanariedrug");
     }
 
     @Test

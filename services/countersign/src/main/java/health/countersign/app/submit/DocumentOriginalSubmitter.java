@@ -83,8 +83,8 @@ final class DocumentOriginalSubmitter {
                         .distinct()
                         .map(change -> importRun.awaitCard(author, change))
                         .toList())
-                .compose(received ->
-                        importRun.send(author, Buffer.buffer(source.document().originalBundle(names))))
+                .compose(received -> importRun.send(
+                        author, Buffer.buffer(source.document().originalBundle(names)), Optional.empty()))
                 .compose(DocumentOriginalSubmitter::describe);
     }
 

@@ -6,6 +6,7 @@ import health.countersign.app.records.SourceEntry;
 import health.countersign.client.Response;
 import health.countersign.client.RestClient;
 import health.countersign.client.Retry;
+import health.countersign.domain.CardId;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Section;
 import io.vertx.core.Future;
@@ -144,20 +145,25 @@ public final class FhirBulkImporter {
     /**
      * Sends a Bundle repeatedly until every entry has a final outcome. Gives up if the configured timeout elapses
      * without any progress.
+     *
+     * @param card the card for the Bundle; if empty, the settings or the server choose the card
      */
-    Future<Response> send(OrganizationId author, Buffer bundle) {
+    Future<Response> send(OrganizationId author, Buffer bundle, Optional<CardId> card) {
+        String separator = settings.query().isEmpty() ? "?" : "&";
+        String path = "/fhir" + settings.query()
+                + card.map(id -> separator + "card=" + id.value()).orElse("");
         long start = System.nanoTime();
-        return send(author, bundle, Long.MAX_VALUE).onSuccess(response -> nanos.add(System.nanoTime() - start));
+        return send(author, path, bundle, Long.MAX_VALUE).onSuccess(response -> nanos.add(System.nanoTime() - start));
     }
 
-    private Future<Response> send(OrganizationId author, Buffer bundle, long before) {
+    private Future<Response> send(OrganizationId author, String path, Buffer bundle, long before) {
         return retry.send(
-                        () -> services.apply(author).post("/fhir" + settings.query(), bundle, PREFERENCES),
+                        () -> services.apply(author).post(path, bundle, PREFERENCES),
                         response -> countPending(response) > 0 ? Optional.of(Duration.ZERO) : response.pause())
                 .compose(response -> {
                     long pending = countPending(response);
                     return pending > 0 && pending < before
-                            ? send(author, bundle, pending)
+                            ? send(author, path, bundle, pending)
                             : Future.succeededFuture(response);
                 });
     }

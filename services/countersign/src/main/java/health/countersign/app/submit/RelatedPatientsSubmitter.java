@@ -17,8 +17,8 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * Sends the FHIR resources of one group of related patients as a sequence of Bundles. A resource is sent before the
@@ -35,6 +35,7 @@ final class RelatedPatientsSubmitter {
     private final Set<String> awaited = new HashSet<>();
     private final boolean hasPatientData;
     private int maxEntries = Integer.MAX_VALUE;
+    private boolean medicationsPostponed;
 
     RelatedPatientsSubmitter(
             FhirBulkImporter importRun, List<SourceResourceHistory> items, DocumentOriginalSubmitter originals) {
@@ -66,44 +67,79 @@ final class RelatedPatientsSubmitter {
             return Future.succeededFuture();
         }
         BatchBundle bundle = nextBundle();
-        if (holdBackSeparatedMedications(bundle)) {
-            return run();
-        }
-        OrganizationId author = bundle.entries().get(0).author();
-        return awaitOthersChanges(author)
-                .compose(v -> importRun.send(author, bundle.json(locations)))
-                .compose(response -> handleResponse(bundle, response), unreachable -> {
-                    bundle.entries().forEach(each -> recordResult(each, State.UNDECIDED, "", unreachable.getMessage()));
-                    return Future.succeededFuture();
-                })
+        return (wouldPublishMedication(bundle) ? sendToPatientsCard(bundle) : send(bundle, Optional.empty()))
                 .compose(v -> run());
     }
 
+    private Future<Void> send(BatchBundle bundle, Optional<CardId> card) {
+        OrganizationId author = bundle.entries().get(0).author();
+        return awaitOthersChanges(author)
+                .compose(v -> importRun.send(author, bundle.json(locations), card))
+                .compose(response -> handleResponse(bundle, response), unreachable -> {
+                    bundle.entries().forEach(each -> recordResult(each, State.UNDECIDED, "", unreachable.getMessage()));
+                    return Future.succeededFuture();
+                });
+    }
+
     /**
-     * Keeps a patient's Medication from being sent without patient data, which would publish it in the provider
-     * directory. Returns whether the Bundle has such an entry; its other entries are then queued again.
+     * Returns whether a Bundle has a patient's Medication but no patient data, so that the server would publish the
+     * Medication in the provider directory.
      */
-    private boolean holdBackSeparatedMedications(BatchBundle bundle) {
-        Map<Boolean, List<ResourceWithAuthor>> byMedication = bundle.entries().stream()
-                .collect(Collectors.partitioningBy(
-                        each -> each.entry().type().equals(DirectoryContentPolicy.MEDICATION)));
-        if (!hasPatientData
-                || importRun.namesCard()
-                || byMedication.get(true).isEmpty()
-                || !bundle.entries().stream()
+    private boolean wouldPublishMedication(BatchBundle bundle) {
+        return hasPatientData
+                && !importRun.namesCard()
+                && bundle.entries().stream().anyMatch(RelatedPatientsSubmitter::isMedication)
+                && bundle.entries().stream()
                         .map(each -> each.entry().type())
-                        .allMatch(DirectoryContentPolicy::allowsType)) {
-            return false;
+                        .allMatch(DirectoryContentPolicy::allowsType);
+    }
+
+    private static boolean isMedication(ResourceWithAuthor resource) {
+        return resource.entry().type().equals(DirectoryContentPolicy.MEDICATION);
+    }
+
+    /**
+     * Sends a Bundle with Medications to the group's only card. The Medications first wait for all entries that do not
+     * depend on them, because those entries determine the card.
+     */
+    private Future<Void> sendToPatientsCard(BatchBundle bundle) {
+        List<ResourceWithAuthor> medications = bundle.entries().stream()
+                .filter(RelatedPatientsSubmitter::isMedication)
+                .toList();
+        if (!medicationsPostponed) {
+            queueFirst(bundle.entries());
+            postponeMedications();
+            return Future.succeededFuture();
         }
-        byMedication
-                .get(true)
-                .forEach(each -> recordResult(
-                        each,
-                        State.LEFT_OUT,
-                        "",
-                        "it cannot be sent in one Bundle with its patient's entries; import these files with --card"));
-        queueFirst(byMedication.get(false));
-        return true;
+        List<CardId> cards = locations.values().stream()
+                .map(StoredLocation::card)
+                .filter(card -> !card.isDirectory())
+                .distinct()
+                .toList();
+        if (cards.size() == 1
+                && failed.keySet().stream().noneMatch(item -> item.latest().isPatient())) {
+            return send(bundle, Optional.of(cards.get(0)));
+        }
+        medications.forEach(each -> recordResult(
+                each,
+                State.LEFT_OUT,
+                "",
+                "the card of its patient is unknown; import this patient's files with --card"));
+        queueFirst(bundle.entries().stream().filter(each -> !isMedication(each)).toList());
+        return Future.succeededFuture();
+    }
+
+    /** Moves the unsent Medications, and the entries that depend on them, to the end of the queue. */
+    private void postponeMedications() {
+        medicationsPostponed = true;
+        Set<SourceResourceHistory> moved = new HashSet<>();
+        for (ResourceWithAuthor each : List.copyOf(waiting)) {
+            if (isMedication(each) || each.item().targets.values().stream().anyMatch(moved::contains)) {
+                moved.add(each.item());
+                waiting.remove(each);
+                waiting.add(each);
+            }
+        }
     }
 
     /** Drops every unsent entry whose Patient could not be stored. The server would refuse such an entry anyway. */
