@@ -101,8 +101,10 @@ public abstract class StoredResourceContract extends MatchIndexContract {
         CardId directory = CardId.directoryOf(SELF);
         String body = """
                 {"resourceType": "Organization", "identifier": [{"system": "urn:npi", "value": "17"}]}""";
+        String organization = FhirIdAndSearchIndex.globalId(directory, "Organization", "o");
         String location = """
-                {"resourceType": "Location", "managingOrganization": {"reference": "Organization/%s"}}""".formatted(FhirIdAndSearchIndex.globalId(directory, "Organization", "o"));
+                {"resourceType": "Location", "managingOrganization": {"reference": "Organization/%s"}}
+                """.formatted(organization);
         run(session -> {
             FhirIdAndSearchIndex index = new FhirIdAndSearchIndex(session, SELF);
             index.put(CARD, new CommittedEntry(1, CARD, "o", SELF, 1, "").store(session, "Organization", body));
