@@ -60,22 +60,26 @@ class ProviderDirectoryTest {
     }
 
     @Test
-void mentionAddsToAnEntryAndAnUpdateReplacesIt() {
-enableDirectories();
-ObjectNode listed = doctor("1", "111");
-listed.withArray("/resource/identifier").addObject().put("system", "urn:staff").put("value", "5");
-server.send(A, List.of(listed));
-ObjectNode brief = entry("Practitioner", "1", NPI + ",'gender':'female'");
+    void mentionAddsToAnEntryAndAnUpdateReplacesIt() {
+        enableDirectories();
+        ObjectNode listed = doctor("1", "111");
+        listed.withArray("/resource/identifier")
+                .addObject()
+                .put("system", "urn:staff")
+                .put("value", "5");
+        server.send(A, List.of(listed));
+        ObjectNode brief = entry("Practitioner", "1", NPI + ",'gender':'female'");
 
-server.send(A, List.of(patient("ann"), brief));
+        server.send(A, List.of(patient("ann"), brief));
 
-assertUnchanged(server.send(A, List.of(patient("ann"), brief)));
-assertThat(server.stored(B, "/gender", "/telecom/0/value", "/identifier/1/value")).contains("Practitioner female 111 5 v2");
-server.send(A, List.of(put(BY_NPI, brief)));
-assertThat(server.stored(B, "/gender", "/telecom/0/value")).contains("Practitioner female v3");
-}
+        assertUnchanged(server.send(A, List.of(patient("ann"), brief)));
+        assertThat(server.stored(B, "/gender", "/telecom/0/value", "/identifier/1/value"))
+                .contains("Practitioner female 111 5 v2");
+        server.send(A, List.of(put(BY_NPI, brief)));
+        assertThat(server.stored(B, "/gender", "/telecom/0/value")).contains("Practitioner female v3");
+    }
 
-@Test
+    @Test
     void sharedIdentifiersAndIdsDoNotMergeDifferentProviders() {
         enableDirectories();
         for (String name : List.of("Ito", "Okafor")) {

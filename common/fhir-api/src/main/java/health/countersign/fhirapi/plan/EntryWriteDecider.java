@@ -140,14 +140,21 @@ final class EntryWriteDecider {
     }
 
     /** Returns whether an entry is a provider that a patient's Bundle names, as opposed to a deliberate update. */
-private boolean isMention(EntryPlanState entryPlan) { return entryPlan.card.isDirectory() && !plans.selector().isStandalone() && !entryPlan.entry.isUpdate(); }
+    private boolean isMention(EntryPlanState entryPlan) {
+        return entryPlan.card.isDirectory() && !plans.selector().isStandalone() && !entryPlan.entry.isUpdate();
+    }
 
-private RequestedResourceWrite finalWrite(EntryPlanState entryPlan) {
-RequestedResourceWrite write = write(entryPlan, entryPlan.decision.orElseThrow());
-return entryPlan.entryLocation.known().filter(listed -> isMention(entryPlan)).map(listed -> ProviderMentionMerger.merge(write, resources.tree(listed))).orElse(write);
-}
+    private RequestedResourceWrite finalWrite(EntryPlanState entryPlan) {
+        RequestedResourceWrite write = write(entryPlan, entryPlan.decision.orElseThrow());
+        return entryPlan
+                .entryLocation
+                .known()
+                .filter(listed -> isMention(entryPlan))
+                .map(listed -> ProviderMentionMerger.merge(write, resources.tree(listed)))
+                .orElse(write);
+    }
 
-private void requireWrite(EntryPlanState entryPlan) {
+    private void requireWrite(EntryPlanState entryPlan) {
         boolean isProvider =
                 entryPlan.card.isDirectory() && !entryPlan.entry.type().equals(DirectoryContentPolicy.MEDICATION);
         if (!isProvider && !writable.test(entryPlan.entry.type())) {
