@@ -9,7 +9,7 @@ import java.util.List;
  * @param failures the files or parts of files that could not be read
  * @param ignored the skipped files of a folder, each with the reason
  * @param mistakes messages about values that do not conform to FHIR R4, with one line for each kind of mistake
- * @param documents the Bundles of type {@code document}, whose resources are also in {@code entries}
+ * @param documents the document Bundles, whose resources are also in {@code entries}
  */
 public record FhirFileContents(
         List<SourceEntry> entries,

@@ -53,7 +53,7 @@ final class FhirJsonFileParser {
      *
      * @param entries receives every resource
      * @param failures receives the parts that cannot be read
-     * @param documents receives every Bundle of type {@code document}
+     * @param documents receives every document Bundle
      * @param mistakes receives values that do not conform to FHIR R4
      */
     FhirJsonFileParser(
