@@ -39,6 +39,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -150,9 +151,9 @@ public final class ClaimCitationCollector {
      * A claim's reference to a clinical entry.
      *
      * @param pointer the JSON pointer to the first occurrence of the reference
-     * @param visit the Encounter for which the entry is billed
+     * @param visits the Encounters for which the entry may be billed, the most likely one first
      */
-    private record CareReference(String pointer, Optional<FhirReference> visit) {
+    private record CareReference(String pointer, List<FhirReference> visits) {
         /** Returns whether the claim only mentions the entry in support, so that reviewers may accept it uncited. */
         boolean isSupporting() {
             return pointer.contains("/diagnosis/") || pointer.contains("/supportingInfo/");
@@ -210,8 +211,9 @@ public final class ClaimCitationCollector {
                 authors.stream().filter(client::hasEndpoint).toList();
         List<Future<Optional<Citation>>> citations = new ArrayList<>();
         uncited.forEach((reference, care) -> {
-            Query query = new Query(submission.card(), reference, care.visit(), purpose);
-            citations.add(ask(known.iterator(), query, Optional.empty())
+            Function<Optional<FhirReference>, Query> query =
+                    visit -> new Query(submission.card(), reference, visit, purpose);
+            citations.add(askForEachVisit(known, care.visits().iterator(), query)
                     .map(response -> citation(reference, care, response)));
         });
         return Future.all(citations)
@@ -248,6 +250,20 @@ public final class ClaimCitationCollector {
                         .ask(remaining.next(), query)
                         .compose(response -> ask(remaining, query, Optional.of(response)))
                 : Future.succeededFuture(last);
+    }
+
+    /** Names one visit of the claim after another, until the hospital confirms that the entry belongs to it. */
+    private Future<Optional<CitationResponse>> askForEachVisit(
+            List<OrganizationId> authors,
+            Iterator<FhirReference> visits,
+            Function<Optional<FhirReference>, Query> query) {
+        Optional<FhirReference> visit = visits.hasNext() ? Optional.of(visits.next()) : Optional.empty();
+        return ask(authors.iterator(), query.apply(visit), Optional.empty())
+                .compose(response -> visits.hasNext()
+                                && response.filter(CitationResponse::outsideVisit)
+                                        .isPresent()
+                        ? askForEachVisit(authors, visits, query)
+                        : Future.succeededFuture(response));
     }
 
     private static Problem problem(FhirReference reference, String pointer, Optional<CitationResponse> response) {

@@ -3,8 +3,8 @@ package health.countersign.member.citation;
 import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.fhir.value.FhirReference;
 import health.countersign.fhir.value.FoundReference;
+import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -25,16 +25,16 @@ final class ClaimedCareEncounterResolver {
     private ClaimedCareEncounterResolver() {}
 
     /**
-     * Returns the Encounter that belongs to a treatment or diagnosis in a claim. The Encounter is taken from the claim
-     * item that lists the treatment or diagnosis. The fallback is the claim's first Encounter.
+     * Returns the Encounters to which a treatment or diagnosis in a claim may belong. The Encounters of the items that
+     * list the treatment or diagnosis come first, followed by the claim's other Encounters.
      *
      * @param care the claim's reference to the treatment or diagnosis
-     * @return the Encounter; empty if {@code care} is itself an Encounter reference in {@code Claim.item}
+     * @return the Encounters; empty if {@code care} is itself an Encounter reference in {@code Claim.item}
      */
-    static Optional<FhirReference> of(JsonNode claim, FoundReference care) {
+    static List<FhirReference> of(JsonNode claim, FoundReference care) {
         String[] path = care.pointer().split("/", -1);
         if (path[1].equals("item")) {
-            return Optional.empty();
+            return List.of();
         }
         String sequences = SEQUENCES.getOrDefault(path[1], "");
         JsonNode number =
@@ -46,7 +46,8 @@ final class ClaimedCareEncounterResolver {
                 .flatMap(item -> elements(item.path("encounter")))
                 .map(visit -> FhirReference.of(visit.path("reference").asText("")))
                 .filter(FhirReference::isLocal)
-                .findFirst();
+                .distinct()
+                .toList();
     }
 
     private static int index(String text) {
