@@ -2,6 +2,7 @@ package health.countersign.partners;
 
 import health.countersign.platform.RunningService;
 import health.countersign.processes.LongRunning;
+import health.countersign.processes.ThirdPartyScriptRunner;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import health.countersign.processes.DetachedProcess;
 import health.countersign.processes.FreePortAllocator;
 import health.countersign.processes.ProcessSpec;
+import health.countersign.processes.ThirdPartyScriptRunner;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -1,6 +1,7 @@
 package health.countersign.partners;
 
 import health.countersign.processes.LongRunning;
+import health.countersign.processes.ThirdPartyScriptRunner;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
@@ -36,7 +37,7 @@ class ScriptedClientsIT {
     @ParameterizedTest
     @ValueSource(strings = {"smart.py", "beda.py"})
     void clientsFromPyPiWork(String script) {
-        run(ThirdPartyScriptRunner.python(), script);
+        run(ThirdPartyScriptRunner.python("python"), script);
     }
 
     private void run(ThirdPartyScriptRunner kit, String script) {

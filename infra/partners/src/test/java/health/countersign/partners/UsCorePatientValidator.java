@@ -7,6 +7,7 @@ import ca.uhn.fhir.validation.ResultSeverityEnum;
 import ca.uhn.fhir.validation.ValidationOptions;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import health.countersign.processes.ThirdPartyScriptRunner;
 import java.nio.file.Path;
 import java.util.List;
 import org.apache.commons.io.function.Uncheck;

@@ -1,11 +1,7 @@
-package health.countersign.partners;
+package health.countersign.processes;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import health.countersign.processes.CommandRunner;
-import health.countersign.processes.ExecutableLocator;
-import health.countersign.processes.ProcessFailedException;
-import health.countersign.processes.TestPrerequisiteCheck;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -28,19 +24,19 @@ import org.apache.commons.io.function.Uncheck;
  * @param packages the directory in which they are installed
  * @param scripts the directory of the scripts
  */
-record ThirdPartyScriptRunner(Path interpreter, Path packages, Path scripts) {
+public record ThirdPartyScriptRunner(Path interpreter, Path packages, Path scripts) {
     private static final Path CACHE = Path.of(System.getProperty("user.home"), ".cache", "countersign");
     private static final String NODE = "clients in JavaScript need Node 20 or newer with npm (https://nodejs.org)";
     private static final String PYTHON = "clients in Python need Python 3.10 or newer with its venv module "
             + "(Debian 12: apt-get install python3 python3-venv)";
 
     /** Returns a script runner with the JavaScript clients from npm. */
-    static ThirdPartyScriptRunner javascript() {
+    public static ThirdPartyScriptRunner javascript() {
         return javascript("javascript");
     }
 
     /** Returns a script runner with the npm packages that the scripts in the given folder need. */
-    static ThirdPartyScriptRunner javascript(String folder) {
+    public static ThirdPartyScriptRunner javascript(String folder) {
         Path node = TestPrerequisiteCheck.require(() -> ExecutableLocator.require("node", NODE));
         Path npm = TestPrerequisiteCheck.require(() -> ExecutableLocator.require("npm", NODE));
         requireSuccess(
@@ -55,13 +51,13 @@ record ThirdPartyScriptRunner(Path interpreter, Path packages, Path scripts) {
         return new ThirdPartyScriptRunner(node, packages, scripts);
     }
 
-    /** Returns a script runner with the Python clients from PyPI. */
-    static ThirdPartyScriptRunner python() {
+    /** Returns a script runner with the PyPI packages that the scripts in the given folder need. */
+    public static ThirdPartyScriptRunner python(String folder) {
         Path python = TestPrerequisiteCheck.require(() -> ExecutableLocator.require("python3", PYTHON));
         requireSuccess(
                 List.of(python.toString(), "-c", "import ensurepip, sys, venv; assert sys.version_info >= (3, 10)"),
                 PYTHON);
-        Path scripts = scripts("python");
+        Path scripts = scripts(folder);
         List<List<String>> install = List.of(
                 List.of(python.toString(), "-m", "venv", "--clear", "venv"),
                 List.of("venv/bin/python", "-m", "pip", "install", "--no-deps", "-r", "requirements.txt"));
@@ -70,7 +66,7 @@ record ThirdPartyScriptRunner(Path interpreter, Path packages, Path scripts) {
     }
 
     /** Runs a script, which must succeed. */
-    void run(String script, String... arguments) {
+    public void run(String script, String... arguments) {
         List<String> command = new ArrayList<>(
                 List.of(interpreter.toString(), scripts.resolve(script).toString()));
         command.addAll(List.of(arguments));
