@@ -28,6 +28,7 @@ public final class GlobalIndexKeyBuilder {
             "Organization",
             "Location",
             "HealthcareService");
+    private static final Set<String> IDENTIFIERS = Set.of("identifier", "subscriberid", "payment-identifier");
     private static final Set<String> INDEXED =
             Set.of("identifier", "name", "family", "given", "birthdate", "phone", "email");
     private static final Pattern CROSS_CARD = Pattern.compile("=([A-Z][A-Za-z]+/[0-9a-f]{32})(?=\n|$)");
@@ -111,7 +112,7 @@ public final class GlobalIndexKeyBuilder {
     }
 
     private static boolean isIndexed(String type, SearchParameter parameter) {
-        return parameter.name().equals("identifier")
+        return IDENTIFIERS.contains(parameter.name())
                 || (PEOPLE_AND_PLACES.contains(type) && INDEXED.contains(parameter.name()));
     }
 

@@ -18,6 +18,7 @@ import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.CurrentResourceVersion.Version;
 import java.util.List;
 import java.util.Optional;
+import org.apache.commons.io.IOUtils;
 import org.junit.jupiter.api.Test;
 
 /** Contract tests of the index through which FHIR clients find resources. They run against every supported database. */
@@ -211,6 +212,24 @@ public abstract class StoredResourceContract extends MatchIndexContract {
                 .isTrue();
         assertThat(database.<Boolean>read(session -> new ResourceRepository(session).hasMoreThan("Condition", 1)))
                 .isFalse();
+    }
+
+    @Test
+    void migrationIndexesTheSubscriberIdOfAStoredCoverage() throws Exception {
+        String migration = IOUtils.resourceToString(
+                "/health/countersign/store/migration/view/V30__claim_search_parameters.sql", UTF_8);
+        String body = "{\"resourceType\": \"Coverage\", \"subscriberId\": \"W17\"}";
+        run(session -> {
+            FhirIdAndSearchIndex index = new FhirIdAndSearchIndex(session, SELF);
+            index.put(CARD, new CommittedEntry(1, CARD, "c", SELF, 1, "").store(session, "Coverage", body));
+            session.update("DELETE FROM resource_keys");
+
+            session.update(migration);
+            index.upgradeRows();
+
+            assertThat(session.list("SELECT key FROM resource_keys", row -> row.getString(1)))
+                    .anyMatch(key -> key.startsWith("Coverage subscriberid=W17"));
+        });
     }
 
     @Test
