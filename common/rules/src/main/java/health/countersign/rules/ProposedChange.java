@@ -61,11 +61,16 @@ public record ProposedChange(
      * after this change. Resources that are canceled or entered in error are excluded.
      */
     public Stream<CardEntry> activeSiblings(CardEntry entry, ReviewerCardView card) {
+        return siblings(entry, card).filter(other -> !other.isWithdrawn());
+    }
+
+    /** Returns the resources of {@link #activeSiblings}, and also those that are canceled or entered in error. */
+    public Stream<CardEntry> siblings(CardEntry entry, ReviewerCardView card) {
         Set<String> replaced = entries.stream().map(CardEntry::name).collect(Collectors.toSet());
         return Stream.concat(
                         card.entries(entry.type()).filter(other -> !replaced.contains(other.name())), entries.stream())
                 .filter(other -> other.type().equals(entry.type()))
-                .filter(other -> !other.name().equals(entry.name()) && !other.isWithdrawn());
+                .filter(other -> !other.name().equals(entry.name()));
     }
 
     /**

@@ -137,6 +137,62 @@ class BillingEdgeCaseTest {
     }
 
     @Test
+    void voidingAReplacementRevivesNothingAndAllowsANewClaim() {
+        ObjectNode voided = BillingRuleExamples.correctedClaim().put("status", "cancelled");
+
+        assertThat(refusals(ReviewScenario.of(SyntheaPatientFixture.payment()).onCard(voided)))
+                .containsExactly("claim-replaced");
+        assertThat(refusals(ReviewScenario.of(SyntheaPatientFixture.claim().put("id", "new"))
+                        .onCard(voided)))
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "1, cardiology, M1, 0111, 84, true",
+        "2, nephrology, M1, 0111, 200, false",
+        "2, cardiology, M1, 0111, 200, true",
+        "1, cardiology, M2, 0111, 200, false",
+        "1, cardiology, M1, 0115, 84, false",
+        "1, cardiology, M1, 0115, 200, true"
+    })
+    void anotherSpecialistOrPolicyOrALateChargeIsNotBilledTwice(
+            String doctor, String specialty, String member, String billType, int total, boolean duplicate) {
+        ReviewScenario scenario = ReviewScenario.of(
+                        visitClaim(doctor, specialty, member, billType, total).put("id", "second"))
+                .onCard(visitClaim("1", "cardiology", "M1", "0111", 200));
+
+        assertThat(refusals(scenario).contains("billed-twice")).isEqualTo(duplicate);
+    }
+
+    private static ObjectNode visitClaim(String doctor, String specialty, String member, String billType, int total) {
+        ObjectNode claim = SyntheaPatientFixture.claim().without(List.of("procedure", "supportingInfo"));
+        claim.withObject("/type/coding/0").put("code", "professional");
+        claim.withObject("/careTeam/0/role").put("text", "Rendering provider");
+        claim.withObject("/careTeam/0/provider/identifier").put("value", doctor);
+        claim.withObject("/careTeam/0/qualification/coding/0").put("code", specialty);
+        claim.withObject("/insurance/0/coverage/identifier").put("value", member);
+        claim.withObject("/supportingInfo/0/code/coding/0")
+                .put("system", "https://www.nubc.org/CodeSystem/TypeOfBill")
+                .put("code", billType);
+        claim.withObject("/total").put("value", total);
+        return claim;
+    }
+
+    @Test
+    void denialCanBeReversedByNegatingItsAdjustments() {
+        ObjectNode reversal =
+                SyntheaPatientFixture.explanation().put("id", "reversal").without(List.of("item", "total", "payment"));
+        reversal.withObject("/adjudication/0/amount").put("value", -200);
+
+        assertThat(refusals(ReviewScenario.of(reversal))).isEmpty();
+        assertThat(refusals(
+                        ReviewScenario.of(SyntheaPatientFixture.explanation().put("id", "appeal"))
+                                .onCard(reversal)))
+                .isEmpty();
+    }
+
+    @Test
     void acceptsOnlyPaymentsMadeBeforeClaimWasReplaced() {
         ObjectNode corrected = BillingRuleExamples.correctedClaim().put("created", "2030-01-02");
         ReviewScenario before = ReviewScenario.of(

@@ -5,6 +5,7 @@ import static health.countersign.rules.RuleExamplesTest.withBadValue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.fhir.claim.ClaimResponseReader;
 import health.countersign.rules.RuleExamplesTest.Example;
 import java.math.BigDecimal;
 import java.util.List;
@@ -94,6 +95,11 @@ final class BillingRuleExamples {
                                 scenario.onCard(SyntheaPatientFixture.payment().put("id", "payment-0"))),
                 new Example(
                         "claim-replaced", BillingRuleExamples::payment, scenario -> scenario.onCard(correctedClaim())),
+                new Example(
+                        "claim-voided",
+                        BillingRuleExamples::payment,
+                        scenario ->
+                                scenario.onCard(SyntheaPatientFixture.claim().put("status", "cancelled"))),
                 withBadValue(
                         "payment-exceeds-claim",
                         BillingRuleExamples::payment,
@@ -119,6 +125,11 @@ final class BillingRuleExamples {
                         BillingRuleExamples::explanation,
                         "/item/0/productOrService/coding/0/code",
                         "232717009"),
+                withBadValue(
+                        "answer-unexplained",
+                        BillingRuleExamples::paidX12Claim,
+                        "/payment/amount/value",
+                        BigDecimal.ONE),
                 withBadValue(
                         "answer-pays-more",
                         BillingRuleExamples::unpaidExplanation,
@@ -233,5 +244,14 @@ final class BillingRuleExamples {
             }
         }
         throw new IllegalStateException("no coverage");
+    }
+
+    private static ReviewScenario paidX12Claim() {
+        ObjectNode claim = SyntheaPatientFixture.claim();
+        claim.putArray("identifier").addObject().put("system", ClaimResponseReader.X12_INTERCHANGE + "OFFICE");
+        return explanation()
+                .onCard(claim)
+                .without("item")
+                .set("/payment/amount/value", claim.at("/total/value").decimalValue());
     }
 }

@@ -1,7 +1,6 @@
 package health.countersign.rules.rule;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import health.countersign.domain.Section;
 import health.countersign.fhir.value.FhirReference;
 import health.countersign.fhir.value.FieldPath;
 import health.countersign.fhir.value.Identifier;
@@ -17,8 +16,8 @@ import java.util.stream.Stream;
 
 /**
  * Finds the claims that have been replaced by a corrected claim. A corrected claim references its predecessor in {@code
- * Claim.related} with the relationship {@code prior}. The stored predecessor is not modified, but it has no effect
- * while its replacement is active.
+ * Claim.related} with the relationship {@code prior}. The stored predecessor is not modified, but it has no effect.
+ * Canceling the replacement does not revive the predecessor; only marking it as entered in error does.
  */
 public final class ClaimReplacementFinder {
     private static final String CLAIM = "Claim";
@@ -26,10 +25,10 @@ public final class ClaimReplacementFinder {
 
     private ClaimReplacementFinder() {}
 
-    /** Returns the active claim that replaces the given one. */
+    /** Returns the claim that replaces the given one. */
     static Optional<CardEntry> of(CardEntry claim, ProposedChange change, ReviewerCardView card) {
         return claim.type().equals(CLAIM)
-                ? change.activeSiblings(claim, card)
+                ? change.siblings(claim, card)
                         .filter(other -> replaces(other.resource(), claim.resource()))
                         .findFirst()
                 : Optional.empty();
@@ -46,8 +45,7 @@ public final class ClaimReplacementFinder {
                 bodies.flatMap(body -> FhirJsonCodec.tryRead(body).stream()).toList();
         Map<String, String> replaced = new HashMap<>();
         claims.stream()
-                .filter(claim -> priors(claim).findAny().isPresent()
-                        && !CardEntry.proposed(claim, Section.BILLING).isWithdrawn())
+                .filter(claim -> priors(claim).findAny().isPresent())
                 .forEach(later -> claims.stream()
                         .filter(earlier -> !earlier.equals(later) && replaces(later, earlier))
                         .forEach(earlier -> replaced.put(
@@ -57,10 +55,12 @@ public final class ClaimReplacementFinder {
 
     /**
      * Returns whether a claim replaces an earlier claim. This is true if the claim references the earlier one with the
-     * relationship {@code prior}, and both claims have the same provider.
+     * relationship {@code prior}, has the same provider, and was not entered in error.
      */
     static boolean replaces(JsonNode claim, JsonNode earlier) {
-        return priors(claim).anyMatch(prior -> refersTo(prior.node(), earlier)) && sameProvider(claim, earlier);
+        return !claim.path("status").asText().equals("entered-in-error")
+                && priors(claim).anyMatch(prior -> refersTo(prior.node(), earlier))
+                && sameProvider(claim, earlier);
     }
 
     /**

@@ -3,6 +3,7 @@ package health.countersign.rules.rule;
 import static health.countersign.rules.ReviewRule.perEntry;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.fhir.claim.ClaimResponseReader;
 import health.countersign.fhir.value.FieldPath;
 import health.countersign.fhir.value.FoundReference;
 import health.countersign.fhir.value.Money;
@@ -91,6 +92,31 @@ public final class ClaimResponseRules {
                                 .isPresent())
                         .map(paid -> "/payment/amount")
                         .stream());
+    }
+
+    /**
+     * Reports a decision on an X12 claim that leaves a part of the charge unexplained, because an 835 must account for
+     * the whole charge. A reversal needs no explanation of its own.
+     */
+    public static ReviewRule explainsCharge() {
+        return responseRule(
+                "answer-unexplained",
+                "The payment and the adjustments in the claim response do not add up to the charge of the X12 claim.",
+                (response, claim) -> {
+                    boolean isX12 = claim.path("identifier").findValuesAsText("system").stream()
+                            .anyMatch(system -> system.startsWith(ClaimResponseReader.X12_INTERCHANGE));
+                    return isX12 && isUnexplained(new ClaimResponseReader(response), claim)
+                            ? Stream.of("")
+                            : Stream.empty();
+                });
+    }
+
+    private static boolean isUnexplained(ClaimResponseReader response, JsonNode claim) {
+        return response.isFinal()
+                && !response.isReversal()
+                && response.settle(claim)
+                        .filter(settlement -> settlement.unexplained().signum() == 0)
+                        .isEmpty();
     }
 
     @FunctionalInterface

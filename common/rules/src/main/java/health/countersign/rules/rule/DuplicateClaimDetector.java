@@ -1,11 +1,14 @@
 package health.countersign.rules.rule;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.fhir.claim.ClaimResponseReader;
 import health.countersign.fhir.value.FhirReference;
 import health.countersign.fhir.value.FieldPath;
 import health.countersign.fhir.value.Money;
 import health.countersign.rules.CardEntry;
+import java.math.BigDecimal;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -20,7 +23,8 @@ import java.util.stream.Stream;
  * <ul>
  *   <li>A surgeon and a hospital each bill the same encounter.
  *   <li>One service is billed later than the others.
- *   <li>A claim is also sent to a second insurer.
+ *   <li>Two specialists of one group see the patient on the same day.
+ *   <li>A claim is also sent to a second insurer, or under a second policy.
  *   <li>A prescription is refilled.
  *   <li>Two payers respond to one claim.
  * </ul>
@@ -42,6 +46,11 @@ final class DuplicateClaimDetector {
      */
     private static final FieldPath CARE = FieldPath.of("procedure.procedureReference.reference");
 
+    private static final FieldPath MEMBER_ID = FieldPath.of("coverage.identifier.value");
+    private static final FieldPath SPECIALTY = FieldPath.of("careTeam.qualification.coding.code");
+    private static final FieldPath ROLE = FieldPath.of("role.coding.code|role.text");
+    private static final Set<String> RENDERING = Set.of("primary", "rendering", "Rendering provider");
+    private static final String TYPE_OF_BILL = "https://www.nubc.org/CodeSystem/TypeOfBill";
     private static final int DAY = "2026-01-02".length();
 
     private DuplicateClaimDetector() {}
@@ -53,10 +62,11 @@ final class DuplicateClaimDetector {
 
     /** Returns whether an entry has a negative amount, as a recovery, reversal or credit note does. */
     static boolean isRefund(CardEntry entry) {
-        return MONEY.stream()
-                .flatMap(path -> FieldPath.of(path).all(entry.resource()))
-                .flatMap(money -> Money.of(money).stream())
-                .anyMatch(money -> money.value().signum() < 0);
+        return (!entry.type().equals("Claim") && new ClaimResponseReader(entry.resource()).isReversal())
+                || MONEY.stream()
+                        .flatMap(path -> FieldPath.of(path).all(entry.resource()))
+                        .flatMap(money -> Money.of(money).stream())
+                        .anyMatch(money -> money.value().signum() < 0);
     }
 
     /**
@@ -71,7 +81,9 @@ final class DuplicateClaimDetector {
             return isBill(one)
                     && isBill(two)
                     && Stream.of("type", "provider", "insurer").noneMatch(field -> differ(one, two, field))
-                    && !differ(focal(one), focal(two), "coverage")
+                    && !billOtherPolicies(focal(one), focal(two))
+                    && !billOtherSpecialists(one, two)
+                    && !addsLateCharge(one, two)
                     && !(one.has("prescription") ? onOtherDays(one, two) : billOtherServices(one, two));
         }
         return Stream.of(one, two)
@@ -86,6 +98,49 @@ final class DuplicateClaimDetector {
      */
     static boolean isCopy(CardEntry claim, CardEntry other) {
         return isBill(claim.resource()) && content(claim).equals(content(other));
+    }
+
+    /** Returns whether two coverages differ. Two policies of one payer have the same display, but other member ids. */
+    private static boolean billOtherPolicies(JsonNode one, JsonNode other) {
+        return differ(one, other, "coverage") || areDistinct(values(one, MEMBER_ID), values(other, MEMBER_ID));
+    }
+
+    /** Returns whether different clinicians rendered the services, unless they share a specialty or a procedure. */
+    private static boolean billOtherSpecialists(JsonNode one, JsonNode other) {
+        JsonNode team = renderingProviders(one);
+        JsonNode theirs = renderingProviders(other);
+        return differ(team, theirs, "careTeam.provider")
+                && Collections.disjoint(values(team, SPECIALTY), values(theirs, SPECIALTY))
+                && Collections.disjoint(values(one, CARE), values(other, CARE));
+    }
+
+    /** Returns an object whose {@code careTeam} has the rendering providers of a professional claim. */
+    private static JsonNode renderingProviders(JsonNode claim) {
+        ObjectNode team = JsonNodeFactory.instance.objectNode();
+        if (claim.path("type").findValuesAsText("code").contains("professional")) {
+            claim.path("careTeam")
+                    .valueStream()
+                    .filter(member -> !Collections.disjoint(values(member, ROLE), RENDERING))
+                    .forEach(team.putArray("careTeam")::add);
+        }
+        return team;
+    }
+
+    /** Returns whether one of the claims is a late charge (type of bill xx5) that does not repeat the other's total. */
+    private static boolean addsLateCharge(JsonNode one, JsonNode other) {
+        boolean isLate = Stream.of(one, other)
+                .flatMap(FieldPath.of("supportingInfo.code.coding")::all)
+                .anyMatch(coding -> coding.path("system").asText().equals(TYPE_OF_BILL)
+                        && coding.path("code").asText().endsWith("5"));
+        return isLate
+                && Money.of(one.path("total"))
+                        .flatMap(total ->
+                                Money.of(other.path("total")).filter(theirs -> theirs.differs(total, BigDecimal.ZERO)))
+                        .isPresent();
+    }
+
+    private static boolean areDistinct(Set<String> one, Set<String> other) {
+        return !one.isEmpty() && !other.isEmpty() && Collections.disjoint(one, other);
     }
 
     private static JsonNode content(CardEntry entry) {
@@ -142,9 +197,7 @@ final class DuplicateClaimDetector {
     }
 
     private static boolean onOtherDays(JsonNode one, JsonNode other) {
-        Set<String> days = days(one);
-        Set<String> theirs = days(other);
-        return !days.isEmpty() && !theirs.isEmpty() && Collections.disjoint(days, theirs);
+        return areDistinct(days(one), days(other));
     }
 
     private static Set<String> days(JsonNode claim) {

@@ -71,16 +71,31 @@ public final class PaymentRules {
         return perEntry(
                 "claim-replaced",
                 "The payment is for a claim that has been replaced by another claim.",
-                (entry, change, card) -> entry.isWithdrawn() || PAYMENT_FIELDS.get(entry.type()) == null
-                        ? Stream.empty()
-                        : PAYMENT_FIELDS
-                                .get(entry.type())
-                                .in(entry.resource())
-                                .filter(request -> ReferencedClaimResolver.find(request.node(), change, card)
-                                        .flatMap(claim -> ClaimReplacementFinder.of(claim, change, card))
-                                        .filter(later -> !isBefore(entry.resource(), later.resource()))
-                                        .isPresent())
-                                .map(FieldPath.LocatedNode::pointer));
+                (entry, change, card) -> paidClaims(entry)
+                        .filter(request -> ReferencedClaimResolver.find(request.node(), change, card)
+                                .flatMap(claim -> ClaimReplacementFinder.of(claim, change, card))
+                                .filter(later -> !isBefore(entry.resource(), later.resource()))
+                                .isPresent())
+                        .map(FieldPath.LocatedNode::pointer));
+    }
+
+    /** Reports a payment for a canceled claim. It can be legitimate, because the money may have been sent earlier. */
+    public static ReviewRule claimNotVoided() {
+        return perEntry(
+                "claim-voided",
+                "The payment is for a claim that has been canceled or marked as entered in error.",
+                (entry, change, card) -> paidClaims(entry)
+                        .filter(request -> ReferencedClaimResolver.find(request.node(), change, card)
+                                .filter(CardEntry::isWithdrawn)
+                                .isPresent())
+                        .map(FieldPath.LocatedNode::pointer));
+    }
+
+    /** Returns the references to the claims for which an entry records a positive payment. */
+    private static Stream<FieldPath.LocatedNode> paidClaims(CardEntry entry) {
+        return entry.isWithdrawn() || !PAYMENT_FIELDS.containsKey(entry.type())
+                ? Stream.empty()
+                : PAYMENT_FIELDS.get(entry.type()).in(entry.resource());
     }
 
     /** Returns whether a payment was certainly made before a claim was created. */

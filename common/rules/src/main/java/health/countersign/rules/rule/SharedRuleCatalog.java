@@ -56,6 +56,7 @@ public final class SharedRuleCatalog {
                 remark(PaymentRules.claimExists()),
                 refuse(PaymentRules.paidOnce()),
                 refuse(PaymentRules.claimNotReplaced()),
+                remark(PaymentRules.claimNotVoided()),
                 refuse(PaymentRules.withinClaim(settings)),
                 remark(PaymentRules.sameCurrency()));
     }
@@ -68,6 +69,7 @@ public final class SharedRuleCatalog {
                 remark(ClaimResponseRules.matches(settings)),
                 remark(ClaimResponseRules.sameItems()),
                 remark(ClaimResponseRules.paysNoMore(settings)),
+                remark(ClaimResponseRules.explainsCharge()),
                 refuse(DuplicateBusinessEventRules.answeredOnce()),
                 refuse(DuplicateBusinessEventRules.respondedOnce()),
                 remark(ClaimCoverageRules.inForce()),
